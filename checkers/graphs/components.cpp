@@ -82,12 +82,10 @@ Components::Components(const Digraph& graph, EdgeKinds kinds) : of(graph.size(),
 }
 
 std::vector<NodeId> Components::in_order() const {
-  std::vector<std::uint32_t> begin(count + 1, 0);
-  for (const std::uint32_t component : of) ++begin[count - 1 - component + 1];
-  for (std::uint32_t i = 0; i < count; ++i) begin[i + 1] += begin[i];
-  std::vector<NodeId> nodes(of.size());
-  for (NodeId node = 0; node < of.size(); ++node) nodes[begin[count - 1 - of[node]]++] = node;
-  return nodes;
+  const FlatRows<NodeId> members(count, [&](const auto& add) {
+    for (NodeId node = 0; node < of.size(); ++node) add(count - 1 - of[node], node);
+  });
+  return {members.all().begin(), members.all().end()};
 }
 
 std::vector<Subgraph> nontrivial_components(const Digraph& graph, const Components& components) {
@@ -121,10 +119,29 @@ std::vector<Subgraph> nontrivial_components(const Digraph& graph, const Componen
 }
 
 std::vector<Subgraph> cyclic_parts(const Digraph& graph) {
-  constexpr EdgeKinds kAll = 0xff;
-  const Components components(graph, kAll);
+  const Components components(graph, kAllEdges);
   if (components.count == graph.size()) return {};
   return nontrivial_components(graph, components);
+}
+
+std::vector<NodeId> topological_order(const Digraph& graph, EdgeKinds kinds) {
+  std::vector<std::uint32_t> waits_for(graph.size(), 0);
+  for (NodeId node = 0; node < graph.size(); ++node) {
+    for (const Arrow arrow : graph.from(node)) waits_for[arrow.to()] += arrow.is_in(kinds);
+  }
+  std::vector<NodeId> ready;
+  for (NodeId node = graph.size(); node-- > 0;) {
+    if (waits_for[node] == 0) ready.push_back(node);
+  }
+  std::vector<NodeId> order;
+  while (!ready.empty()) {
+    order.push_back(ready.back());
+    ready.pop_back();
+    for (const Arrow arrow : graph.from(order.back())) {
+      if (arrow.is_in(kinds) && --waits_for[arrow.to()] == 0) ready.push_back(arrow.to());
+    }
+  }
+  return order.size() == graph.size() ? order : std::vector<NodeId>();
 }
 
 }  // namespace ordeal::checkers

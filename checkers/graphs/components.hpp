@@ -28,4 +28,8 @@ std::vector<Subgraph> nontrivial_components(const Digraph& graph, const Componen
 // The same for components over edges of all kinds; empty if the graph is acyclic.
 std::vector<Subgraph> cyclic_parts(const Digraph& graph);
 
+// Sorts the nodes so that every edge of these kinds leads forward (Kahn 1962). A node comes as soon
+// as it can, otherwise the smaller number first. Returns nothing if the edges form a cycle.
+std::vector<NodeId> topological_order(const Digraph& graph, EdgeKinds kinds);
+
 }  // namespace ordeal::checkers

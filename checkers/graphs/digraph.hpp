@@ -5,6 +5,8 @@
 #include <span>
 #include <vector>
 
+#include "checkers/graphs/flat_rows.hpp"
+
 namespace ordeal::checkers {
 
 inline constexpr std::uint32_t kNoNode = std::numeric_limits<std::uint32_t>::max();
@@ -16,14 +18,16 @@ enum class EdgeKind : std::uint8_t {
   kRw,        // anti-dependency: the source read the version that the target replaced
   kProcess,   // the source precedes the target in their process
   kRealtime,  // the source completed before the target was invoked
-  kGate,      // leads to an auxiliary node, which only saves edges
-  kChain,     // the same, but no anti-dependency may follow: see with_long_steps()
+  kGate,      // leads to an auxiliary node on the way of anti-dependencies; it only saves edges
+  kChain,     // the same on the way of other edges: see with_long_steps()
 };
 
 using EdgeKinds = std::uint8_t;  // a set, one bit per kind
 constexpr EdgeKinds bit(EdgeKind kind) {
   return static_cast<EdgeKinds>(1U << static_cast<unsigned>(kind));
 }
+
+inline constexpr EdgeKinds kAllEdges = 0xff;
 
 using NodeId = std::uint32_t;
 
@@ -45,35 +49,39 @@ struct Edge {
   Arrow arrow;
 };
 
-// A directed graph in two flat arrays. Bound: 2^29 nodes. 4 bytes per edge and per node.
+// A directed graph. Bound: 2^29 nodes. Memory: 4 bytes an edge and a node.
 class Digraph {
  public:
-  Digraph() : first_{0} {}
+  Digraph() = default;
   // Keeps the order of the edges that leave one node.
-  Digraph(std::uint32_t node_count, std::span<const Edge> edges);
+  Digraph(std::uint32_t node_count, std::span<const Edge> edges)
+      : arrows_(node_count, [&](const auto& add) {
+          for (const Edge& edge : edges) add(edge.from, edge.arrow);
+        }) {}
 
-  std::uint32_t size() const { return static_cast<std::uint32_t>(first_.size() - 1); }
-  std::span<const Arrow> from(NodeId node) const {
-    return {arrows_.data() + first_[node], first_[node + 1] - first_[node]};
+  std::uint32_t size() const { return arrows_.row_count(); }
+  std::span<const Arrow> from(NodeId node) const { return arrows_[node]; }
+  std::size_t edge_count() const { return arrows_.all().size(); }
+
+  // The edges of these kinds, to make another graph of.
+  std::vector<Edge> edges(EdgeKinds kinds) const {
+    std::vector<Edge> some;
+    for (NodeId node = 0; node < size(); ++node) {
+      for (const Arrow arrow : from(node)) {
+        if (arrow.is_in(kinds)) some.push_back({node, arrow});
+      }
+    }
+    return some;
   }
-  std::size_t edge_count() const { return arrows_.size(); }
 
  private:
-  std::vector<std::uint32_t> first_;
-  std::vector<Arrow> arrows_;
+  FlatRows<Arrow> arrows_;
 };
 
 // A part of a graph with renumbered nodes; `original` holds the old numbers.
 struct Subgraph {
   Digraph graph;
   std::vector<NodeId> original;
-};
-
-// One step of a cycle of transactions.
-struct CycleStep {
-  NodeId from = kNoNode;
-  NodeId to = kNoNode;
-  EdgeKind kind = EdgeKind::kWw;
 };
 
 }  // namespace ordeal::checkers

@@ -11,7 +11,7 @@ namespace ordeal::checkers {
 
 GrowingClosure::GrowingClosure(const Digraph& graph)
     : width_(graph.size() / 64 + 1), leads_(width_ * graph.size()), links_(graph.size()) {
-  auto order = Components(graph, 0xff).in_order();
+  auto order = Components(graph, kAllEdges).in_order();
   std::ranges::reverse(order);
   for (const NodeId node : order) {
     leads_[node * width_ + node / 64] |= std::uint64_t{1} << (node % 64);
@@ -63,17 +63,6 @@ std::vector<GrowingClosure::Step> GrowingClosure::way(NodeId from, NodeId to,
   for (NodeId node = to; node != from; node = last[node].edge.from) steps.push_back(last[node]);
   std::ranges::reverse(steps);
   return steps;
-}
-
-Digraph ahead_and_after(const Digraph& graph) {
-  std::vector<Edge> edges;
-  for (NodeId node = 0; node < graph.size(); ++node) {
-    for (const Arrow arrow : graph.from(node)) {
-      edges.push_back({2 * node, Arrow(2 * arrow.to(), arrow.kind())});
-      edges.push_back({2 * node + 1, Arrow(2 * arrow.to() + 1, arrow.kind())});
-    }
-  }
-  return Digraph(2 * graph.size(), edges);
 }
 
 }  // namespace ordeal::checkers

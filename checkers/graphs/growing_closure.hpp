@@ -43,8 +43,4 @@ class GrowingClosure {
   std::vector<std::vector<Link>> links_;  // by node
 };
 
-// Returns two copies of a graph: node n becomes 2n and 2n + 1. A path takes an edge that is added
-// from the first copy to the second at most once.
-Digraph ahead_and_after(const Digraph& graph);
-
 }  // namespace ordeal::checkers

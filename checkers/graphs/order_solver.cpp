@@ -103,7 +103,7 @@ void OrderSolver::move_behind(NodeId first, NodeId second) {
       visited_[node] = search_;
       backward_.push_back(node);
     };
-    for (const NodeId node : known_before_.of(backward_[i])) reach(node);
+    for (const NodeId node : known_before_[backward_[i]]) reach(node);
     for (const Neighbour& next : before_[backward_[i]]) reach(next.node);
   }
   const auto by_place = [&](NodeId a, NodeId b) { return place_[a] < place_[b]; };
@@ -269,31 +269,19 @@ OrderSolver::Requirement OrderSolver::learn() {
 
 // Public functions. -------------------------------------------------------------------------------
 
-template <class EndsOf>
-OrderSolver::KnownEnds OrderSolver::known_ends(std::size_t count, EndsOf&& ends_of) const {
-  KnownEnds ends;
-  ends.first.assign(line_.size() + 1, 0);
-  ends.all.resize(count);
-  for (std::size_t i = 0; i < count; ++i) ++ends.first[ends_of(known_[i]).first + 1];
-  std::partial_sum(ends.first.begin(), ends.first.end(), ends.first.begin());
-  std::vector<std::uint32_t> next(ends.first.begin(), ends.first.end() - 1);
-  for (std::size_t i = 0; i < count; ++i) {
-    const auto [node, other] = ends_of(known_[i]);
-    ends.all[next[node]++] = other;
-  }
-  return ends;
-}
-
 // Most known edges agree with the line; only the others change it.
 bool OrderSolver::begin() {
   const auto turned = std::stable_partition(known_.begin(), known_.end(), [&](const auto& edge) {
     return place_[edge.first] < place_[edge.second];
   });
-  const auto count = static_cast<std::size_t>(turned - known_.begin());
-  known_after_ = known_ends(count, [](const auto& edge) { return edge; });
-  known_before_ =
-      known_ends(count, [](const auto& edge) { return std::pair(edge.second, edge.first); });
-  bytes_ += 8 * (count + line_.size());
+  const std::span agreeing(known_.begin(), turned);
+  known_after_ = {line_.size(), [&](const auto& add) {
+                    for (const auto& edge : agreeing) add(edge.first, edge.second);
+                  }};
+  known_before_ = {line_.size(), [&](const auto& add) {
+                     for (const auto& edge : agreeing) add(edge.second, edge.first);
+                   }};
+  bytes_ += 8 * (agreeing.size() + line_.size());
   for (auto edge = turned; edge != known_.end(); ++edge) {
     if (!settle(add_edge(edge->first, edge->second, kKnown))) return false;
   }

@@ -63,7 +63,7 @@ class OrderSolver {
   };
   template <class Visit>
   void each_after(NodeId node, Visit&& visit) const {
-    for (const NodeId next : known_after_.of(node)) visit(Neighbour{next, kKnown});
+    for (const NodeId next : known_after_[node]) visit(Neighbour{next, kKnown});
     for (const Neighbour& next : after_[node]) visit(next);
   }
 
@@ -82,14 +82,6 @@ class OrderSolver {
     NodeId first = 0;
     NodeId second = 0;
   };
-  // The known edges that agree with the first line, as adjacency lists.
-  struct KnownEnds {
-    std::vector<std::uint32_t> first;  // with one entry more than nodes
-    std::vector<NodeId> all;
-    std::span<const NodeId> of(NodeId node) const {
-      return std::span(all).subspan(first[node], first[node + 1] - first[node]);
-    }
-  };
   struct Requirement {
     std::vector<Statement> some;
     std::vector<std::uint32_t> learned_from;  // other clauses
@@ -103,8 +95,6 @@ class OrderSolver {
   Statement add_variable(NodeId first, NodeId second, bool is_order);
   std::uint32_t level() const { return static_cast<std::uint32_t>(level_begins_.size()); }
 
-  template <class EndsOf>
-  KnownEnds known_ends(std::size_t count, EndsOf&& ends_of) const;
   bool leads_to(NodeId from, NodeId to);
   Requirement without_cycle(NodeId from, NodeId to, Statement because) const;
   bool add_edge(NodeId from, NodeId to, Statement because);
@@ -125,8 +115,8 @@ class OrderSolver {
   std::vector<NodeId> line_;
   std::vector<std::uint32_t> place_;
   std::vector<std::pair<NodeId, NodeId>> known_;  // until begin()
-  KnownEnds known_after_;
-  KnownEnds known_before_;
+  FlatRows<NodeId> known_after_;                  // the known edges that agree with the first line
+  FlatRows<NodeId> known_before_;
   std::vector<std::vector<Neighbour>> after_;  // the other edges
   std::vector<std::vector<Neighbour>> before_;
   std::vector<std::pair<NodeId, NodeId>> edges_;  // in after_, oldest first, to undo them

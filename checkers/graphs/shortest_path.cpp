@@ -3,106 +3,101 @@
 #include <algorithm>
 #include <deque>
 
+#include "checkers/graphs/components.hpp"
+
 namespace ordeal::checkers {
 namespace {
 
-// 2 * node, plus 1 if an anti-dependency led there.
-using State = std::uint32_t;
+constexpr std::size_t kEdgesOnCyclesMax = 16;
+constexpr std::size_t kEdgeVisitsMax = 4'000'000;  // of all searches for one shortest cycle
 
-class PathSearch {
- public:
-  PathSearch(const Digraph& graph, const PathRules& rules)
-      : graph_(graph), rules_(rules), came_from_(std::size_t{2} * graph.size(), kNoNode) {}
-
-  std::vector<PathStep> run(NodeId start, NodeId end) {
-    const State first = start * 2 + 1;
-    distance_.assign(came_from_.size(), kNoNode);
-    distance_[first] = 0;
-    queue_.push_back(first);
-    while (!queue_.empty()) {
-      const State state = queue_.front();
-      queue_.pop_front();
-      const bool arrived = state >> 1 == end && state != first;
-      if (arrived && !(rules_.nonadjacent && (state & 1) != 0)) return path_to(state, first);
-      expand(state);
-    }
-    return {};
+// The plainest kind among parallel edges: the first in EdgeKind, but an anti-dependency last.
+EdgeKind kind_between(const Digraph& graph, NodeId from, NodeId to, EdgeKinds kinds) {
+  EdgeKind best = EdgeKind::kRw;
+  for (const Arrow arrow : graph.from(from)) {
+    if (arrow.to() != to || !arrow.is_in(kinds) || arrow.kind() == EdgeKind::kRw) continue;
+    if (best == EdgeKind::kRw || arrow.kind() < best) best = arrow.kind();
   }
-
- private:
-  void expand(State state) {
-    for (const Arrow arrow : graph_.from(state >> 1)) {
-      if (!arrow.is_in(rules_.kinds)) continue;
-      const bool is_rw = arrow.kind() == EdgeKind::kRw;
-      if (is_rw && rules_.nonadjacent && (state & 1) != 0) continue;
-      const bool keeps = arrow.kind() == EdgeKind::kGate;
-      const State next = arrow.to() * 2 + (keeps ? (state & 1) : is_rw ? 1 : 0);
-      const bool is_free = keeps || arrow.is_in(rules_.free | bit(EdgeKind::kChain));
-      const std::uint32_t distance = distance_[state] + (is_free ? 0 : 1);
-      if (distance >= distance_[next]) continue;
-      distance_[next] = distance;
-      came_from_[next] = state;
-      if (is_free) {
-        queue_.push_front(next);
-      } else {
-        queue_.push_back(next);
-      }
-    }
-  }
-
-  std::vector<PathStep> path_to(State last, State first) const {
-    std::vector<PathStep> steps;
-    for (State state = last; state != first; state = came_from_[state]) {
-      const State before = came_from_[state];
-      steps.push_back({before >> 1, state >> 1, kind_between(before, state)});
-    }
-    std::reverse(steps.begin(), steps.end());
-    return steps;
-  }
-
-  // The kind of an edge between the two states; the first in EdgeKind if there are several.
-  EdgeKind kind_between(State before, State after) const {
-    EdgeKind best = EdgeKind::kChain;
-    for (const Arrow arrow : graph_.from(before >> 1)) {
-      if (arrow.to() != after >> 1 || !arrow.is_in(rules_.kinds)) continue;
-      const bool is_rw = arrow.kind() == EdgeKind::kRw;
-      if (arrow.kind() != EdgeKind::kGate && is_rw != ((after & 1) != 0)) continue;
-      best = std::min(best, arrow.kind());
-    }
-    return best;
-  }
-
-  const Digraph& graph_;
-  const PathRules& rules_;
-  std::vector<State> came_from_;
-  std::vector<std::uint32_t> distance_;
-  std::deque<State> queue_;
-};
+  return best;
+}
 
 }  // namespace
 
 std::vector<PathStep> shortest_path(const Digraph& graph, NodeId start, NodeId end,
                                     const PathRules& rules) {
-  return PathSearch(graph, rules).run(start, end);
+  const EdgeKinds free = rules.free | bit(EdgeKind::kGate) | bit(EdgeKind::kChain);
+  // The start has no distance of its own, so that a cycle can arrive there.
+  std::vector<std::uint32_t> distance(graph.size(), kNoNode);
+  std::vector<NodeId> came_from(graph.size(), kNoNode);
+  std::deque<NodeId> queue;
+  const auto expand = [&](NodeId node, std::uint32_t so_far) {
+    for (const Arrow arrow : graph.from(node)) {
+      const std::uint32_t there = so_far + (arrow.is_in(free) ? 0 : 1);
+      if (!arrow.is_in(rules.kinds) || there >= distance[arrow.to()]) continue;
+      distance[arrow.to()] = there;
+      came_from[arrow.to()] = node;
+      arrow.is_in(free) ? queue.push_front(arrow.to()) : queue.push_back(arrow.to());
+    }
+  };
+  for (expand(start, 0); !queue.empty() && queue.front() != end;) {
+    const NodeId node = queue.front();
+    queue.pop_front();
+    expand(node, distance[node]);
+  }
+  std::vector<PathStep> steps;
+  if (queue.empty()) return steps;
+  for (NodeId node = end; steps.empty() || node != start; node = came_from[node]) {
+    steps.push_back(
+        {came_from[node], node, kind_between(graph, came_from[node], node, rules.kinds)});
+  }
+  std::ranges::reverse(steps);
+  return steps;
 }
 
-std::vector<CycleStep> steps_between_transactions(std::vector<PathStep> cycle,
-                                                  const std::vector<NodeId>& original,
-                                                  std::uint32_t txn_count) {
-  const auto is_txn = [&](NodeId node) { return original[node] < txn_count; };
-  const auto begin = std::find_if(cycle.begin(), cycle.end(),
-                                  [&](const PathStep& step) { return is_txn(step.from); });
-  std::rotate(cycle.begin(), begin, cycle.end());
-  std::vector<CycleStep> steps;
-  NodeId from = kNoNode;
+std::vector<PathStep> edges_on_cycles(const Digraph& graph, EdgeKinds kinds, EdgeKinds wanted) {
+  const Components components(graph, kinds);
+  std::vector<PathStep> edges;
+  for (NodeId from = 0; from < graph.size() && edges.size() < kEdgesOnCyclesMax; ++from) {
+    for (const Arrow arrow : graph.from(from)) {
+      const bool is_on_cycle = components.of[from] == components.of[arrow.to()];
+      if (is_on_cycle && arrow.is_in(kinds & wanted)) {
+        edges.push_back({from, arrow.to(), arrow.kind()});
+      }
+    }
+  }
+  return edges;
+}
+
+std::vector<PathStep> shortest_cycle(const Digraph& graph, std::span<const PathStep> first_steps,
+                                     const PathRules& rules) {
+  const std::size_t affordable = kEdgeVisitsMax / (graph.edge_count() + 1) + 1;
+  std::vector<PathStep> best;
+  for (const PathStep& first : first_steps.first(std::min(affordable, first_steps.size()))) {
+    const auto back = shortest_path(graph, first.to, first.from, rules);
+    if (back.empty() || (!best.empty() && back.size() + 1 >= best.size())) continue;
+    best.assign(1, first);
+    best.insert(best.end(), back.begin(), back.end());
+  }
+  return best;
+}
+
+std::vector<DependencyStep> steps_between_operations(std::vector<PathStep> cycle,
+                                                     std::span<const NodeId> original,
+                                                     std::uint32_t operation_count) {
+  const auto is_operation = [&](NodeId node) { return original[node] < operation_count; };
+  std::ranges::rotate(cycle, std::ranges::find_if(cycle, is_operation, &PathStep::from));
+  std::vector<DependencyStep> steps;
+  OperationId from = 0;
   for (const PathStep& step : cycle) {
-    if (is_txn(step.from)) from = original[step.from];
-    if (!is_txn(step.to)) continue;
-    const bool is_order = step.kind == EdgeKind::kProcess || step.kind == EdgeKind::kRealtime;
-    if (is_order && !steps.empty() && steps.back().kind == step.kind) {
+    if (is_operation(step.from)) from = original[step.from];
+    // Between the two nodes of one operation there is a gate edge, and no step.
+    if (!is_operation(step.to) || step.kind == EdgeKind::kGate) continue;
+    const auto kind = static_cast<Dependency>(step.kind);
+    const bool is_order = kind == Dependency::kProcess || kind == Dependency::kRealtime;
+    if (is_order && !steps.empty() && steps.back().kind == kind) {
       steps.back().to = original[step.to];
     } else {
-      steps.push_back({from, original[step.to], step.kind});
+      steps.push_back({from, original[step.to], kind});
     }
   }
   return steps;

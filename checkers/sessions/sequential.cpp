@@ -119,7 +119,7 @@ SessionOutcome find_disorder(const SessionTable& table, const CheckOptions& opti
   const History transactions = AsTransactions(table, options.semantics).run();
   of_transactions.semantics.initial_of_keys = &transactions.initial_values();
   constexpr Level kLevel = Level::kStrongSessionSerializable;
-  TransactionExamination examination(transactions, of_transactions);
+  TransactionExamination examination(transactions, of_transactions, TxnModel::kRegister);
   const Report found = check_level(examination, of_transactions, kLevel);
   if (found.verdict != Verdict::kInvalid) {
     SessionOutcome outcome{std::nullopt, found.verdict == Verdict::kUnknown};

@@ -1,92 +1,202 @@
 #include "checkers/transactions/dependency_graph.hpp"
 
 #include <algorithm>
+#include <numeric>
+
+#include "checkers/graphs/order_edges.hpp"
 
 namespace ordeal::checkers {
-
 namespace {
 
-struct CommitMoment {
-  EventNumber event = 0;
-  TxnId txn = kNone;
-  bool is_completion = false;
-};
-
-// Gives a history of any operations the interface of a TransactionTable.
-class Operations {
- public:
-  explicit Operations(const History& history) : history_(history) {}
-  const History& history() const { return history_; }
-  NodeId size() const { return static_cast<NodeId>(history_.operations().size()); }
-  bool is_ok(OperationId id) const { return history_.operation(id).is_ok(); }
-  ProcessId process(OperationId id) const { return history_.operation(id).process; }
-  EventNumber invoked(OperationId id) const { return history_.operation(id).invoke_event; }
-  EventNumber completed(OperationId id) const { return history_.operation(id).complete_event; }
-
- private:
-  const History& history_;
-};
-
-// The invocations and completions of the transactions that happened, ascending.
-template <class Table>
-std::vector<CommitMoment> moments_of(const Table& table, const std::vector<bool>& happened) {
-  std::vector<CommitMoment> completions;
-  for (TxnId txn = 0; txn < table.size(); ++txn) {
-    if (happened[txn] && table.is_ok(txn)) completions.push_back({table.completed(txn), txn, true});
-  }
-  std::sort(completions.begin(), completions.end(),
-            [](const CommitMoment& a, const CommitMoment& b) { return a.event < b.event; });
-  std::vector<CommitMoment> all;
-  all.reserve(completions.size() * 2);
-  auto next = completions.begin();
-  for (TxnId txn = 0; txn < table.size(); ++txn) {
-    if (!happened[txn]) continue;
-    while (next != completions.end() && next->event < table.invoked(txn)) all.push_back(*next++);
-    all.push_back({table.invoked(txn), txn, false});
-  }
-  all.insert(all.end(), next, completions.end());
-  return all;
+// The writer of the version at a place of a list, if it happened and the version is there first.
+TxnId live_writer(const TransactionFacts& facts, std::uint32_t key, std::uint32_t place) {
+  const WriteId write = facts.versions[key][place];
+  const bool is_live = facts.table.is_written(write) && facts.place[write] == place;
+  return is_live ? facts.table.writer(write) : kNone;
 }
 
-template <class Table>
-NodeId add_edges_of_order(const Table& table, const std::vector<bool>& happened,
-                          std::vector<Edge>& edges) {
-  std::vector<TxnId> latest(table.history().process_count(), kNone);
-  NodeId next_node = table.size();
-  bool is_open = false;  // the latest moment has edges out: a completion needs a new one
-  const bool real_time = table.history().has_real_time();
-  for (const CommitMoment& moment : moments_of(table, happened)) {
-    if (moment.is_completion) {
-      if (!real_time) continue;
-      if (next_node == table.size() || is_open) {
-        if (next_node > table.size())
-          edges.push_back({next_node - 1, {next_node, EdgeKind::kRealtime}});
-        ++next_node;
-        is_open = false;
-      }
-      edges.push_back({moment.txn, {next_node - 1, EdgeKind::kRealtime}});
-      continue;
-    }
-    TxnId& previous = latest[static_cast<std::size_t>(table.process(moment.txn))];
-    if (previous != kNone) edges.push_back({previous, {moment.txn, EdgeKind::kProcess}});
-    previous = moment.txn;
-    if (next_node == table.size()) continue;
-    edges.push_back({next_node - 1, {moment.txn, EdgeKind::kRealtime}});
-    is_open = true;
+class DependencyEdges {
+ public:
+  explicit DependencyEdges(const TransactionFacts& facts)
+      : facts_(facts), first_gate_(facts.table.key_count(), kNone) {
+    edges_.reserve(std::size_t{8} * facts.table.size());
+    node_count_ = add_order_edges(facts.table.history(), facts.happened, edges_);
   }
-  return next_node;
+
+  Digraph run(bool writes_follow_reads) {
+    for (const Edge& edge : version_edges(facts_)) edges_.push_back(edge);
+    if (!facts_.has_lists()) gather_successors(writes_follow_reads);
+    for (const ExternalRead& read : facts_.reads.all()) {
+      const bool has_source = read.version != kNone && facts_.table.is_written(read.version);
+      if (has_source) add(facts_.source_of(read), read.txn, EdgeKind::kWr);
+      facts_.has_lists() ? add_misses_of_list(read) : add_misses_of_register(read);
+    }
+    return {node_count_, edges_};
+  }
+
+ private:
+  static constexpr std::size_t kWritersWithoutGates = 4;
+
+  void add(NodeId from, NodeId to, EdgeKind kind) {
+    if (from != to) edges_.push_back({from, Arrow(to, kind)});
+  }
+
+  void gather_successors(bool writes_follow_reads) {
+    std::vector<const ExternalRead*> replaced;
+    for (const ExternalRead& read : facts_.reads.all()) {
+      if (!writes_follow_reads || read.version == kNone) continue;
+      if (facts_.final_write(read.txn, read.key) == kNone) continue;
+      replaced.push_back(&read);
+      add(facts_.source_of(read), read.txn, EdgeKind::kWw);
+    }
+    successors_ = {facts_.table.write_count(), [&](const auto& follow) {
+                     for (const ExternalRead* read : replaced) follow(read->version, read->txn);
+                     for (const AssumedOrder& order : facts_.assumed) {
+                       follow(facts_.final_write(order.from, order.key), order.to);
+                     }
+                   }};
+  }
+
+  void add_misses_of_register(const ExternalRead& read) {
+    if (read.version == kNone) return miss_all(read, facts_.writers[read.key]);
+    if (!facts_.table.is_final(read.version)) add(read.txn, facts_.source_of(read), EdgeKind::kRw);
+    for (const TxnId writer : successors_[read.version]) add(read.txn, writer, EdgeKind::kRw);
+  }
+
+  void add_misses_of_list(const ExternalRead& read) {
+    if (read.length == kNone) return;
+    for (std::uint32_t place = read.length; place < facts_.versions[read.key].size(); ++place) {
+      const TxnId next = live_writer(facts_, read.key, place);
+      if (next != kNone) return add(read.txn, next, EdgeKind::kRw);
+    }
+    miss_all(read, facts_.unobserved[read.key]);
+  }
+
+  // Adds anti-dependencies to all these writers but the reader itself. For more than a few they go
+  // through two chains of gates: one leads to the writers from the i-th on, one to those up to the
+  // i-th. Requires: the writers are ascending, and the same for all reads of the key.
+  void miss_all(const ExternalRead& read, std::span<const TxnId> writers) {
+    if (writers.size() <= kWritersWithoutGates) {
+      for (const TxnId writer : writers) add(read.txn, writer, EdgeKind::kRw);
+      return;
+    }
+    NodeId& first = first_gate_[read.key];
+    if (first == kNone) first = add_gates(writers);
+    const auto count = static_cast<NodeId>(writers.size());
+    const auto at =
+        static_cast<NodeId>(std::ranges::lower_bound(writers, read.txn) - writers.begin());
+    if (at == count || writers[at] != read.txn) return add(read.txn, first, EdgeKind::kGate);
+    if (at + 1 < count) add(read.txn, first + at + 1, EdgeKind::kGate);
+    if (at > 0) add(read.txn, first + count + at - 1, EdgeKind::kGate);
+  }
+
+  NodeId add_gates(std::span<const TxnId> writers) {
+    const auto count = static_cast<NodeId>(writers.size());
+    const NodeId first = std::exchange(node_count_, node_count_ + 2 * count);
+    for (NodeId i = 0; i < count; ++i) {
+      const NodeId later = first + i;
+      const NodeId earlier = later + count;
+      add(later, writers[i], EdgeKind::kRw);
+      add(earlier, writers[i], EdgeKind::kRw);
+      if (i + 1 < count) add(later, later + 1, EdgeKind::kGate);
+      if (i > 0) add(earlier, earlier - 1, EdgeKind::kGate);
+    }
+    return first;
+  }
+
+  const TransactionFacts& facts_;
+  std::vector<Edge> edges_;
+  NodeId node_count_ = 0;
+  std::vector<NodeId> first_gate_;  // by key
+  FlatRows<TxnId> successors_;      // by version of a register: the known writers of later ones
+};
+
+// Adds a chain for each list, with a node behind each transaction's last append. That node leads to
+// later writers, and to the reads of that much. Returns the number of nodes.
+NodeId add_chains_of_lists(const TransactionFacts& facts, const Subgraph& part, NodeId first,
+                           std::vector<Edge>& edges) {
+  using Place = std::pair<std::uint32_t, std::uint32_t>;  // key, and place in its versions
+  std::vector<std::pair<Place, NodeId>> appends;          // the unobserved ones last
+  std::vector<std::pair<const ExternalRead*, NodeId>> reads;
+  for (NodeId node = 0; node < part.graph.size() && part.original[node] < facts.table.size();
+       ++node) {
+    for (const FinalWrite& write : facts.writes[part.original[node]]) {
+      appends.push_back({{write.key, facts.place[write.version]}, node});
+    }
+    for (const ExternalRead& read : facts.reads[part.original[node]])
+      reads.emplace_back(&read, node);
+  }
+  std::ranges::sort(appends);
+  // The node behind the observed appends to a key that are ahead of a place, or kNone.
+  const auto node_before = [&](const Place& place) {
+    const auto end = std::ranges::lower_bound(appends, std::pair(place, NodeId{0}));
+    if (end == appends.begin() || (end - 1)->first.first != place.first) return kNone;
+    return first + static_cast<NodeId>(end - 1 - appends.begin());
+  };
+  for (NodeId i = 0; i < appends.size(); ++i) {
+    const auto [place, writer] = appends[i];
+    const NodeId before = node_before(place);
+    if (before != kNone) edges.push_back({before, Arrow(writer, EdgeKind::kWw)});
+    if (before != kNone) edges.push_back({before, Arrow(first + i, EdgeKind::kChain)});
+    edges.push_back({writer, Arrow(first + i, EdgeKind::kChain)});
+  }
+  for (const auto& [read, reader] : reads) {
+    const WriteId own = facts.final_write(read->txn, read->key);
+    if (read->length == kNone || (own != kNone && facts.place[own] < read->length)) continue;
+    const NodeId before = node_before({read->key, read->length});
+    if (before != kNone) edges.push_back({before, Arrow(reader, EdgeKind::kWr)});
+  }
+  return first + static_cast<NodeId>(appends.size());
 }
 
 }  // namespace
 
-NodeId add_order_edges(const TransactionTable& table, const std::vector<bool>& happened,
-                       std::vector<Edge>& edges) {
-  return add_edges_of_order(table, happened, edges);
+Subgraph dependency_graph(const TransactionFacts& facts, bool writes_follow_reads) {
+  Subgraph whole{DependencyEdges(facts).run(writes_follow_reads), {}};
+  whole.original.resize(whole.graph.size());
+  std::iota(whole.original.begin(), whole.original.end(), NodeId{0});
+  return whole;
 }
 
-NodeId add_order_edges(const History& history, const std::vector<bool>& happened,
-                       std::vector<Edge>& edges) {
-  return add_edges_of_order(Operations(history), happened, edges);
+std::vector<Edge> version_edges(const TransactionFacts& facts) {
+  std::vector<Edge> edges;
+  const auto add = [&](TxnId from, TxnId to) {
+    if (from != kNone && from != to) edges.push_back({from, Arrow(to, EdgeKind::kWw)});
+  };
+  for (const AssumedOrder& order : facts.assumed) add(order.from, order.to);
+  for (std::uint32_t key = 0; key < facts.versions.row_count(); ++key) {
+    TxnId previous = kNone;
+    for (std::uint32_t place = 0; place < facts.versions[key].size(); ++place) {
+      const TxnId writer = live_writer(facts, key, place);
+      if (writer != kNone) add(std::exchange(previous, writer), writer);
+    }
+    for (const TxnId writer : facts.unobserved[key]) add(previous, writer);
+  }
+  return edges;
+}
+
+Subgraph with_long_steps(const TransactionFacts& facts, const Subgraph& part) {
+  const Digraph& graph = part.graph;
+  NodeId node_count = graph.size();
+  std::vector<NodeId> later(graph.size(), kNone);  // auxiliary node: all later steps of the process
+  for (const Edge& edge : graph.edges(bit(EdgeKind::kProcess))) later[edge.from] = node_count++;
+  std::vector<Edge> edges;
+  for (const auto& [from, arrow] : graph.edges(kAllEdges)) {
+    const NodeId to = arrow.to();
+    if (arrow.kind() == EdgeKind::kProcess) {
+      edges.push_back({from, Arrow(later[from], EdgeKind::kChain)});
+      edges.push_back({later[from], arrow});
+      if (later[to] != kNone) edges.push_back({later[from], Arrow(later[to], EdgeKind::kChain)});
+    } else if (arrow.kind() == EdgeKind::kRealtime && part.original[to] >= facts.table.size()) {
+      edges.push_back({from, Arrow(to, EdgeKind::kChain)});
+    } else {
+      edges.push_back({from, arrow});
+    }
+  }
+  if (facts.has_lists()) node_count = add_chains_of_lists(facts, part, node_count, edges);
+  Subgraph longer{Digraph(node_count, edges), part.original};
+  longer.original.resize(node_count, kNone);
+  return longer;
 }
 
 }  // namespace ordeal::checkers

@@ -1,45 +1,31 @@
 #pragma once
 
-#include <cstdint>
-#include <span>
-#include <string>
 #include <vector>
 
 #include "checkers/graphs/digraph.hpp"
-#include "checkers/transactions/transaction_table.hpp"
+#include "checkers/transactions/facts.hpp"
 
 namespace ordeal::checkers {
 
-// Why a dependency holds, and the key concerned; kNone if the words name no key.
-struct DependencyReason {
-  std::string words;
-  std::uint32_t key = kNone;
-};
+//   T1: write x=1     T2: read x -> 1, write x=2     T3: read x -> 1
+//   T1 -wr-> T2, T1 -ww-> T2, T1 -wr-> T3, and T3 -rw-> T2, which replaced what T3 read.
+//
+// The dependencies that hold in every version order (Adya 1999), with process order and real-time
+// order. Node n is transaction n, and is its own original. Auxiliary nodes follow, which keep the
+// edges linear. `writes_follow_reads`: a transaction replaces the version of a register that it
+// read. Requires: the facts are not ambiguous.
+Subgraph dependency_graph(const TransactionFacts& facts, bool writes_follow_reads);
 
-// Explains the edges of a dependency graph on demand, so that they need not store their reasons.
-class Dependencies {
- public:
-  virtual ~Dependencies() = default;
-  // Why `step.from` precedes `step.to`, such as "T1 did not observe T2's append of 9 to key 233".
-  // Adds to `evidence` the transactions whose reads show it.
-  virtual DependencyReason reason(const CycleStep& step, const std::string& from,
-                                  const std::string& to, std::vector<TxnId>& evidence) const = 0;
-  // Adds the chains of this data model that with_long_steps() needs. Numbers their nodes from
-  // `next_node`; returns the next free number.
-  virtual NodeId add_long_steps(const Subgraph& /*part*/, NodeId next_node,
-                                std::vector<Edge>& /*edges*/) const {
-    return next_node;
-  }
-};
+// The version orders that lists show, or that are assumed of registers, as ww edges.
+std::vector<Edge> version_edges(const TransactionFacts& facts);
 
-// Adds process order (kProcess, from each transaction to the next one of its process) and real-time
-// order (kRealtime). The latter goes through a chain of auxiliary nodes from `table.size()` on,
-// which stand for moments: 3 edges a transaction instead of a quadratic number. Transactions that
-// did not happen get no edges. Returns the number of nodes.
-NodeId add_order_edges(const TransactionTable& table, const std::vector<bool>& happened,
-                       std::vector<Edge>& edges);
-// The same for operations of any kind.
-NodeId add_order_edges(const History& history, const std::vector<bool>& happened,
-                       std::vector<Edge>& edges);
+//   c0: T1, T2, ..., T9 one after the other
+//   T1 leads to T9 by one step of process order instead of eight.
+//
+// Adds shortcuts to a part of a dependency graph: whatever is ahead in a process, in real time or
+// in one list is one step ahead. Its shortest cycles then take the fewest words to explain.
+// Auxiliary nodes form a chain (kChain), which is left by an edge of the kind of the step.
+// Requires: the facts have their writes.
+Subgraph with_long_steps(const TransactionFacts& facts, const Subgraph& part);
 
 }  // namespace ordeal::checkers

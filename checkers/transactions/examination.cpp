@@ -1,105 +1,301 @@
 #include "checkers/transactions/examination.hpp"
 
 #include <algorithm>
-#include <vector>
 
+#include "checkers/graphs/components.hpp"
+#include "checkers/transactions/cycle_search.hpp"
+#include "checkers/transactions/dependency_graph.hpp"
 #include "checkers/transactions/explain_transactions.hpp"
+#include "checkers/transactions/known_writes.hpp"
 
 namespace ordeal::checkers {
 namespace {
 
-// Explains the refusal of a history in which a value is written twice to one key.
-std::string duplicate_text(const TransactionTable& table) {
-  const TransactionTable::DuplicateWrite& duplicate = table.duplicate_writes().front();
-  return TransactionTexts(table).write_text(duplicate.write) + " is written twice (operations " +
-         std::to_string(table.writer(duplicate.write)) + " and " + std::to_string(duplicate.again) +
-         "): who wrote what was read cannot be told; values of a key must differ";
+// A search has at least this many steps for each micro-operation: with fewer it hardly begins.
+constexpr std::uint64_t kFirstSteps = 64;
+
+bool has_unobserved_pair(const TransactionFacts& facts, const Subgraph& component) {
+  std::vector<std::uint32_t> keys;
+  for (const NodeId txn : component.original) {
+    if (txn >= facts.table.size()) break;
+    for (const FinalWrite& write : facts.writes[txn]) {
+      if (facts.place[write.version] == kNone) keys.push_back(write.key);
+    }
+  }
+  std::ranges::sort(keys);
+  return std::ranges::adjacent_find(keys) != keys.end();
 }
 
-// Whether some key's initial value was also written, and was read: the read is ambiguous.
-bool is_initial_written(const TransactionTable& table, const Semantics& semantics) {
-  std::vector<Value> initial;
-  for (std::uint32_t key = 0; key < table.key_count(); ++key) {
-    initial.push_back(semantics.initial_of(table.key_value(key)));
+// The dependencies, and a likely order of the unobserved appends to each list: that of their
+// components, and within a component that of their completions.
+Subgraph with_unobserved_in_order(const TransactionFacts& facts, const Subgraph& dependencies,
+                                  EdgeKinds kinds) {
+  const Components components(dependencies.graph, kinds);
+  std::vector<Edge> edges = dependencies.graph.edges(kinds);
+  for (std::uint32_t key = 0; key < facts.unobserved.row_count(); ++key) {
+    std::vector<TxnId> writers(facts.unobserved[key].begin(), facts.unobserved[key].end());
+    std::ranges::stable_sort(writers, {}, [&](TxnId txn) {
+      return std::pair(components.count - components.of[txn], facts.table.completed(txn));
+    });
+    for (std::size_t i = 1; i < writers.size(); ++i) {
+      edges.push_back({writers[i - 1], Arrow(writers[i], EdgeKind::kWw)});
+    }
   }
-  std::vector<bool> is_written(table.key_count());
-  for (WriteId id = 0; id < table.write_count(); ++id) {
-    const WriteRow& row = table.write(id);
-    const bool is_it =
-        row.value == initial[row.key] && row.writer != kNone && !table.is_failed(row.writer);
-    if (is_it) is_written[row.key] = true;
-  }
-  const auto is_seen = [&](const MicroOperation& micro) {
-    if (micro.kind != MicroKind::kRead || !is_written[micro.key]) return false;
-    return (micro.what == kNone ? Value::nil() : table.write(micro.what).value) ==
-           initial[micro.key];
-  };
-  for (TxnId txn = 0; txn < table.size(); ++txn) {
-    if (std::ranges::any_of(table.micro_operations(txn), is_seen)) return true;
+  return {Digraph(dependencies.graph.size(), edges), dependencies.original};
+}
+
+// Whether a transaction in doubt need not have happened, as its readers may have observed others,
+// and its process went on. The search includes it, and so may miss an order.
+bool has_doubtful_order(const TransactionFacts& facts, const TransactionFacts& certain) {
+  std::vector<bool> is_doubtful(facts.table.history().process_count());
+  for (TxnId txn = 0; txn < facts.table.size(); ++txn) {
+    const auto process = static_cast<std::size_t>(facts.table.process(txn));
+    if (facts.happened[txn] && is_doubtful[process]) return true;
+    if (facts.happened[txn] && !certain.happened[txn]) is_doubtful[process] = true;
   }
   return false;
 }
 
+// The level whose order is sought. Parallel snapshots prove the levels that allow stale reads.
+Level searched_for(Level level) {
+  return asks_for_order(level) ? level : Level::kParallelSnapshotIsolation;
+}
+
 }  // namespace
 
-TransactionExamination::TransactionExamination(const History& history, const CheckOptions& options)
-    : history_(&history), model_name_(options.model) {
-  if (!history.operations().empty() && !is_transactional(history)) {
-    refusal_ = "not every operation is a transaction";
-    return;
-  }
-  const auto model = options.model.empty() ? txn_model_of(history) : txn_model_named(options.model);
-  if (!model) {
-    refusal_ = "no model is called \"" + options.model + "\"; models: list-append rw-register";
-    return;
-  }
-  model_ = *model;
-  model_name_ = name_of(model_);
-  examine(options);
-}
-
 TransactionExamination::TransactionExamination(const History& history, const CheckOptions& options,
-                                               TxnModel model)
-    : history_(&history), model_(model), model_name_(name_of(model)) {
-  examine(options);
-}
-
-void TransactionExamination::examine(const CheckOptions& options) {
-  table_ = std::make_unique<TransactionTable>(*history_, model_, options.semantics.fail);
-  refusal_ = table_->refusal();
-  const bool are_lists = model_ == TxnModel::kListAppend;
-  const bool are_repeated = !table_->duplicate_writes().empty();
-  if (refusal_.empty() && are_lists && are_repeated) refusal_ = duplicate_text(*table_);
+                                               TxnModel model, const SelectedFrom* selected)
+    : table_(history, model, options.semantics.fail),
+      sessions_(options.semantics.sessions),
+      is_selected_(selected != nullptr),
+      refusal_(table_.refusal()) {
+  const bool has_lists = model == TxnModel::kListAppend;
+  if (refusal_.empty() && has_lists && !table_.duplicate_writes().empty()) {
+    refusal_ = text_of_duplicate(table_);
+  }
   if (!refusal_.empty()) return;
-  has_repeated_values_ =
-      !are_lists && (are_repeated ||
-                     (history_->has_real_time() && is_initial_written(*table_, options.semantics)));
-  options_ = options;
-  analysis_ = are_lists ? analyse_lists(*table_, options) : analyse(true);
+  facts_.emplace(has_lists ? examine_lists(table_, log_)
+                           : examine_registers(table_, options.semantics, selected, log_));
+  if (facts_->is_ambiguous) certain_.emplace(certain_facts(*facts_));
+  find_lost_updates(certain(), log_);
+  if (!has_lists) assume_orders(certain_ ? *certain_ : *facts_, options.semantics, log_);
+  dependencies_ = dependency_graph(certain(), options.semantics.wfr_keys == Assumed::kYes);
+  find_cycles(options.steps_max);
+  if (has_unobserved_pair_) settle_unobserved();
 }
 
-std::unique_ptr<SharedAnalysis> TransactionExamination::analyse(bool sessions) const {
-  return has_repeated_values_ ? analyse_repeated_values(*table_, options_, sessions)
-                              : analyse_registers(*table_, options_, sessions);
+void TransactionExamination::find_cycles(std::uint64_t steps_max) {
+  components_ = cyclic_parts(dependencies_.graph);
+  const bool has_lists = facts_->has_lists();
+  if (has_lists && !components_.empty()) gather_writes(*facts_);
+  CycleBudget budget{steps_max};
+  for (Subgraph& component : components_) {
+    has_unobserved_pair_ |= has_lists && has_unobserved_pair(*facts_, component);
+    component = with_long_steps(certain(), component);
+    classify_cycles(component, table_.size(), budget, log_);
+  }
+  is_read_skew_undecided_ = budget.is_exhausted;
 }
 
-// Most histories have an order that keeps process order, and it also serves levels that do not ask
-// for that. So it is looked for first. Any other result may rest on process order; a level that it
-// does not bind is then judged without it.
-TransactionAnalysis TransactionExamination::judged_by(Level level, const CheckOptions& options) {
-  TransactionAnalysis analysis = analysis_->judged_by(level, options);
-  const bool is_free =
-      model_ == TxnModel::kRegister && !binds_processes(level, model_, options_.semantics);
-  const AnomalySet bad = forbidden_by(level, true) | Anomaly::kNoOrder;
-  const bool is_decided = !analysis.order_undecided && !analysis.read_skew_undecided;
-  if (!is_free || (is_decided && (analysis.log.found() & bad).empty())) return analysis;
-  if (!apart_) apart_ = analyse(false);
-  return apart_->judged_by(level, options);
+// Mostly the likely order of unobserved appends will do, and no level needs a search.
+void TransactionExamination::settle_unobserved() {
+  for (const Level level : {Level::kStrongSnapshotIsolation, Level::kStrongSessionSnapshotIsolation,
+                            Level::kSnapshotIsolation}) {
+    if (settled_ || is_refuted(view_of(false), level)) continue;
+    const OrderRule rule = rule_for(level, false);
+    std::vector<TxnId> order = sorted(rule, rule.kinds());
+    if (order.empty()) continue;
+    settled_ = level;
+    sought_[rule].order = {Verdict::kValid, BudgetKind::kNothing, std::move(order)};
+  }
 }
 
-bool binds_processes(Level level, TxnModel model, const Semantics& semantics) {
-  return model == TxnModel::kRegister &&
-         (semantics.sessions == Sessions::kBindEveryLevel || is_about_sessions(level));
+TransactionExamination::View& TransactionExamination::view_of(bool sessions) {
+  std::optional<View>& view = views_[sessions ? 1 : 0];
+  if (view) return *view;
+  view = View{sessions, log_};
+  for (const Subgraph& component : components_) {
+    find_prefix_violation(component, table_.size(), sessions, view->log);
+  }
+  if (facts_->has_lists() && !components_.empty())
+    find_missed_appends(*facts_, components_, view->log);
+  return *view;
+}
+
+void TransactionExamination::force_orders(View& view) const {
+  if (view.commit_order || facts_->has_lists()) return;
+  view.commit_order = force_version_orders(certain(), dependencies_, view.sessions, view.log);
+  std::erase_if(*view.commit_order, [&](TxnId txn) { return !certain().happened[txn]; });
+}
+
+bool TransactionExamination::binds_processes(Level level) const {
+  return model() == TxnModel::kRegister &&
+         (sessions_ == Sessions::kBindEveryLevel || is_about_sessions(level));
+}
+
+bool TransactionExamination::needs_search(Level level) const {
+  if (!facts_->has_lists()) return asks_for_order(level) || facts_->is_ambiguous;
+  // The graph of lists lacks only the order of unobserved appends.
+  return (has_unobserved_pair_ && rule_of(level, false).separates_writers()) ||
+         (is_read_skew_undecided_ && sees_what_it_overwrites(level));
+}
+
+OrderRule TransactionExamination::rule_for(Level level, bool sessions) const {
+  OrderRule rule = rule_of(level, sessions);
+  rule.realtime = rule.realtime && history().has_real_time();
+  return rule;
+}
+
+// In a partial history a garbage read does not count, as the writer may merely have been cut off.
+bool TransactionExamination::is_refuted(const View& view, Level level) const {
+  const AnomalySet forbidden = forbidden_by(level, view.sessions);
+  return view.log.has_any(history().is_partial() ? forbidden.without(Anomaly::kGarbageRead)
+                                                 : forbidden);
+}
+
+// Most histories of registers have an order that keeps process order, and it also serves levels
+// that do not ask for that. So it is looked for first. Any other result may rest on process order;
+// a level that it does not bind is then judged without it.
+LevelJudgement TransactionExamination::judged_by(Level level, const CheckOptions& options) {
+  if (facts_->has_lists()) return judged_in(view_of(false), level, options);
+  LevelJudgement bound = judged_in(view_of(true), level, options);
+  if (binds_processes(level) || bound.verdict == Verdict::kValid) return bound;
+  return judged_in(view_of(false), level, options);
+}
+
+LevelJudgement TransactionExamination::judged_in(View& view, Level level,
+                                                 const CheckOptions& options) {
+  const bool is_settled = settled_ && (!needs_search(level) || implies(*settled_, level, false));
+  const auto found = is_settled            ? settled_
+                     : needs_search(level) ? level_with_order(view, level, options)
+                                           : std::nullopt;
+  // An order with snapshots shows that the forced version orders have no cycle.
+  if (!found || sees_what_it_overwrites(*found)) force_orders(view);
+  LevelJudgement judgement{view.log, view.sessions};
+  judgement.order_found = found;
+  if (found && implies(*found, level, view.sessions)) {
+    judgement.order = sought_.at(rule_for(*found, view.sessions)).order.transactions;
+    judgement.is_commit_order = sees_what_it_overwrites(*found);
+  } else if (!is_refuted(view, level)) {
+    if (needs_search(level)) explain_failed_search(view, level, judgement);
+    if (!needs_search(level) && options.keep_order) sort_for(view, level, judgement);
+  }
+  if (view.log.has_any(forbidden_by(level, view.sessions))) judgement.verdict = Verdict::kInvalid;
+  return judgement;
+}
+
+// Returns the level, or a stronger one, if that has an order. The constraints of a stronger level
+// leave less to search, but either may be decided far sooner than the other. So all are tried with
+// a hundredth of the steps, then with more, at last with all.
+std::optional<Level> TransactionExamination::level_with_order(View& view, Level level,
+                                                              const CheckOptions& options) {
+  using enum Level;
+  const Level wanted = searched_for(level);
+  std::vector<Level> ladder = {kSerializable, kSnapshotIsolation};
+  if (view.sessions) {
+    ladder = {kStrictSerializable, kStrongSnapshotIsolation, kStrongSessionSerializable,
+              kStrongSessionSnapshotIsolation};
+  }
+  std::erase_if(ladder,
+                [&](Level each) { return is_selected_ || !implies(each, wanted, view.sessions); });
+  ladder.push_back(wanted);
+  for (const std::uint64_t share : {100U, 20U, 4U, 1U}) {
+    CheckOptions some = options;
+    some.steps_max = std::min(
+        options.steps_max, std::max(options.steps_max / share, kFirstSteps * table_.micro_end()));
+    Verdict verdict = Verdict::kInvalid;
+    for (const Level each : ladder) {
+      if (is_refuted(view, each)) continue;
+      verdict = order_for(rule_for(each, view.sessions), some).verdict;
+      if (verdict == Verdict::kValid) return each;
+      if (verdict == Verdict::kInvalid) force_orders(view);
+    }
+    if (verdict == Verdict::kInvalid) break;
+    force_orders(view);  // which may refute the level far sooner
+  }
+  return std::nullopt;
+}
+
+// A search that ran out of steps goes on if more are allowed.
+const ValueOrder& TransactionExamination::order_for(const OrderRule& rule,
+                                                    const CheckOptions& options) {
+  auto& [order, search] = sought_[rule];
+  if (order.exhausted != BudgetKind::kSteps || table_.size() > options.steps_max) return order;
+  if (search == nullptr) {
+    if (likely_.empty()) likely_ = likely_order(*facts_);
+    const std::vector<Edge> versions = version_edges(certain());
+    if (is_serial(*facts_, rule, versions, likely_))
+      return order = {Verdict::kValid, BudgetKind::kNothing, likely_};
+    search = search_value_order(*facts_, rule, versions, likely_);
+  }
+  order = search->resume(options);
+  if (order.exhausted != BudgetKind::kSteps) search.reset();
+  return order;
+}
+
+void TransactionExamination::explain_failed_search(const View& view, Level level,
+                                                   LevelJudgement& judgement) {
+  const ValueOrder& found = sought_[rule_for(searched_for(level), view.sessions)].order;
+  judgement.verdict = Verdict::kUnknown;
+  if (found.verdict == Verdict::kUnknown && !is_refuted(view, searched_for(level))) {
+    judgement.exhausted = found.exhausted;
+  } else if (has_doubtful_order(*facts_, certain())) {
+    judgement.unclear =
+        "values come again, so that it cannot be told whether a transaction in doubt was seen; "
+        "with all of those there is no order of the transactions";
+  } else if (!asks_for_order(level)) {
+    judgement.unclear =
+        "values come again, so that who wrote what was read cannot be told: the history is not of "
+        "parallel snapshot isolation, and whether it is of " +
+        std::string(row_of(level).name) + " is not decided then";
+  } else {
+    judgement.verdict = Verdict::kInvalid;
+    judgement.core = found.transactions;
+  }
+}
+
+// Where the graph has all that the level asks for, a topological order proves it. A serial one is
+// the plainest, an order of commits the last resort.
+void TransactionExamination::sort_for(const View& view, Level level,
+                                      LevelJudgement& judgement) const {
+  OrderRule rule = rule_for(level, view.sessions);
+  const OrderRule serial{Moments::kOne, rule.sessions, rule.realtime};
+  if (facts_->has_lists()) {
+    if (rule.moments == Moments::kParallel) rule.moments = Moments::kSnapshots;
+    const bool has_snapshots =
+        rule.moments == Moments::kPrefix ||
+        (rule.has_two_moments() && !is_refuted(view, Level::kSnapshotIsolation));
+    if (!view.log.has_any(forbidden_by(Level::kSerializable, false))) {
+      judgement.order = sorted(serial, rule.kinds());
+    }
+    if (judgement.order.empty() && has_snapshots) judgement.order = sorted(rule, rule.kinds());
+    if (!judgement.order.empty()) return;
+  }
+  judgement.is_commit_order = true;
+  const bool follows_reads = level != Level::kReadUncommitted;
+  const unsigned kinds =
+      bit(EdgeKind::kWw) | (follows_reads ? bit(EdgeKind::kWr) : 0U) | bit(EdgeKind::kProcess);
+  const OrderRule commits{rule.separates_writers() ? Moments::kParallel : Moments::kOne};
+  judgement.order = view.commit_order && follows_reads
+                        ? *view.commit_order
+                        : sorted(commits, static_cast<EdgeKinds>(kinds & rule.kinds()));
+}
+
+// The transactions that happened, sorted by the edges of these kinds; empty if they form a cycle.
+std::vector<TxnId> TransactionExamination::sorted(const OrderRule& rule, EdgeKinds kinds) const {
+  const Subgraph* graph = &dependencies_;
+  Subgraph made;
+  if (rule.separates_writers()) {
+    graph = &(made = with_unobserved_in_order(*facts_, *graph,
+                                              kinds | bit(EdgeKind::kRw) | bit(EdgeKind::kGate)));
+  }
+  if (rule.has_two_moments()) graph = &(made = split_moments(*graph, rule));
+  std::vector<TxnId> order;
+  for (const NodeId node : topological_order(graph->graph, kinds)) {
+    const TxnId txn = graph->original[node];
+    if (txn < table_.size() && facts_->happened[txn]) order.push_back(txn);
+  }
+  return order;
 }
 
 }  // namespace ordeal::checkers

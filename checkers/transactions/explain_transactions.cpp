@@ -1,9 +1,7 @@
 #include "checkers/transactions/explain_transactions.hpp"
 
 #include <algorithm>
-#include <array>
 #include <map>
-#include <utility>
 
 #include "checkers/history/describe.hpp"
 
@@ -11,296 +9,400 @@ namespace ordeal::checkers {
 namespace {
 
 constexpr std::size_t kMicroOperationsMax = 8;  // shown of a transaction
+constexpr std::size_t kIntroducedMax = 12;      // transactions without an order that are shown
+constexpr std::size_t kCasesMax = 8;            // the longest proof of that which is shown
 
-std::string label(std::size_t number) { return 'T' + std::to_string(number); }
-
-}  // namespace
-
-std::string TransactionTexts::key_text(std::uint32_t key) const {
-  return table_.history().values().plain(table_.key_value(key));
+std::string key_text(const TransactionTable& table, std::uint32_t key) {
+  return table.history().values().plain(table.key_value(key));
 }
 
-std::string TransactionTexts::write_text(WriteId write) const {
-  const WriteRow& row = table_.write(write);
-  return table_.history().value_text(row.value) + " to key " + key_text(row.key);
+// "9 to key 233", "\"a\" to key \"x\"".
+std::string write_text(const TransactionTable& table, WriteId write) {
+  return table.history().value_text(table.write(write).value) + " to key " +
+         key_text(table, table.write(write).key);
 }
 
-std::string TransactionTexts::verb() const {
-  return table_.model() == TxnModel::kListAppend ? "append" : "write";
-}
-
-std::string TransactionTexts::who(std::size_t number, TxnId txn) const {
-  const History& history = table_.history();
-  std::string text = label(number) + " is operation " + std::to_string(txn) + ", by " +
-                     history.process_text(table_.process(txn)) + ':';
-  if (!table_.is_ok(txn)) text += table_.is_failed(txn) ? " (failed)" : " (in doubt)";
-  std::size_t shown = 0;
-  for (const MicroOperation& micro : table_.micro_operations(txn)) {
-    if (++shown > kMicroOperationsMax) return text + ", ...";
-    text += shown == 1 ? " " : ", ";
-    if (micro.kind == MicroKind::kWrite) {
-      text += verb() + ' ' + write_text(micro.what);
-      continue;
-    }
-    text += "read key " + key_text(micro.key);
-    if (micro.kind == MicroKind::kUnknownRead) continue;
-    const bool is_list = table_.model() == TxnModel::kListAppend;
-    text += " -> " + (micro.what == kNone ? std::string(is_list ? "[]" : "nil")
-                      : is_list           ? short_text(history, table_.list_value(micro.what))
-                                          : history.value_text(table_.write(micro.what).value));
-  }
-  return text;
-}
-
-Finding TransactionTexts::with(Anomaly anomaly, std::span<const TxnId> transactions) const {
-  Finding finding;
-  finding.anomaly = anomaly;
-  for (const TxnId txn : transactions) {
-    const bool known = std::find(finding.transactions.begin(), finding.transactions.end(), txn) !=
-                       finding.transactions.end();
-    if (txn != kNone && !known) finding.transactions.push_back(txn);
-  }
-  for (std::size_t i = 0; i < finding.transactions.size(); ++i) {
-    finding.reasons.push_back(who(i + 1, finding.transactions[i]));
-  }
-  return finding;
-}
-
-Finding TransactionTexts::one_write(Anomaly anomaly, TxnId reader, WriteId write) const {
-  const TxnId writer = table_.writer(write);
-  Finding finding = with(anomaly, std::array{reader, writer});
-  const std::string other = label(finding.transactions.size());
-  const std::string what = "the " + verb() + " of " + write_text(write);
-  switch (anomaly) {
-    case Anomaly::kG1a:
-      finding.reasons.push_back("T1 observed " + what + " by " + other +
-                                ", which failed: it must not be seen by anybody");
-      break;
-    case Anomaly::kG1b:
-      finding.reasons.push_back("T1 observed " + what + " by " + other + ", which " + other +
-                                " itself replaced before it was done");
-      break;
-    case Anomaly::kGarbageRead:
-      finding.reasons.push_back("T1 observed " + write_text(write) +
-                                ", which no transaction of the history wrote");
-      break;
-    case Anomaly::kDuplicateElements:
-      finding.reasons.push_back("T1 observed " + what + " twice; it was " +
-                                (writer == kNone ? "not done at all" : "done once"));
-      break;
-    default:
-      finding.reasons.push_back(what + " was done twice, by " + label(1) + " and by " + other +
-                                ": what is read cannot be told apart");
-      break;
-  }
-  return finding;
-}
-
-Finding TransactionTexts::one_transaction(Anomaly anomaly, TxnId txn, std::uint32_t key) const {
-  Finding finding = with(anomaly, std::array{txn});
-  const std::string name = key_text(key);
-  finding.reasons.push_back(
-      anomaly == Anomaly::kFutureRead
-          ? "T1 read from key " + name + " what it wrote only afterwards"
-      : anomaly == Anomaly::kNonRepeatableRead
-          ? "T1 read key " + name + " twice without writing there, and it had changed in between"
-      : anomaly == Anomaly::kOwnWriteMissed
-          ? "T1 had written key " + name + ", and then read something else there"
-          : "T1 read key " + name + ", and it is not what T1 itself had seen or made of it");
-  return finding;
-}
-
-// Where the lists that two transactions read differ: ": number 3 is 2 in the one and 5 in the
-// other". Empty if one is a prefix of the other.
-std::string TransactionTexts::parting(TxnId a, TxnId b, std::uint32_t key) const {
-  for (const MicroOperation& one : table_.micro_operations(a)) {
-    for (const MicroOperation& other : table_.micro_operations(b)) {
-      const auto is_list = [&](const MicroOperation& micro) {
-        return micro.kind == MicroKind::kRead && micro.key == key && micro.what != kNone;
-      };
-      if (!is_list(one) || !is_list(other)) continue;
-      const auto first = table_.elements(one.what);
-      const auto second = table_.elements(other.what);
-      const auto [here, there] = std::ranges::mismatch(first, second);
-      if (here == first.end() || there == second.end()) continue;
-      const History& history = table_.history();
-      return ": number " + std::to_string(here - first.begin() + 1) + " is " +
-             history.value_text(*here) + " in the one and " + history.value_text(*there) +
-             " in the other";
-    }
-  }
-  return {};
-}
-
-Finding TransactionTexts::two_reads(Anomaly anomaly, TxnId a, TxnId b, std::uint32_t key) const {
-  Finding finding = with(anomaly, std::array{a, b});
-  const std::string key_name = key_text(key);
-  const std::string second = label(finding.transactions.size());
-  finding.reasons.push_back(
-      anomaly == Anomaly::kLostUpdate
-          ? "T1 and T2 read the same version of key " + key_name +
-                ", and both replaced it: neither saw the other, so one update is lost"
-          : "T1 and " + second + " read key " + key_name +
-                ", and neither list is the beginning of the other" + parting(a, b, key));
-  return finding;
-}
-
-Finding TransactionTexts::fractured_read(Anomaly anomaly, TxnId reader, WriteId seen,
-                                         WriteId missed) const {
-  Finding finding = with(anomaly, std::array{reader, table_.writer(seen)});
-  finding.reasons.push_back("T1 observed T2's " + verb() + " of " + write_text(seen) +
-                            (seen == missed
-                                 ? ", and later no longer"
-                                 : ", but not T2's " + verb() + " of " + write_text(missed)));
-  return finding;
-}
-
-Finding TransactionTexts::turned_appends(TxnId reader, WriteId first, WriteId second) const {
-  Finding finding = with(Anomaly::kCyclicVersions, std::array{reader, table_.writer(first)});
-  const std::string writer = label(finding.transactions.size());
-  finding.reasons.push_back(writer + " appended " + write_text(first) + " before it appended " +
-                            table_.history().value_text(table_.write(second).value) +
-                            ", and T1 observed the latter without the former ahead of it");
-  return finding;
-}
-
-Finding TransactionTexts::dirty_update(WriteId aborted, WriteId committed, TxnId reader) const {
-  Finding finding = with(Anomaly::kDirtyUpdate,
-                         std::array{table_.writer(aborted), table_.writer(committed), reader});
-  finding.reasons.push_back("T1 failed, but T2's " + verb() + " of " + write_text(committed) +
-                            " was done on top of T1's " + verb() + " of " + write_text(aborted) +
-                            ", as the read of " + label(finding.transactions.size()) + " shows");
-  return finding;
-}
-
-namespace {
-
-// Composes the text of one or more cycles.
-class CycleTexts {
+class FindingTeller {
  public:
-  CycleTexts(const TransactionTable& table, const Dependencies& dependencies, Anomaly anomaly)
-      : table_(table), dependencies_(dependencies), texts_(table) {
-    finding_.anomaly = anomaly;
+  FindingTeller(const TransactionFacts& facts, const Finding& finding)
+      : facts_(facts), table_(facts.table), history_(table_.history()), finding_(finding) {
+    told_.evidence = finding.evidence;
   }
 
-  void name(std::span<const CycleStep> cycle) {
-    for (const CycleStep& step : cycle) {
-      if (!numbers_.emplace(step.from, numbers_.size() + 1).second) continue;
-      finding_.transactions.push_back(step.from);
-      finding_.reasons.push_back(texts_.who(finding_.transactions.size(), step.from));
+  Explanation run() {
+    const bool has_few_cases =
+        finding_.cases.size() <= kCasesMax || finding_.anomaly != Anomaly::kNoOrder;
+    if (!finding_.cycle.empty() && finding_.write == kNone) {
+      for (const DependencyStep& step : finding_.cycle) introduce(step.from);
+      tell_cycle(finding_.cycle);
+    } else if (!finding_.cases.empty() && has_few_cases) {
+      for (const CertifiedCase& each : finding_.cases) {
+        for (const DependencyStep& step : each.cycle) introduce(step.from);
+      }
+      std::span<const CertifiedCase> cases = finding_.cases;
+      tell_case(cases);
+    } else {
+      if (finding_.transactions.size() <= kIntroducedMax) {
+        for (const TxnId txn : finding_.transactions) introduce(txn);
+      }
+      told_.reasons.push_back(sentence());
     }
+    return std::move(told_);
+  }
+
+ private:
+  // Why a step holds, and the key concerned; kNone if the words name none.
+  struct Reason {
+    std::string words;
+    std::uint32_t key = kNone;
+  };
+  // An order of two writers that is supposed, and the index of the sentence that says so.
+  struct Supposed {
+    DependencyStep step;
+    std::uint32_t key = kNone;
+    std::size_t sentence = 0;
+  };
+
+  std::string name(TxnId txn) const { return 'T' + std::to_string(numbers_.at(txn)); }
+  std::string key(std::uint32_t id) const { return "key " + key_text(table_, id); }
+  std::string value(WriteId id) const { return history_.value_text(table_.write(id).value); }
+  std::string verb() const { return facts_.has_lists() ? "append" : "write"; }
+  std::string written(WriteId id) const { return verb() + " of " + write_text(table_, id); }
+  // "T2's write of 1 to key x".
+  std::string whose(WriteId id) const { return name(table_.writer(id)) + "'s " + written(id); }
+  std::string whose(TxnId txn, std::uint32_t of_key) const {
+    return name(txn) + "'s " + written(facts_.final_write(txn, of_key));
+  }
+
+  // "T1 is operation 12, by c3: append 5 to key 4, read key 233 -> [1 2]".
+  void introduce(TxnId txn) {
+    if (!numbers_.emplace(txn, numbers_.size() + 1).second) return;
+    told_.named.push_back(txn);
+    std::string text = name(txn) + " is operation " + std::to_string(txn) + ", by " +
+                       history_.process_text(table_.process(txn)) + ':';
+    if (!table_.is_ok(txn)) text += table_.is_failed(txn) ? " (failed)" : " (in doubt)";
+    const auto all = table_.micro_operations(txn);
+    for (std::size_t i = 0; i < std::min(all.size(), kMicroOperationsMax); ++i) {
+      text += (i == 0 ? " " : ", ") + text_of(all[i]);
+    }
+    told_.reasons.push_back(all.size() > kMicroOperationsMax ? text + ", ..." : text);
+  }
+
+  std::string text_of(const MicroOperation& micro) const {
+    if (micro.kind == MicroKind::kWrite) return verb() + ' ' + write_text(table_, micro.what);
+    const std::string read = "read " + key(micro.key);
+    if (micro.kind == MicroKind::kUnknownRead) return read;
+    if (!facts_.has_lists())
+      return read + " -> " + (micro.what == kNone ? "nil" : value(micro.what));
+    return read + " -> " +
+           (micro.what == kNone ? "[]" : short_text(history_, table_.list_value(micro.what)));
+  }
+
+  // Describes an anomaly that needs no cycle.
+  std::string sentence() const {
+    if (finding_.anomaly == Anomaly::kNoOrder) {
+      return "in whatever order these " + std::to_string(finding_.transactions.size()) +
+             " transactions came, and whichever writer of its value each read observed, one of "
+             "them missed a write that the level makes it see";
+    }
+    if (finding_.other_write != kNone) return sentence_of_two_writes();
+    const bool is_about_write = finding_.write != kNone && finding_.anomaly != Anomaly::kFutureRead;
+    return is_about_write ? sentence_of_write() : sentence_of_key();
+  }
+
+  std::string sentence_of_key() const {
+    const std::string it = key(finding_.key);
+    switch (finding_.anomaly) {
+      case Anomaly::kFutureRead:
+        return "T1 read from " + it + " what it wrote only afterwards";
+      case Anomaly::kNonRepeatableRead:
+        return "T1 read " + it + " twice without writing there, and it had changed in between";
+      case Anomaly::kOwnWriteMissed:
+        return "T1 had written " + it + ", and then read something else there";
+      case Anomaly::kLostUpdate:
+        return "T1 and T2 read the same version of " + it +
+               ", and both replaced it: neither saw the other, so one update is lost";
+      case Anomaly::kIncompatibleOrder:
+        return "T1 and " + name(finding_.transactions.back()) + " read " + it +
+               ", and neither list is the beginning of the other" + parting();
+      case Anomaly::kCyclicVersions:
+        return "T1 read the initial version of " + it +
+               ", and comes after T2, which had to do with a later one";
+      default:
+        return "T1 read " + it + ", and it is not what T1 itself had seen or made of it";
+    }
+  }
+
+  std::string sentence_of_write() const {
+    const TxnId writer = table_.writer(finding_.write);
+    const std::string observed = "T1 observed the " + written(finding_.write);
+    switch (finding_.anomaly) {
+      case Anomaly::kG1a:
+        return observed + " by " + name(writer) + ", which failed: it must not be seen by anybody";
+      case Anomaly::kG1b:
+        return observed + " by " + name(writer) + ", which " + name(writer) +
+               " itself replaced before it was done";
+      case Anomaly::kDuplicateElements:
+        return observed + " twice; it was " + (writer == kNone ? "not done at all" : "done once");
+      default:
+        return "T1 observed " + write_text(table_, finding_.write) +
+               ", which no transaction of the history wrote";
+    }
+  }
+
+  std::string sentence_of_two_writes() const {
+    const WriteId first = finding_.write;
+    const WriteId second = finding_.other_write;
+    if (finding_.anomaly == Anomaly::kDirtyUpdate) {
+      return "T1 failed, but " + whose(second) + " was done on top of " + whose(first) +
+             ", as the read of " + name(facts_.longest_reader[finding_.key]) + " shows";
+    }
+    if (finding_.anomaly == Anomaly::kCyclicVersions) {
+      return name(table_.writer(first)) + " appended " + write_text(table_, first) +
+             " before it appended " + value(second) +
+             ", and T1 observed the latter without the former ahead of it";
+    }
+    if (first != second) return "T1 observed " + whose(first) + ", but not T2's " + written(second);
+    const bool is_later = finding_.anomaly == Anomaly::kNonMonotonicRead;
+    return "T1 observed " + whose(first) +
+           (is_later ? ", and later no longer" : " in one read, and not in another");
+  }
+
+  // Where the lists of two reads differ: ": number 3 is 2 in the one and 5 in the other".
+  std::string parting() const {
+    const auto is_list = [&](const MicroOperation& micro) {
+      return micro.kind == MicroKind::kRead && micro.key == finding_.key && micro.what != kNone;
+    };
+    for (const MicroOperation& one : table_.micro_operations(finding_.transactions.front())) {
+      for (const MicroOperation& other : table_.micro_operations(finding_.transactions.back())) {
+        if (!is_list(one) || !is_list(other)) continue;
+        const auto first = table_.elements(one.what);
+        const auto second = table_.elements(other.what);
+        const auto [here, there] = std::ranges::mismatch(first, second);
+        if (here == first.end() || there == second.end()) continue;
+        return ": number " + std::to_string(here - first.begin() + 1) + " is " +
+               history_.value_text(*here) + " in the one and " + history_.value_text(*there) +
+               " in the other";
+      }
+    }
+    return {};
+  }
+
+  std::string order_text(const DependencyStep& step) const {
+    return name(step.from) + " < " + name(step.to);
+  }
+
+  // Describes the first of these cases with its subcases, and removes them.
+  void tell_case(std::span<const CertifiedCase>& cases) {
+    const CertifiedCase& one = cases.front();
+    cases = cases.subspan(1);
+    if (!one.cycle.empty()) return tell_cycle(one.cycle);
+    const std::uint32_t common = key_of_both(one.first, one.second);
+    supposed_.push_back({{one.first, one.second}, common, told_.reasons.size()});
+    told_.reasons.push_back(name(one.first) + " and " + name(one.second) +
+                            (facts_.has_lists() ? " both appended to " : " both wrote ") +
+                            key(common) + ", and no read shows which was first. Suppose " +
+                            order_text(supposed_.back().step) + '.');
+    tell_case(cases);
+    supposed_.back() = {{one.second, one.first}, common, told_.reasons.size()};
+    told_.reasons.push_back("So " + order_text(supposed_.back().step) + '.');
+    tell_case(cases);
+    supposed_.pop_back();
+  }
+
+  // A key that both wrote; of lists one whose appends no read shows, if there is one.
+  std::uint32_t key_of_both(TxnId first, TxnId second) const {
+    std::uint32_t common = kNone;
+    for (const FinalWrite& write : facts_.writes[first]) {
+      if (facts_.final_write(second, write.key) == kNone) continue;
+      if (!facts_.has_lists() || facts_.place[write.version] == kNone) return write.key;
+      common = write.key;
+    }
+    return common;
   }
 
   // A step that is supposed has its sentence already, unless it closes the cycle.
-  void tell(std::span<const CycleStep> cycle) {
-    for (std::size_t i = 0; i < cycle.size(); ++i) {
-      const bool is_last = i + 1 == cycle.size();
-      const Taken* taken = taken_as(cycle[i]);
-      const std::size_t place =
-          taken != nullptr && !is_last ? taken->sentence : finding_.reasons.size();
-      const DependencyReason why =
-          taken != nullptr ? DependencyReason{"", taken->key} : reason(cycle[i]);
-      finding_.steps.push_back(
-          {place,
-           {cycle[i].from, cycle[i].to, static_cast<Dependency>(cycle[i].kind)},
-           why.key == kNone ? std::string() : texts_.key_text(why.key)});
-      if (place < finding_.reasons.size()) continue;
-      finding_.reasons.push_back((is_last && i > 0 ? "However, " : "") + both(cycle[i]) +
-                                 (taken != nullptr ? ", as supposed" : ", because " + why.words) +
-                                 (is_last ? ": a contradiction." : "."));
+  void tell_cycle(std::span<const DependencyStep> cycle) {
+    for (const DependencyStep& step : cycle) {
+      const auto supposed = std::ranges::find_if(supposed_, [&](const Supposed& each) {
+        return each.step.from == step.from && each.step.to == step.to &&
+               step.kind == Dependency::kWw;
+      });
+      const bool is_supposed = supposed != supposed_.end();
+      const bool is_last = &step == &cycle.back();
+      const Reason why = is_supposed ? Reason{"", supposed->key} : reason(step);
+      const bool is_said = is_supposed && !is_last;
+      told_.steps.push_back({is_said ? supposed->sentence : told_.reasons.size(), step,
+                             why.key == kNone ? "" : key_text(table_, why.key)});
+      if (is_said) continue;
+      told_.reasons.push_back((is_last ? "However, " : "") + order_text(step) +
+                              (is_supposed ? ", as supposed" : ", because " + why.words) +
+                              (is_last ? ": a contradiction." : "."));
     }
   }
 
-  // States that `step` is supposed or, with `is_other`, that it holds because the other order was
-  // refuted. Holds until forget().
-  void suppose(const CycleStep& step, std::uint32_t key, bool is_other) {
-    taken_.push_back({step, finding_.reasons.size(), key});
-    finding_.reasons.push_back(
-        is_other ? "So " + both(step) + "."
-                 : name_of(step.from) + " and " + name_of(step.to) +
-                       (is_list() ? " both appended to key " : " both wrote key ") +
-                       texts_.key_text(key) + ", and no read shows which was first. Suppose " +
-                       both(step) + ".");
-  }
-  void forget() { taken_.pop_back(); }
-
-  Finding& finding() { return finding_; }
-
- private:
-  // A step that is supposed, the index of the sentence that says so, and its key.
-  struct Taken {
-    CycleStep step;
-    std::size_t sentence = 0;
-    std::uint32_t key = kNone;
-  };
-
-  bool is_list() const { return table_.model() == TxnModel::kListAppend; }
-  std::string name_of(TxnId txn) const { return label(numbers_.at(txn)); }
-  std::string both(const CycleStep& step) const {
-    return name_of(step.from) + " < " + name_of(step.to);
-  }
-
-  DependencyReason reason(const CycleStep& step) {
-    const std::string from = name_of(step.from);
-    const std::string to = name_of(step.to);
-    if (step.kind == EdgeKind::kProcess) {
-      const std::string process = table_.history().process_text(table_.process(step.from));
-      return {process + " did " + from + " before " + to, kNone};
+  Reason reason(const DependencyStep& step) {
+    const auto [from, to, kind] = step;
+    switch (kind) {
+      case Dependency::kProcess:
+        return {history_.process_text(table_.process(from)) + " did " + name(from) + " before " +
+                name(to)};
+      case Dependency::kRealtime:
+        return {name(from) + " was over before " + name(to) + " began"};
+      case Dependency::kWr:
+        return why_observed(from, to);
+      case Dependency::kWw:
+        return facts_.has_lists() ? why_appended_later(from, to) : why_written_later(from, to);
+      case Dependency::kRw:
+        break;
     }
-    if (step.kind == EdgeKind::kRealtime) {
-      return {from + " was over before " + to + " began", kNone};
-    }
-    return dependencies_.reason(step, from, to, finding_.evidence);
+    return facts_.has_lists() ? why_append_missed(from, to) : why_write_missed(from, to);
   }
 
-  // Null if the step is not supposed.
-  const Taken* taken_as(const CycleStep& step) const {
-    const auto is_it = [&](const Taken& one) {
-      return one.step.from == step.from && one.step.to == step.to && step.kind == EdgeKind::kWw;
+  // Names the last element read if the writer appended it, else the first that it appended.
+  Reason why_observed(TxnId writer, TxnId reader) {
+    const auto observed = [&](WriteId write) {
+      return Reason{name(reader) + " observed " + whose(write), table_.write(write).key};
     };
-    const auto at = std::ranges::find_if(taken_, is_it);
-    return at == taken_.end() ? nullptr : &*at;
+    for (const ExternalRead& read : facts_.reads[reader]) {
+      if (facts_.source_of(read) == writer) return observed(read.version);
+    }
+    for (const ExternalRead& read : facts_.reads[reader]) {
+      if (read.length == kNone) continue;
+      for (const WriteId write : facts_.versions[read.key].first(read.length)) {
+        if (table_.writer(write) != writer) continue;
+        told_.evidence.push_back(facts_.source_of(read));  // shows the order of the two appends
+        return observed(write);
+      }
+    }
+    return {};
   }
 
+  Reason why_appended_later(TxnId from, TxnId to) {
+    for (const MicroOperation& later : table_.micro_operations(to)) {
+      if (later.kind != MicroKind::kWrite) continue;
+      const std::uint32_t place = facts_.place[later.what];
+      WriteId before = kNone;
+      for (const MicroOperation& micro : table_.micro_operations(from)) {
+        const bool is_append = micro.kind == MicroKind::kWrite && micro.key == later.key;
+        if (is_append && facts_.place[micro.what] < place) before = micro.what;
+      }
+      if (before == kNone) continue;
+      told_.evidence.push_back(facts_.longest_reader[later.key]);
+      const std::string when = place != kNone
+                                   ? " after " + name(from) + " appended " + value(before)
+                                   : ", which nobody had seen yet when " + name(from) +
+                                         "'s append of " + value(before) + " was read";
+      return {name(to) + " appended " + write_text(table_, later.what) + when, later.key};
+    }
+    return {};
+  }
+
+  Reason why_append_missed(TxnId reader, TxnId writer) {
+    for (const ExternalRead& read : facts_.reads[reader]) {
+      for (const MicroOperation& micro : table_.micro_operations(writer)) {
+        if (micro.kind != MicroKind::kWrite || micro.key != read.key) continue;
+        const std::uint32_t place = facts_.place[micro.what];
+        if (read.length == kNone || place < read.length) continue;
+        if (place != kNone) told_.evidence.push_back(facts_.longest_reader[read.key]);
+        const bool is_seen_once = std::ranges::any_of(facts_.reads[reader], [&](const auto& other) {
+          return other.key == read.key && other.length != kNone && place < other.length;
+        });
+        if (!is_seen_once)
+          return {name(reader) + " did not observe " + whose(micro.what), read.key};
+        return {name(reader) + " read " + key(read.key) + " once without " + name(writer) +
+                    "'s append of " + value(micro.what),
+                read.key};
+      }
+    }
+    return {};
+  }
+
+  Reason why_written_later(TxnId from, TxnId to) {
+    for (const ForcedOrder& order : finding_.forced) {
+      if (order.from != from || order.to != to) continue;
+      std::string way;
+      for (const DependencyStep& step : order.path) {
+        told_.evidence.push_back(step.to);
+        if (step.to != order.reader)
+          way += (way.empty() ? ", by way of operation " : ", ") + std::to_string(step.to);
+      }
+      return {"operation " + std::to_string(order.reader) + " knew of " + whose(from, order.key) +
+                  way + ", and yet read " + whose(to, order.key),
+              order.key};
+    }
+    for (const ExternalRead& read : facts_.reads[to]) {
+      const bool is_of_key = finding_.key == kNone || finding_.key == read.key;
+      if (!is_of_key || facts_.source_of(read) != from || !facts_.replaces(to, read)) continue;
+      return {name(to) + " read " + whose(from, read.key) + " and replaced it", read.key};
+    }
+    const AssumedOrder* order = assumed(from, to, finding_.key);
+    if (order == nullptr) return {};
+    return {whose(from, order->key) + " came before " + whose(to, order->key) + why_assumed(*order),
+            order->key};
+  }
+
+  Reason why_write_missed(TxnId reader, TxnId writer) {
+    Reason weakest;
+    for (const ExternalRead& read : facts_.reads[reader]) {
+      if (facts_.final_write(writer, read.key) == kNone) continue;
+      const TxnId source = facts_.source_of(read);
+      const std::string write = whose(writer, read.key);
+      const bool is_intermediate = source == writer && !table_.is_final(read.version);
+      if (source == kNone || is_intermediate || facts_.replaces(writer, read)) {
+        return {name(reader) + " did not observe " + write, read.key};
+      }
+      const std::string later = write + " came after the one " + name(reader) + " read";
+      if (const AssumedOrder* order = assumed(source, writer, read.key)) {
+        return {later + why_assumed(*order), read.key};
+      }
+      const bool is_supposed = std::ranges::any_of(supposed_, [&](const Supposed& each) {
+        return each.step.from == source && each.step.to == writer;
+      });
+      if (is_supposed && weakest.key == kNone) weakest = {later, read.key};
+    }
+    return weakest;
+  }
+
+  // The assumed order of two writers, of this key or (kNone) of any; null if there is none.
+  const AssumedOrder* assumed(TxnId from, TxnId to, std::uint32_t of_key) const {
+    const auto& all = finding_.assumed.empty() ? facts_.assumed : finding_.assumed;
+    const auto order = std::ranges::find_if(all, [&](const AssumedOrder& each) {
+      return each.from == from && each.to == to && (of_key == kNone || each.key == of_key);
+    });
+    return order == all.end() ? nullptr : &*order;
+  }
+
+  std::string why_assumed(const AssumedOrder& order) {
+    told_.evidence.insert(told_.evidence.end(), {order.from, order.earlier, order.later});
+    const ProcessId process = table_.process(order.later);
+    return ": operation " + std::to_string(order.earlier) +
+           " had to do with the one, and operation " + std::to_string(order.later) +
+           " with the other after it" +
+           (table_.process(order.earlier) == process ? ", both of " + history_.process_text(process)
+                                                     : " was over");
+  }
+
+  const TransactionFacts& facts_;
   const TransactionTable& table_;
-  const Dependencies& dependencies_;
-  TransactionTexts texts_;
-  std::map<TxnId, std::size_t> numbers_;  // T1, T2, ...
-  std::vector<Taken> taken_;
-  Finding finding_;
+  const History& history_;
+  const Finding& finding_;
+  std::map<TxnId, std::size_t> numbers_;  // 1 for T1, ...
+  std::vector<Supposed> supposed_;
+  Explanation told_;
 };
-
-// Describes the case at `next` with its subcases, and moves `next` behind them.
-void tell_cases(const std::vector<CycleCase>& cases, std::size_t& next, CycleTexts& texts) {
-  const CycleCase& one = cases[next++];
-  if (!one.cycle.empty()) return texts.tell(one.cycle);
-  for (const bool is_other : {false, true}) {
-    texts.suppose({is_other ? one.second : one.first, is_other ? one.first : one.second}, one.key,
-                  is_other);
-    tell_cases(cases, next, texts);
-    texts.forget();
-  }
-}
 
 }  // namespace
 
-Finding explain_cycle(const TransactionTable& table, const Dependencies& dependencies,
-                      Anomaly anomaly, std::span<const CycleStep> cycle) {
-  CycleTexts texts(table, dependencies, anomaly);
-  texts.name(cycle);
-  texts.tell(cycle);
-  texts.finding().cycle.assign(cycle.begin(), cycle.end());
-  return std::move(texts.finding());
+Explanation explain_finding(const TransactionFacts& facts, const Finding& finding) {
+  return FindingTeller(facts, finding).run();
 }
 
-Finding explain_cases(const TransactionTable& table, const Dependencies& dependencies,
-                      Anomaly anomaly, std::vector<CycleCase> cases) {
-  CycleTexts texts(table, dependencies, anomaly);
-  for (const CycleCase& one : cases) texts.name(one.cycle);
-  std::size_t next = 0;
-  tell_cases(cases, next, texts);
-  texts.finding().cases = std::move(cases);
-  return std::move(texts.finding());
+std::string text_of_duplicate(const TransactionTable& table) {
+  const auto [write, again] = table.duplicate_writes().front();
+  return write_text(table, write) + " is written twice (operations " +
+         std::to_string(table.writer(write)) + " and " + std::to_string(again) +
+         "): who wrote what was read cannot be told; values of a key must differ";
 }
 
 }  // namespace ordeal::checkers

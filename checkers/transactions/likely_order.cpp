@@ -22,18 +22,19 @@ constexpr std::size_t kStepsAtOnce = 10'000;
 // transactional consistency", 2019).
 class SideBySide {
  public:
-  SideBySide(const ValueFacts& facts, std::span<const TxnId> part)
+  explicit SideBySide(const TransactionFacts& facts)
       : facts_(facts),
-        table_(facts.table()),
+        table_(facts.table),
         readers_(table_.write_count()),
         writers_(table_.write_count()),
         readers_of_initial_(table_.key_count()),
         latest_(table_.key_count(), kNone),
         queues_(table_.history().process_count()),
         done_(queues_.size()) {
-    for (const TxnId txn : part) {
-      for (const ValueFacts::Read& read : facts.reads_of(txn)) ++readers_of(read).all;
-      for (const ValueFacts::Write& write : facts.writes_of(txn)) ++writers_[write.write];
+    for (TxnId txn = 0; txn < table_.size(); ++txn) {
+      if (!facts.happened[txn]) continue;
+      for (const ExternalRead& read : facts.reads[txn]) ++readers_of(read).all;
+      for (const FinalWrite& write : facts.writes[txn]) ++writers_[write.version];
       queues_[process_of(txn)].push_back(txn);
     }
     for (std::size_t process = 0; process < queues_.size(); ++process) queue_next(process);
@@ -72,8 +73,8 @@ class SideBySide {
     std::vector<TxnId> others;  // the last is tried next
   };
 
-  Readers& readers_of(const ValueFacts::Read& read) {
-    return read.write == kNone ? readers_of_initial_[read.key] : readers_[read.write];
+  Readers& readers_of(const ExternalRead& read) {
+    return read.version == kNone ? readers_of_initial_[read.key] : readers_[read.version];
   }
   std::size_t process_of(TxnId txn) const { return static_cast<std::size_t>(table_.process(txn)); }
 
@@ -89,14 +90,14 @@ class SideBySide {
 
   void queue_next(std::size_t process) {
     if (done_[process] == queues_[process].size()) return;
-    for (const auto& read : facts_.reads_of(queues_[process][done_[process]])) {
+    for (const auto& read : facts_.reads[queues_[process][done_[process]]]) {
       ++readers_of(read).next;
     }
     next_.insert(place_of(due(process)), due(process));
   }
   void take_from_queue(std::size_t process) {
     if (done_[process] == queues_[process].size()) return;
-    for (const auto& read : facts_.reads_of(queues_[process][done_[process]])) {
+    for (const auto& read : facts_.reads[queues_[process][done_[process]]]) {
       --readers_of(read).next;
     }
     next_.erase(place_of(due(process)));
@@ -124,7 +125,7 @@ class SideBySide {
     each_next([&](TxnId txn) {
       if (harm_of(txn) > 0) return true;
       const bool is_safe = std::ranges::all_of(
-          facts_.writes_of(txn), [&](const auto& write) { return readers_[write.write].all == 0; });
+          facts_.writes[txn], [&](const auto& write) { return readers_[write.version].all == 0; });
       if (is_safe) candidates.clear();
       candidates.push_back(txn);
       return !is_safe && candidates.size() < kChoicesMax;
@@ -150,19 +151,19 @@ class SideBySide {
   // The number of reads that would fail if the transaction came now.
   static constexpr int kMisses = 1'000'000;  // its own reads are not explained
   int harm_of(TxnId txn) {
-    const auto reads = facts_.reads_of(txn);
+    const auto reads = facts_.reads[txn];
     const bool can_read = std::ranges::all_of(
-        reads, [&](const ValueFacts::Read& read) { return read.sees(latest_[read.key]); });
+        reads, [&](const ExternalRead& read) { return read.sees(latest_[read.key]); });
     if (!can_read) return kMisses;
     int harm = 0;
-    for (const ValueFacts::Write& write : facts_.writes_of(txn)) {
+    for (const FinalWrite& write : facts_.writes[txn]) {
       const WriteId lost = latest_[write.key];
-      if (lost == write.write) continue;
+      if (lost == write.version) continue;
       const Readers& readers = lost == kNone ? readers_of_initial_[write.key] : readers_[lost];
       const bool comes_again = lost != kNone && writers_[lost] > 0;
       const int waiting = comes_again ? readers.next : readers.all;
       if (waiting == 0) continue;
-      const auto own = std::ranges::count(reads, write.key, &ValueFacts::Read::key);
+      const auto own = std::ranges::count(reads, write.key, &ExternalRead::key);
       harm += std::max(0, waiting - static_cast<int>(own));
     }
     return std::min(harm, kMisses - 1);
@@ -171,10 +172,10 @@ class SideBySide {
   void perform(TxnId txn) {
     const std::size_t process = process_of(txn);
     take_from_queue(process);
-    for (const ValueFacts::Read& read : facts_.reads_of(txn)) --readers_of(read).all;
-    for (const ValueFacts::Write& write : facts_.writes_of(txn)) {
-      --writers_[write.write];
-      lost_.push_back(std::exchange(latest_[write.key], write.write));
+    for (const ExternalRead& read : facts_.reads[txn]) --readers_of(read).all;
+    for (const FinalWrite& write : facts_.writes[txn]) {
+      --writers_[write.version];
+      lost_.push_back(std::exchange(latest_[write.key], write.version));
     }
     ++done_[process];
     queue_next(process);
@@ -187,13 +188,13 @@ class SideBySide {
     const std::size_t process = process_of(txn);
     take_from_queue(process);
     --done_[process];
-    const auto writes = facts_.writes_of(txn);
+    const auto writes = facts_.writes[txn];
     for (auto write = writes.rbegin(); write != writes.rend(); ++write) {
       latest_[write->key] = lost_.back();
       lost_.pop_back();
-      ++writers_[write->write];
+      ++writers_[write->version];
     }
-    for (const ValueFacts::Read& read : facts_.reads_of(txn)) ++readers_of(read).all;
+    for (const ExternalRead& read : facts_.reads[txn]) ++readers_of(read).all;
     queue_next(process);
     order_.pop_back();
     print_ ^= mix64(txn);
@@ -221,7 +222,7 @@ class SideBySide {
   // Whether the same set of transactions was a dead end before.
   bool was_here() const { return !dead_.empty() && dead_.contains(print_); }
 
-  const ValueFacts& facts_;
+  const TransactionFacts& facts_;
   const TransactionTable& table_;
   std::vector<Readers> readers_;             // by WriteId
   std::vector<std::uint32_t> writers_;       // by WriteId: writes still to come
@@ -241,8 +242,6 @@ class SideBySide {
 
 }  // namespace
 
-std::vector<TxnId> likely_order(const ValueFacts& facts, std::span<const TxnId> part) {
-  return SideBySide(facts, part).run();
-}
+std::vector<TxnId> likely_order(const TransactionFacts& facts) { return SideBySide(facts).run(); }
 
 }  // namespace ordeal::checkers

@@ -1,232 +1,239 @@
-#include "checkers/transactions/list_reads.hpp"
-
 #include <algorithm>
 
-#include "checkers/transactions/explain_transactions.hpp"
+#include "checkers/transactions/facts.hpp"
 
 namespace ordeal::checkers {
 namespace {
 
-// What the current transaction has done to a key so far.
-struct Touch {
-  TxnId txn = kNone;               // the transaction; entries of another one are stale
-  std::uint32_t latest = kNone;    // the index of its latest micro-operation
-  WriteId own = kNone;             // its latest append
-  std::uint32_t external = kNone;  // position of the latest read before that, or kNone
-  std::uint32_t seen = kNone;      // position of the latest read, without its own appends
-  std::size_t read = 0;            // the index of that read in orders.reads
-};
+using Elements = std::span<const Value>;
 
-class ListReadExamination {
+class ListReads {
  public:
-  ListReadExamination(TransactionTable& table, ListOrders& orders, FindingLog& log)
-      : table_(table), orders_(orders), log_(log), texts_(table), touches_(table.key_count()) {
-    replacers_.assign(orders.order.size() + table.key_count(), kNone);
-  }
+  ListReads(TransactionTable& table, FindingLog& log)
+      : table_(table),
+        log_(log),
+        facts_{table},
+        longest_(table.key_count()),
+        touches_(table.key_count()) {}
 
-  void run() {
+  TransactionFacts run() {
+    find_longest_lists();
+    facts_.place.assign(table_.write_count(), kNone);
+    for (std::uint32_t key = 0; key < table_.key_count(); ++key) lay_out_versions(key);
+    find_turned_appends();
     for (TxnId txn = 0; txn < table_.size(); ++txn) {
       if (table_.is_ok(txn)) examine(txn);
+      facts_.reads.end_row();
     }
+    facts_.unobserved = {table_.key_count(), [&](const auto& add) { each_unobserved(add); }};
+    return std::move(facts_);
   }
 
  private:
-  void examine(TxnId txn) {
-    const auto micro_operations = table_.micro_operations(txn);
-    first_read_ = orders_.reads.size();
-    previous_.assign(micro_operations.size(), kNone);
-    for (std::uint32_t i = 0; i < micro_operations.size(); ++i) {
-      const MicroOperation& micro = micro_operations[i];
-      Touch& touch = touches_[micro.key];
-      if (touch.txn != txn) touch = {txn};
-      previous_[i] = touch.latest;
-      if (micro.kind == MicroKind::kRead) examine_read(txn, micro_operations, i, touch);
-      if (micro.kind == MicroKind::kWrite) {
-        if (touch.external != kNone) note_replacer(txn, micro, touch);
-        touch.own = micro.what;
-      }
-      touch.latest = i;
-    }
-  }
+  // What the current transaction has done to a key so far.
+  struct Touch {
+    TxnId txn = kNone;             // entries of another transaction are stale
+    std::uint32_t latest = kNone;  // its latest micro-operation
+    WriteId own = kNone;           // its latest append
+    std::uint32_t read = kNone;    // the latest fact that fits the key's order, in the open row
+  };
 
-  void examine_read(TxnId txn, std::span<const MicroOperation> all, std::uint32_t i, Touch& touch) {
-    const MicroOperation& micro = all[i];
-    const auto elements = elements_of(micro);
-    const bool fits = fits_order(micro.key, elements);
-    if (!fits) report_misfit(txn, micro.key, elements);
-    if (touch.latest != kNone) {
-      if (agrees_with_itself(all, i)) {
-        if (touch.seen != kNone) {  // the same result as the read before
-          orders_.reads[touch.read].last_at = reads_of_this();
-          return;
-        }
-      } else if (!examine_contradiction(txn, all.first(i), micro.key, elements, touch)) {
-        return;
+  Elements elements_of(const MicroOperation& read) const {
+    return read.what == kNone ? Elements() : table_.elements(read.what);
+  }
+  Value value_of(WriteId write) const { return table_.write(write).value; }
+
+  void find_longest_lists() {
+    facts_.longest_reader.assign(table_.key_count(), kNone);
+    for (TxnId txn = 0; txn < table_.size(); ++txn) {
+      facts_.happened.push_back(table_.is_ok(txn));
+      for (const MicroOperation& micro : table_.micro_operations(txn)) {
+        if (micro.kind != MicroKind::kRead) continue;
+        if (elements_of(micro).size() <= longest_[micro.key].size()) continue;
+        longest_[micro.key] = elements_of(micro);
+        facts_.longest_reader[micro.key] = txn;
       }
     }
-    note_read(txn, micro.key, elements.first(first_own(all, i)), fits, touch);
   }
 
-  // Reports a read that contradicts its transaction. True if it still shows what others wrote.
-  bool examine_contradiction(TxnId txn, std::span<const MicroOperation> before, std::uint32_t key,
-                             std::span<const Value> elements, const Touch& touch) {
-    if (touch.own == kNone) report(Anomaly::kNonRepeatableRead, txn, key);
-    report(Anomaly::kInternal, txn, key);
-    const bool is_future = shows_its_future(txn, before, key, elements);
-    if (is_future) report(Anomaly::kFutureRead, txn, key);
-    const bool is_own_missed = touch.own != kNone && !ends_with(elements, touch.own);
-    if (is_own_missed) report(Anomaly::kOwnWriteMissed, txn, key);
-    return !is_future && !is_own_missed;
-  }
-
-  // The number of elements ahead of those that the transaction itself had appended.
-  std::size_t first_own(std::span<const MicroOperation> all, std::uint32_t i) const {
-    const auto elements = elements_of(all[i]);
-    std::size_t count = elements.size();
-    for (std::uint32_t at = previous_[i]; at != kNone && count > 0; at = previous_[at]) {
-      if (all[at].kind != MicroKind::kWrite) continue;
-      if (elements[count - 1] != table_.write(all[at].what).value) break;
-      --count;
-    }
-    return count;
-  }
-
-  // Records a read of what others wrote: the first of a list, and any later one that differs.
-  void note_read(TxnId txn, std::uint32_t key, std::span<const Value> elements, bool fits,
-                 Touch& touch) {
-    const auto position = static_cast<std::uint32_t>(elements.size());
-    ExternalRead read{txn, key, kNone, 0, reads_of_this(), fits ? position : kNone};
-    if (!elements.empty()) {
-      read.version =
-          fits ? orders_.of_key(key)[position - 1] : table_.write_of(key, elements.back());
-    }
-    if (is_own(txn, read.version)) return report(Anomaly::kFutureRead, txn, key);
-    if (fits && touch.seen != kNone && position < touch.seen) report_lost_sight(read);
-    if (fits) {
-      touch.seen = position;
-      touch.read = orders_.reads.size();
-    }
-    if (fits && touch.own == kNone) touch.external = position;
-    orders_.reads.push_back(read);
-    if (read.version != kNone) examine_last(txn, read.version);
-  }
-
-  // The number of reads recorded of the current transaction.
-  std::uint32_t reads_of_this() const {
-    return static_cast<std::uint32_t>(orders_.reads.size() - first_read_);
-  }
-
-  bool ends_with(std::span<const Value> elements, WriteId own) const {
-    return !elements.empty() && elements.back() == table_.write(own).value;
-  }
-
-  void examine_last(TxnId txn, WriteId write) {
+  // Logs an element that no transaction appended, or a failed one. Otherwise its writer happened.
+  WriteId examine_element(TxnId reader, std::uint32_t key, Value element) {
+    const WriteId write = table_.write_of(key, element);
     const TxnId writer = table_.writer(write);
-    if (writer != kNone && !table_.is_failed(writer) && !table_.is_final(write) &&
-        log_.add(Anomaly::kG1b)) {
-      log_.keep(texts_.one_write(Anomaly::kG1b, txn, write));
+    if (table_.is_written(write)) {
+      facts_.happened[writer] = true;
+    } else {
+      log_.add(writer == kNone ? Anomaly::kGarbageRead : Anomaly::kG1a, {reader, writer}, key,
+               write);
     }
+    return write;
   }
 
-  // Names the first element that the later read lacks.
-  void report_lost_sight(const ExternalRead& read) {
-    const WriteId lost = orders_.of_key(read.key)[read.position];
-    if (table_.writer(lost) == kNone || !log_.add(Anomaly::kNonMonotonicRead)) return;
-    log_.keep(texts_.fractured_read(Anomaly::kNonMonotonicRead, read.txn, lost, lost));
-  }
-
-  bool shows_its_future(TxnId txn, std::span<const MicroOperation> before, std::uint32_t key,
-                        std::span<const Value> elements) {
-    return std::ranges::any_of(elements, [&](Value element) {
-      const WriteId write = table_.write_of(key, element);
-      return is_own(txn, write) && std::ranges::none_of(before, [&](const MicroOperation& micro) {
-               return micro.kind == MicroKind::kWrite && micro.what == write;
-             });
-    });
-  }
-
-  bool is_own(TxnId txn, WriteId version) const {
-    return version != kNone && table_.writer(version) == txn;
-  }
-
-  bool fits_order(std::uint32_t key, std::span<const Value> elements) const {
-    if (elements.empty()) return true;
-    const auto longest = table_.elements(orders_.longest[key]);
-    return elements.data() == longest.data() ||  // versions that were read share their elements
-           std::equal(elements.begin(), elements.end(), longest.begin());
-  }
-
-  void report_misfit(TxnId txn, std::uint32_t key, std::span<const Value> elements) {
-    if (log_.add(Anomaly::kIncompatibleOrder)) {
-      log_.keep(
-          texts_.two_reads(Anomaly::kIncompatibleOrder, txn, orders_.longest_reader[key], key));
-    }
-    std::vector<WriteId> seen;
-    for (const Value element : elements) {
-      const WriteId write = table_.write_of(key, element);
+  void lay_out_versions(std::uint32_t key) {
+    const TxnId reader = facts_.longest_reader[key];
+    WriteId aborted = kNone;
+    for (std::uint32_t place = 0; place < longest_[key].size(); ++place) {
+      const WriteId write = examine_element(reader, key, longest_[key][place]);
       const TxnId writer = table_.writer(write);
-      const bool garbage = writer == kNone;
-      if (garbage || table_.is_failed(writer)) {
-        const Anomaly anomaly = garbage ? Anomaly::kGarbageRead : Anomaly::kG1a;
-        if (log_.add(anomaly)) log_.keep(texts_.one_write(anomaly, txn, write));
-      } else {
-        orders_.happened[writer] = true;
+      facts_.versions.add(write);
+      facts_.place.resize(table_.write_count(), kNone);
+      if (facts_.place[write] != kNone) {
+        log_.add(Anomaly::kDuplicateElements, {reader, writer}, key, write);
       }
-      seen.push_back(write);
+      facts_.place[write] = std::min(facts_.place[write], place);
+      if (writer == kNone) continue;
+      if (table_.is_failed(writer)) aborted = write;
+      if (aborted == kNone || !table_.is_ok(writer)) continue;
+      log_.add(Anomaly::kDirtyUpdate, {table_.writer(aborted), writer, reader}, key, aborted,
+               write);
+      aborted = kNone;
     }
-    std::sort(seen.begin(), seen.end());
-    const auto twice = std::adjacent_find(seen.begin(), seen.end());
-    if (twice != seen.end() && log_.add(Anomaly::kDuplicateElements)) {
-      log_.keep(texts_.one_write(Anomaly::kDuplicateElements, txn, *twice));
+    facts_.versions.end_row();
+  }
+
+  // Finds appends of one transaction to one list that the list shows in another order.
+  void find_turned_appends() {
+    for (WriteId write = 0; write < facts_.place.size(); ++write) {
+      const auto [writer, key, value] = table_.write(write);
+      if (writer == kNone || table_.is_final(write) || !facts_.happened[writer]) continue;
+      bool is_after = false;
+      for (const MicroOperation& micro : table_.micro_operations(writer)) {
+        if (micro.kind != MicroKind::kWrite || micro.key != key) continue;
+        if (is_after && facts_.place[micro.what] < facts_.place[write]) {
+          log_.add(Anomaly::kCyclicVersions, {facts_.longest_reader[key], writer}, key, write,
+                   micro.what);
+        }
+        is_after = is_after || micro.what == write;
+      }
+    }
+  }
+
+  template <class Add>
+  void each_unobserved(const Add& add) const {
+    for (TxnId txn = 0; txn < table_.size(); ++txn) {
+      for (const MicroOperation& micro : table_.micro_operations(txn)) {
+        const bool is_it = micro.kind == MicroKind::kWrite && facts_.place[micro.what] == kNone;
+        if (is_it && facts_.happened[txn] && table_.is_final(micro.what)) add(micro.key, txn);
+      }
+    }
+  }
+
+  void examine(TxnId txn) {
+    const auto all = table_.micro_operations(txn);
+    previous_.resize(all.size());
+    for (std::uint32_t at = 0; at < all.size(); ++at) {
+      Touch& touch = touches_[all[at].key];
+      if (touch.txn != txn) touch = {txn};
+      previous_[at] = std::exchange(touch.latest, at);
+      if (all[at].kind == MicroKind::kRead) examine_read(txn, at, touch);
+      if (all[at].kind != MicroKind::kWrite) continue;
+      if (touch.own == kNone && touch.read != kNone) fact_of(touch).is_replaced = true;
+      touch.own = all[at].what;
+    }
+  }
+
+  ExternalRead& fact_of(const Touch& touch) { return facts_.reads.open_row()[touch.read]; }
+
+  void examine_read(TxnId txn, std::uint32_t at, Touch& touch) {
+    const auto all = table_.micro_operations(txn);
+    const std::uint32_t key = all[at].key;
+    const Elements elements = elements_of(all[at]);
+    const bool fits = elements.data() == longest_[key].data() ||  // versions share their elements
+                      std::equal(elements.begin(), elements.end(), longest_[key].begin());
+    if (!fits) report_misfit(txn, key, elements);
+    if (!agrees_with_itself(all, at)) {
+      if (!examine_contradiction(txn, at, touch)) return;
+    } else if (touch.read != kNone) {
+      fact_of(touch).last_at = at;
+      return;
+    }
+    const Elements of_others = without_own_appends(all, at);
+    const auto length = static_cast<std::uint32_t>(of_others.size());
+    const WriteId version = length == 0 ? kNone
+                            : fits      ? facts_.versions[key][length - 1]
+                                        : table_.write_of(key, of_others.back());
+    note({txn, key, version, at, at, fits ? length : kNone, length == 0}, touch);
+  }
+
+  void note(const ExternalRead& read, Touch& touch) {
+    const TxnId source = facts_.source_of(read);
+    if (source == read.txn) return void(log_.add(Anomaly::kFutureRead, {read.txn}, read.key));
+    if (touch.read != kNone && read.length < fact_of(touch).length) {
+      const WriteId lost = facts_.versions[read.key][read.length];
+      const TxnId writer = table_.writer(lost);
+      if (writer != kNone)
+        log_.add(Anomaly::kNonMonotonicRead, {read.txn, writer}, read.key, lost, lost);
+    }
+    if (read.length != kNone)
+      touch.read = static_cast<std::uint32_t>(facts_.reads.open_row().size());
+    facts_.reads.add(read);
+    if (source != kNone && table_.is_written(read.version) && !table_.is_final(read.version)) {
+      log_.add(Anomaly::kG1b, {read.txn, source}, read.key, read.version);
     }
   }
 
   // Whether a read returns the list that the transaction read before, then its appends since.
-  bool agrees_with_itself(std::span<const MicroOperation> all, std::uint32_t i) const {
-    const auto elements = elements_of(all[i]);
-    std::size_t left = elements.size();
-    std::uint32_t at = previous_[i];
+  bool agrees_with_itself(std::span<const MicroOperation> all, std::uint32_t read) const {
+    Elements rest = elements_of(all[read]);
+    std::uint32_t at = previous_[read];
     for (; at != kNone && all[at].kind == MicroKind::kWrite; at = previous_[at]) {
-      if (left == 0 || elements[--left] != table_.write(all[at].what).value) return false;
+      if (rest.empty() || rest.back() != value_of(all[at].what)) return false;
+      rest = rest.first(rest.size() - 1);
     }
-    if (at == kNone || all[at].kind == MicroKind::kUnknownRead) return true;
-    const auto earlier = elements_of(all[at]);
-    return std::equal(earlier.begin(), earlier.end(), elements.begin(),
-                      elements.begin() + static_cast<std::ptrdiff_t>(left));
+    return at == kNone || all[at].kind == MicroKind::kUnknownRead ||
+           std::ranges::equal(elements_of(all[at]), rest);
   }
 
-  // Two transactions that read one version and both append after it: a lost update.
-  void note_replacer(TxnId txn, const MicroOperation& micro, const Touch& touch) {
-    TxnId& replacer = replacers_[orders_.first[micro.key] + micro.key + touch.external];
-    if (replacer == kNone || replacer == txn) {
-      replacer = txn;
-    } else if (log_.add(Anomaly::kLostUpdate)) {
-      log_.keep(texts_.two_reads(Anomaly::kLostUpdate, replacer, txn, micro.key));
+  Elements without_own_appends(std::span<const MicroOperation> all, std::uint32_t read) const {
+    Elements rest = elements_of(all[read]);
+    for (std::uint32_t at = previous_[read]; at != kNone && !rest.empty(); at = previous_[at]) {
+      if (all[at].kind != MicroKind::kWrite) continue;
+      if (rest.back() != value_of(all[at].what)) break;
+      rest = rest.first(rest.size() - 1);
     }
+    return rest;
   }
 
-  std::span<const Value> elements_of(const MicroOperation& read) const {
-    return read.what == kNone ? std::span<const Value>() : table_.elements(read.what);
+  // Logs a read that contradicts its transaction. True if it still shows what others appended.
+  bool examine_contradiction(TxnId txn, std::uint32_t at, const Touch& touch) {
+    const auto all = table_.micro_operations(txn);
+    const std::uint32_t key = all[at].key;
+    const Elements elements = elements_of(all[at]);
+    const bool is_future = std::ranges::any_of(all.subspan(at), [&](const MicroOperation& later) {
+      return later.kind == MicroKind::kWrite && later.key == key &&
+             std::ranges::count(elements, value_of(later.what)) > 0;
+    });
+    const bool is_own_missed =
+        touch.own != kNone && (elements.empty() || elements.back() != value_of(touch.own));
+    if (touch.own == kNone) log_.add(Anomaly::kNonRepeatableRead, {txn}, key);
+    log_.add(Anomaly::kInternal, {txn}, key);
+    if (is_future) log_.add(Anomaly::kFutureRead, {txn}, key);
+    if (is_own_missed) log_.add(Anomaly::kOwnWriteMissed, {txn}, key);
+    return !is_future && !is_own_missed;
   }
 
-  void report(Anomaly anomaly, TxnId txn, std::uint32_t key) {
-    if (log_.add(anomaly)) log_.keep(texts_.one_transaction(anomaly, txn, key));
+  void report_misfit(TxnId txn, std::uint32_t key, Elements elements) {
+    log_.add(Anomaly::kIncompatibleOrder, {txn, facts_.longest_reader[key]}, key);
+    std::vector<WriteId> seen;
+    for (const Value element : elements) seen.push_back(examine_element(txn, key, element));
+    std::ranges::sort(seen);
+    const auto twice = std::ranges::adjacent_find(seen);
+    if (twice == seen.end()) return;
+    log_.add(Anomaly::kDuplicateElements, {txn, table_.writer(*twice)}, key, *twice);
   }
 
   TransactionTable& table_;
-  ListOrders& orders_;
   FindingLog& log_;
-  TransactionTexts texts_;
-  std::size_t first_read_ = 0;           // of the current transaction, in orders.reads
+  TransactionFacts facts_;
+  std::vector<Elements> longest_;        // by key
   std::vector<Touch> touches_;           // by key
   std::vector<std::uint32_t> previous_;  // by micro-operation: the one before it on its key
-  std::vector<TxnId> replacers_;         // by version: a transaction that read it and appended
 };
 
 }  // namespace
 
-void examine_list_reads(TransactionTable& table, ListOrders& orders, FindingLog& log) {
-  ListReadExamination(table, orders, log).run();
+TransactionFacts examine_lists(TransactionTable& table, FindingLog& log) {
+  return ListReads(table, log).run();
 }
 
 }  // namespace ordeal::checkers

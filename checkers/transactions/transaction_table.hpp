@@ -38,19 +38,6 @@ struct MicroOperation {
   MicroKind kind = MicroKind::kRead;
 };
 
-// What a transaction observed of others: its first read of a key that it had not written before, or
-// a later one with another result. Its own appends are left out.
-struct ExternalRead {
-  TxnId txn = kNone;
-  std::uint32_t key = 0;
-  WriteId version = kNone;  // of a list its last element; kNone for the initial version
-  // The first and the last micro-operation with this result, counted from 1; of lists only the
-  // last, counted in reads.
-  std::uint32_t first_at = 0;
-  std::uint32_t last_at = 0;
-  std::uint32_t position = kNone;  // elements of the list; kNone if they contradict the key's order
-};
-
 // One value of a key and its writer; kNone if it was read but not written.
 struct WriteRow {
   TxnId writer = kNone;
@@ -94,6 +81,8 @@ class TransactionTable {
   std::uint32_t write_count() const { return static_cast<std::uint32_t>(writes_.size()); }
   const WriteRow& write(WriteId id) const { return writes_[id]; }
   TxnId writer(WriteId id) const { return writes_[id].writer; }
+  // Whether a transaction that did not fail wrote it.
+  bool is_written(WriteId id) const { return writer(id) != kNone && !is_failed(writer(id)); }
   // Whether it is the last write of its transaction to its key.
   bool is_final(WriteId id) const { return final_[id]; }
   // The write of this value to this key. Adds one without a writer if there is none.

@@ -6,395 +6,370 @@
 #include <utility>
 
 #include "checkers/graphs/order_solver.hpp"
-#include "checkers/transactions/member_moments.hpp"
+#include "checkers/stop.hpp"
 
 namespace ordeal::checkers {
 namespace {
 
 using Statement = OrderSolver::Statement;
-using Read = ValueFacts::Read;
 
-class ValueOrderSearch {
+// A transaction has one node, or two at which it reads and writes. Each key has a node behind
+// these, which precedes all its writers.
+class LazySearch final : public ValueOrderSearch {
  public:
-  ValueOrderSearch(const ValueFacts& facts, const OrderQuestion& question,
-                   std::span<const TxnId> part, std::span<const VersionStep> assumed,
-                   const CheckOptions& options, std::span<const TxnId> likely)
+  LazySearch(const TransactionFacts& facts, const OrderRule& rule, std::span<const Edge> versions,
+             const std::vector<TxnId>& likely)
       : facts_(facts),
-        question_(question),
-        assumed_(assumed),
-        options_(options),
-        moments_(facts, question, part),
-        solver_(moments_.line_of(likely)) {}
+        table_(facts.table),
+        rule_(rule),
+        is_parallel_(rule.moments == Moments::kParallel),
+        moments_(rule.has_two_moments() ? 2 : 1),
+        solver_(line_of(likely)) {
+    begin(versions);
+  }
 
-  ValueOrder run() {
-    ValueOrder outcome;
-    const bool may_be = begin();
-    while (may_be && play()) {
-      outcome.is_memory_used_up = solver_.bytes() > options_.memory_max;
-      const bool is_over = outcome.is_memory_used_up || stop_.is_over() ||
-                           solver_.steps() + played_ > options_.steps_max;
-      if (is_over) return outcome;
+  ValueOrder resume(const CheckOptions& options) override {
+    while (!solver_.is_contradictory()) {
+      if (solver_.bytes() > options.memory_max) return {Verdict::kUnknown, BudgetKind::kMemory};
+      if (is_stopped() || solver_.steps() + played_ > options.steps_max) return {};
+      play();
       is_right_ = overlapping_.empty();
-      for (const auto& [first, second] : overlapping_) part_writers(first, second);
-      for (const Read* read : wrong_) explain(*read);
-      if (!is_right_) continue;
-      outcome.verdict = Verdict::kValid;
-      for (const NodeId node : solver_.line()) {
-        if (!moments_.is_of_key(node)) outcome.order.push_back(moments_.txn_of(node));
-      }
-      return outcome;
+      for (const auto& [first, second] : overlapping_) separate_writers(first, second);
+      for (const ExternalRead* read : wrong_) explain(*read);
+      if (is_right_)
+        return {Verdict::kValid, BudgetKind::kNothing, transactions_of(solver_.line())};
     }
-    outcome.verdict = Verdict::kInvalid;
-    outcome.core = core();
-    return outcome;
+    std::vector<TxnId> core = transactions_of(solver_.core());
+    core.erase(std::unique(core.begin(), core.end()), core.end());
+    return {Verdict::kInvalid, BudgetKind::kNothing, std::move(core)};
   }
 
  private:
   static constexpr Statement kNothing = ~Statement{0};
 
-  NodeId reading(TxnId txn) const { return moments_.reading(txn); }
-  NodeId writing(TxnId txn) const { return moments_.writing(txn); }
+  NodeId reading(TxnId txn) const { return moments_ * txn; }
+  NodeId writing(TxnId txn) const { return moments_ * txn + moments_ - 1; }
+  // Earlier writers of the transaction's keys must have written before this node.
+  NodeId beginning_to_write(TxnId txn) const {
+    return rule_.moments == Moments::kPrefix ? writing(txn) : reading(txn);
+  }
+  NodeId before_key(std::uint32_t key) const { return moments_ * table_.size() + key; }
+  // The transaction of a node; kNone for a key, or if it did not happen.
+  TxnId txn_of(NodeId node) const {
+    return node < before_key(0) && facts_.happened[node / moments_] ? node / moments_ : kNone;
+  }
 
-  // States what is known. False if that is contradictory, or a transaction contradicts itself.
-  bool begin() {
-    for (const ValueFacts::Contradiction& contradiction : facts_.contradictions()) {
-      if (moments_.has(contradiction.txn)) alone_ = contradiction.txn;
+  std::vector<TxnId> transactions_of(const std::vector<NodeId>& nodes) const {
+    std::vector<TxnId> transactions;
+    for (const NodeId node : nodes) {
+      if (txn_of(node) != kNone) transactions.push_back(txn_of(node));
     }
-    if (alone_ != kNone) return false;
-    know_processes();
-    know_reads();
-    if (question_.realtime) {
-      for (const auto& [first, second] : steps_of_time(facts_.table(), moments_.members())) {
-        solver_.know(writing(first), reading(second));
+    return transactions;
+  }
+
+  // The nodes of these transactions in this order, each key's node ahead of its first writer.
+  std::vector<NodeId> line_of(const std::vector<TxnId>& order) const {
+    std::vector<NodeId> line;
+    std::vector<bool> is_placed(before_key(table_.key_count()));
+    const auto place = [&](NodeId node) {
+      if (!is_placed[node]) line.push_back(node);
+      is_placed[node] = true;
+    };
+    for (const TxnId txn : order) {
+      for (const FinalWrite& write : facts_.writes[txn]) place(before_key(write.key));
+      place(reading(txn));
+      place(writing(txn));
+    }
+    for (NodeId node = 0; node < is_placed.size(); ++node) place(node);
+    return line;
+  }
+
+  // States what is known.
+  void begin(std::span<const Edge> versions) {
+    std::vector<TxnId> members;
+    std::vector<TxnId> latest(table_.history().process_count(), kNone);
+    for (TxnId txn = 0; txn < table_.size(); ++txn) {
+      if (!facts_.happened[txn]) continue;
+      members.push_back(txn);
+      if (moments_ == 2) solver_.know(reading(txn), writing(txn));
+      const TxnId earlier =
+          std::exchange(latest[static_cast<std::size_t>(table_.process(txn))], txn);
+      if (rule_.sessions && earlier != kNone) solver_.know(writing(earlier), reading(txn));
+    }
+    const std::vector<const ExternalRead*> open = know_reads();
+    if (rule_.realtime) {
+      for (const auto& [first, second] : real_time_pairs(table_, members)) {
+        solver_.know(writing(members[first]), reading(members[second]));
       }
     }
-    for (const VersionStep& step : assumed_) {
-      const bool is_here = moments_.has(step.from) && moments_.has(step.to);
-      if (is_here) solver_.know(writing(step.from), moments_.beginning_to_write(step.to));
+    for (const Edge& edge : versions) {
+      solver_.know(writing(edge.from), beginning_to_write(edge.arrow.to()));
     }
-    if (!question_.parallel) know_keys();
-    return solver_.begin() && std::ranges::all_of(open_, [&](const Read* read) {
-             return choose_among(*read, sources_of(*read));
-           });
+    solver_.begin();
+    for (const ExternalRead* read : open) choose_source(*read);
   }
 
-  void know_processes() {
-    if (question_.snapshots) {
-      for (const TxnId txn : moments_.members()) solver_.know(reading(txn), writing(txn));
-    }
-    if (!question_.sessions) return;
-    const TransactionTable& table = facts_.table();
-    std::vector<TxnId> latest(table.history().process_count(), kNone);
-    for (const TxnId txn : moments_.members()) {
-      TxnId& earlier = latest[static_cast<std::size_t>(table.process(txn))];
-      if (earlier != kNone) solver_.know(writing(earlier), reading(txn));
-      earlier = txn;
-    }
-  }
-
-  // The first write to a key matters only if a read may have observed the initial version.
-  void know_keys() {
-    std::vector<bool> is_asked(facts_.table().key_count());
-    for (const TxnId txn : moments_.members()) {
-      for (const Read& read : facts_.reads_of(txn)) {
-        if (read.may_be_initial) is_asked[read.key] = true;
-      }
-    }
-    for (const TxnId txn : moments_.members()) {
-      for (const auto& write : facts_.writes_of(txn)) {
-        if (is_asked[write.key]) solver_.know(moments_.before_key(write.key), writing(txn));
-      }
-    }
-  }
-
-  // Whether the read is a constraint. It is none if a transaction outside the part may have written
-  // the value, nor if no transaction can have: that is an anomaly by itself, or the writer was left
-  // out of the history.
-  bool says_something(const Read& read) const {
-    bool has_source = read.may_be_initial;
-    for (const TxnId writer : facts_.writers_of_value(read)) {
-      if (writer == read.txn) continue;
-      if (!moments_.has(writer)) return false;
-      has_source = true;
-    }
-    return has_source;
-  }
-
-  std::vector<TxnId> sources_of(const Read& read) const {
+  // The transactions that the read may have observed; kNone stands for the initial version.
+  std::vector<TxnId> sources_of(const ExternalRead& read) const {
     std::vector<TxnId> sources;
-    for (const TxnId writer : facts_.writers_of_value(read)) {
+    for (const TxnId writer : facts_.sources_of(read)) {
       if (writer != read.txn) sources.push_back(writer);
     }
     if (read.may_be_initial) sources.push_back(kNone);
     return sources;
   }
 
-  void know_reads() {
-    for (const TxnId txn : moments_.members()) {
-      for (const Read& read : facts_.reads_of(txn)) {
-        if (!says_something(read)) continue;
-        const std::vector<TxnId> sources = sources_of(read);
-        if (sources.size() > 1) {
-          open_.push_back(&read);
-        } else if (sources[0] == kNone) {
-          know_initial(read);
-        } else {
-          solver_.know(writing(sources[0]), reading(txn));
-        }
-      }
+  // Returns the reads with several sources.
+  std::vector<const ExternalRead*> know_reads() {
+    std::vector<const ExternalRead*> open;
+    std::vector<bool> is_read_at_first(table_.key_count());
+    for (const ExternalRead& read : facts_.reads.all()) {
+      const std::vector<TxnId> sources = sources_of(read);
+      if (sources.size() > 1) open.push_back(&read);
+      if (read.may_be_initial && !is_parallel_) is_read_at_first[read.key] = true;
+      if (sources.size() != 1) continue;
+      sources[0] == kNone ? know_initial(read)
+                          : solver_.know(writing(sources[0]), reading(read.txn));
     }
+    for (std::uint32_t key = 0; key < table_.key_count(); ++key) {
+      if (!is_read_at_first[key]) continue;
+      for (const TxnId writer : facts_.writers[key]) solver_.know(before_key(key), writing(writer));
+    }
+    return open;
   }
 
   // A reader of the initial version precedes all writers, one by one if it writes at the same node.
-  void know_initial(const Read& read) {
-    const NodeId reader = reading(read.txn);
-    const std::span<const TxnId> writers = facts_.writers_of(read.key);
-    if (writers.empty() || question_.parallel) return;
-    const bool is_writer =
-        reader == writing(read.txn) && std::binary_search(writers.begin(), writers.end(), read.txn);
-    if (!is_writer) return solver_.know(reader, moments_.before_key(read.key));
-    for (const TxnId other : writers) {
-      if (other != read.txn && moments_.has(other)) solver_.know(reader, writing(other));
+  void know_initial(const ExternalRead& read) {
+    if (facts_.writers[read.key].empty() || is_parallel_) return;
+    if (moments_ == 2 || facts_.final_write(read.txn, read.key) == kNone) {
+      return solver_.know(reading(read.txn), before_key(read.key));
+    }
+    for (const TxnId other : facts_.writers[read.key]) {
+      if (other != read.txn) solver_.know(reading(read.txn), writing(other));
     }
   }
 
-  bool choose_among(const Read& read, const std::vector<TxnId>& sources) {
-    std::vector<Statement> some;
+  // Requires that the read observed one of its sources, which then precedes it.
+  void choose_source(const ExternalRead& read) {
+    const std::vector<TxnId> sources = sources_of(read);
+    std::vector<Statement>& choices = choices_[facts_.reads.index_of(read)];
     for (const TxnId source : sources) {
-      some.push_back(solver_.choice(
-          reading(read.txn), source == kNone ? moments_.before_key(read.key) : writing(source)));
+      const NodeId node = source == kNone ? before_key(read.key) : writing(source);
+      choices.push_back(solver_.choice(reading(read.txn), node));
     }
-    for (std::size_t i = 0; i < sources.size(); ++i) {
-      if (sources[i] == kNone) continue;
-      solver_.require(
-          {OrderSolver::negation(some[i]), solver_.before(writing(sources[i]), reading(read.txn))});
+    for (std::size_t i = 0; i < sources.size() && sources[i] != kNone; ++i) {
+      solver_.require({OrderSolver::negation(choices[i]),
+                       solver_.before(writing(sources[i]), reading(read.txn))});
     }
-    choices_[facts_.number_of(read)] = some;
-    return solver_.require(std::move(some));
+    solver_.require(choices);
   }
 
-  // Replays the current order and notes what is wrong with it. False if there is no order.
-  bool play() {
-    if (solver_.is_contradictory()) return false;
+  // Replays the current order, and notes what is wrong with it.
+  void play() {
     wrong_.clear();
     overlapping_.clear();
-    latest_.assign(facts_.table().key_count(), nullptr);
-    next_writer_.assign(question_.parallel ? facts_.write_count() : 0, kNone);
-    holder_.assign(facts_.table().key_count(), kNone);
+    latest_.assign(table_.key_count(), nullptr);
+    next_writer_.assign(is_parallel_ ? facts_.writes.all().size() : 0, kNone);
+    holder_.assign(table_.key_count(), kNone);
     for (const NodeId node : solver_.line()) {
-      if (moments_.is_of_key(node)) continue;
-      const TxnId txn = moments_.txn_of(node);
-      if (moments_.is_reading(node)) read(txn);
-      for (const ValueFacts::Write& write : facts_.writes_of(txn)) {
+      const TxnId txn = txn_of(node);
+      if (txn == kNone) continue;
+      if (node == reading(txn)) play_reads(txn);
+      for (const FinalWrite& write : facts_.writes[txn]) {
         ++played_;
-        if (is_exclusive()) hold(write.key, txn, moments_.is_writing(node));
-        if (!moments_.is_writing(node)) continue;
-        const ValueFacts::Write* before = std::exchange(latest_[write.key], &write);
-        if (question_.parallel && before != nullptr) next_writer_[facts_.number_of(*before)] = txn;
+        if (rule_.moments == Moments::kSnapshots) hold(write.key, txn, node == writing(txn));
+        if (node != writing(txn)) continue;
+        const FinalWrite* before = std::exchange(latest_[write.key], &write);
+        if (is_parallel_ && before != nullptr) next_writer_[facts_.writes.index_of(*before)] = txn;
       }
     }
-    return true;
   }
 
-  void read(TxnId txn) {
-    for (const Read& read : facts_.reads_of(txn)) {
+  void play_reads(TxnId txn) {
+    for (const ExternalRead& read : facts_.reads[txn]) {
       ++played_;
-      const ValueFacts::Write* latest = latest_[read.key];
-      const bool is_seen = read.sees(latest == nullptr ? kNone : latest->write);
+      const FinalWrite* latest = latest_[read.key];
+      const bool is_seen = read.sees(latest == nullptr ? kNone : latest->version);
       // With parallel snapshots the reader depends on the writer, so it matters which one it was.
-      const bool is_open = question_.parallel && choices_.contains(facts_.number_of(read));
-      if ((!is_seen || is_open) && says_something(read)) wrong_.push_back(&read);
+      const bool is_open = is_parallel_ && choices_.contains(facts_.reads.index_of(read));
+      if (!is_seen || is_open) wrong_.push_back(&read);
     }
   }
 
-  // Whether the first of two writers of a key must write before the second reads.
-  bool is_exclusive() const { return question_.snapshots && !question_.lost_updates; }
+  // With snapshots a writer holds its keys from its read to its write.
   void hold(std::uint32_t key, TxnId txn, bool is_over) {
     TxnId& holder = holder_[key];
-    if (is_over) {
-      if (holder == txn) holder = kNone;
-    } else {
-      if (holder != kNone) overlapping_.emplace_back(holder, txn);
-      holder = txn;
-    }
+    if (!is_over && holder != kNone) overlapping_.emplace_back(holder, txn);
+    if (!is_over || holder == txn) holder = is_over ? kNone : txn;
   }
 
   // Requires one of these orders, or `unless`, and supposes the one that changes the line least.
   // `known`: the ends of the known edges from which the requirement follows.
-  void keep_one(const std::vector<Statement>& some, Statement unless, std::vector<NodeId> known) {
+  void keep_one(const std::vector<Statement>& orders, Statement unless,
+                std::vector<NodeId> known = {}) {
     is_right_ = false;
-    std::vector<Statement> all = some;
+    std::vector<Statement> all = orders;
     if (unless != kNothing) all.push_back(unless);
     if (!solver_.require(all, std::move(known))) return;
-    if (std::ranges::any_of(all, [&](Statement one) { return solver_.holds(one); })) return;
-    const auto shortest = std::ranges::min_element(some, {}, [&](Statement one) {
-      constexpr std::int64_t kNever = std::int64_t{1} << 40;
-      return solver_.is_open(one) ? solver_.detour(one) : kNever;
+    if (std::ranges::any_of(all, [&](Statement each) { return solver_.holds(each); })) return;
+    const auto shortest = std::ranges::min_element(orders, {}, [&](Statement order) {
+      constexpr std::int64_t kFar = std::int64_t{1} << 40;
+      return solver_.is_open(order) ? solver_.detour(order) : kFar;
     });
-    if (shortest != some.end()) solver_.suppose(*shortest);
+    if (shortest != orders.end()) solver_.suppose(*shortest);
   }
 
-  void part_writers(TxnId first, TxnId second) {
-    const bool are_apart = solver_.place(writing(first)) < solver_.place(reading(second)) ||
-                           solver_.place(writing(second)) < solver_.place(reading(first));
-    if (are_apart) return;
-    keep_one({solver_.before(writing(first), reading(second)),
-              solver_.before(writing(second), reading(first))},
-             kNothing, {});
+  bool is_before(NodeId first, NodeId second) const {
+    return solver_.place(first) < solver_.place(second);
   }
 
-  // The writer that the read is taken to have observed. Supposes the nearest if there is none.
-  std::optional<std::size_t> supposed_source(const Read& read, const std::vector<TxnId>& sources,
+  void separate_writers(TxnId a, TxnId b) {
+    if (is_before(writing(a), reading(b)) || is_before(writing(b), reading(a))) return;
+    keep_one({solver_.before(writing(a), reading(b)), solver_.before(writing(b), reading(a))},
+             kNothing);
+  }
+
+  // The source that the read is taken to have observed. Supposes the nearest if there is none.
+  std::optional<std::size_t> supposed_source(const ExternalRead& read,
+                                             const std::vector<TxnId>& sources,
                                              const std::vector<Statement>& choices) {
-    std::size_t nearest = sources.size();
+    constexpr std::int64_t kDetour = 4;  // a later writer would have to be moved
+    std::optional<std::size_t> nearest;
     std::int64_t least = 0;
     const std::int64_t here = solver_.place(reading(read.txn));
     for (std::size_t i = 0; i < sources.size(); ++i) {
       if (solver_.holds(choices[i])) return i;
-      if (!solver_.is_open(choices[i])) continue;
-      constexpr std::int64_t kDetour = 4;  // a later writer would have to be moved
-      const std::int64_t there =
-          sources[i] == kNone ? 0 : std::int64_t{solver_.place(writing(sources[i]))};
-      const std::int64_t way = there < here ? here - there : kDetour * (there - here);
-      if (nearest < sources.size() && way >= least) continue;
+      const std::int64_t there = sources[i] == kNone ? 0 : solver_.place(writing(sources[i]));
+      const std::int64_t distance = there < here ? here - there : kDetour * (there - here);
+      if (!solver_.is_open(choices[i]) || (nearest && distance >= least)) continue;
       nearest = i;
-      least = way;
+      least = distance;
     }
     is_right_ = false;
-    if (nearest == sources.size()) return std::nullopt;
-    solver_.suppose(choices[nearest]);
-    if (!solver_.holds(choices[nearest])) return std::nullopt;
-    return nearest;
+    if (nearest) solver_.suppose(choices[*nearest]);
+    return nearest && solver_.holds(choices[*nearest]) ? nearest : std::nullopt;
   }
 
   // An unexplained read requires that any other writer comes before its source or after the read.
-  void explain(const Read& read) {
+  void explain(const ExternalRead& read) {
     const std::vector<TxnId> sources = sources_of(read);
+    if (sources.empty()) return;
     TxnId source = sources.front();
     Statement unless = kNothing;
     if (sources.size() > 1) {
-      const std::vector<Statement>& choices = choices_.at(facts_.number_of(read));
+      const std::vector<Statement>& choices = choices_.at(facts_.reads.index_of(read));
       const auto supposed = supposed_source(read, sources, choices);
       if (!supposed) return;
       source = sources[*supposed];
       unless = OrderSolver::negation(choices[*supposed]);
     }
-    if (question_.parallel) return keep_from_knowing(read, source, unless);
+    if (is_parallel_) return keep_independent(read, source, unless);
     is_right_ = false;
     const NodeId reader = reading(read.txn);
-    for (const TxnId other : facts_.writers_of(read.key)) {
-      if (other == read.txn || other == source || !moments_.has(other)) continue;
+    for (const TxnId other : facts_.writers[read.key]) {
       if (solver_.is_contradictory() || (unless != kNothing && solver_.holds(unless))) return;
-      if (solver_.place(writing(other)) > solver_.place(reader)) continue;
+      if (other == read.txn || !is_before(writing(other), reader)) continue;
       if (source == kNone) {
-        keep_one({solver_.before(reader, writing(other))}, unless, {});
-      } else if (solver_.place(writing(other)) > solver_.place(writing(source))) {
-        keep_one({solver_.before(writing(other), moments_.beginning_to_write(source)),
+        keep_one({solver_.before(reader, writing(other))}, unless);
+      } else if (is_before(writing(source), writing(other))) {
+        keep_one({solver_.before(writing(other), beginning_to_write(source)),
                   solver_.before(reader, writing(other))},
-                 unless, {});
+                 unless);
       }
     }
   }
 
-  // With parallel snapshots, the reader of a version must not depend on the writer of the next one,
-  // but may come after it.
-  void keep_from_knowing(const Read& read, TxnId source, Statement unless) {
+  // With parallel snapshots a node is a transaction. The reader of a version must not depend on the
+  // writer of the next one, but may come after it.
+  void keep_independent(const ExternalRead& read, TxnId source, Statement unless) {
     TxnId next = kNone;
-    for (const TxnId other : facts_.writers_of(read.key)) {
-      if (other == read.txn || other == source || !moments_.has(other)) continue;
-      const std::uint32_t place = solver_.place(writing(other));
-      const bool is_later = source == kNone || place > solver_.place(writing(source));
-      if (is_later && (next == kNone || place < solver_.place(writing(next)))) next = other;
+    for (const TxnId other : facts_.writers[read.key]) {
+      const bool is_later = other != read.txn && (source == kNone || is_before(source, other));
+      if (is_later && (next == kNone || is_before(other, next))) next = other;
     }
-    if (next == kNone) return;
-    std::vector<NodeId> way;
-    std::vector<Statement> some;
-    if (!find_way_of_knowing(writing(next), reading(read.txn), way, some)) return;
-    if (source != kNone) some.push_back(solver_.before(writing(next), writing(source)));
-    keep_one(some, unless, std::move(way));
+    if (next == kNone || !is_before(next, read.txn)) return;
+    const auto came_from = dependents_of(next, read.txn);
+    if (!came_from.contains(read.txn)) return;
+    std::vector<NodeId> path = {read.txn};
+    std::vector<Statement> breaks;  // one of them must hold
+    while (path.back() != next) {
+      const auto [before, because] = came_from.at(path.back());
+      if (because == kWroteOver) breaks.push_back(solver_.before(path.back(), before));
+      if (because < kWroteOver) breaks.push_back(OrderSolver::negation(because));
+      path.push_back(before);
+    }
+    if (source != kNone) breaks.push_back(solver_.before(next, source));
+    keep_one(breaks, unless, std::move(path));
   }
 
-  // Finds a path by which `to` depends on `from`; a writer depends on the one that it overwrites.
-  // Returns the nodes of the path, and the statements of which one must hold to break it.
-  bool find_way_of_knowing(NodeId from, NodeId to, std::vector<NodeId>& way,
-                           std::vector<Statement>& breaks) {
-    constexpr Statement kWroteOver = OrderSolver::kKnown - 1;
-    if (solver_.place(from) > solver_.place(to)) return false;
+  // The transactions up to `last` that depend on `first`, each with the edge that leads to it. A
+  // writer depends on the one that it overwrites.
+  static constexpr Statement kWroteOver = OrderSolver::kKnown - 1;
+  std::unordered_map<NodeId, OrderSolver::Neighbour> dependents_of(TxnId first, TxnId last) {
     std::unordered_map<NodeId, OrderSolver::Neighbour> came_from;  // only looked up
-    std::vector<NodeId> reached = {from};
-    const auto reach = [&](NodeId node, OrderSolver::Neighbour before) {
-      ++played_;
-      if (solver_.place(node) > solver_.place(to)) return;
-      if (came_from.emplace(node, before).second) reached.push_back(node);
-    };
-    for (std::size_t i = 0; i < reached.size() && !came_from.contains(to); ++i) {
+    std::vector<NodeId> reached = {first};
+    for (std::size_t i = 0; i < reached.size() && !came_from.contains(last); ++i) {
       const NodeId node = reached[i];
-      solver_.each_after(node, [&](const OrderSolver::Neighbour& next) {
-        reach(next.node, {node, next.because});
-      });
-      for (const ValueFacts::Write& write : facts_.writes_of(moments_.txn_of(node))) {
-        const TxnId next = next_writer_[facts_.number_of(write)];
-        if (next != kNone) reach(writing(next), {node, kWroteOver});
+      const auto reach = [&](const OrderSolver::Neighbour& next) {
+        ++played_;
+        if (is_before(last, next.node)) return;
+        if (came_from.try_emplace(next.node, OrderSolver::Neighbour{node, next.because}).second) {
+          reached.push_back(next.node);
+        }
+      };
+      solver_.each_after(node, reach);
+      for (const FinalWrite& write : facts_.writes[node]) {
+        const TxnId next = next_writer_[facts_.writes.index_of(write)];
+        if (next != kNone) reach({next, kWroteOver});
       }
     }
-    if (!came_from.contains(to)) return false;
-    for (NodeId node = to; node != from;) {
-      const auto [before, because] = came_from.at(node);
-      way.push_back(node);
-      if (because == kWroteOver) {
-        breaks.push_back(solver_.before(node, before));
-      } else if (because != OrderSolver::kKnown) {
-        breaks.push_back(OrderSolver::negation(because));
-      }
-      node = before;
-    }
-    way.push_back(from);
-    return true;
+    return came_from;
   }
 
-  std::vector<TxnId> core() const {
-    if (alone_ != kNone) return {alone_};
-    std::vector<TxnId> core;
-    for (const NodeId node : solver_.core()) {
-      if (!moments_.is_of_key(node)) core.push_back(moments_.txn_of(node));
-    }
-    core.erase(std::unique(core.begin(), core.end()), core.end());
-    return core;
-  }
-
-  const ValueFacts& facts_;
-  OrderQuestion question_;
-  std::span<const VersionStep> assumed_;
-  const CheckOptions& options_;
-  MemberMoments moments_;
+  const TransactionFacts& facts_;
+  const TransactionTable& table_;
+  OrderRule rule_;
+  bool is_parallel_;
+  std::uint32_t moments_;  // nodes of a transaction
   OrderSolver solver_;
-  std::vector<const Read*> open_;  // reads with several possible writers
-  // By number of a read in open_: a statement for each of sources_of(). Only looked up.
-  std::unordered_map<std::size_t, std::vector<Statement>> choices_;  // only looked up
-  TxnId alone_ = kNone;                           // a transaction that contradicts itself
-  std::vector<const ValueFacts::Write*> latest_;  // by key: the latest write in the replay
-  std::vector<TxnId> next_writer_;  // by write: the next writer of its key in the line
-  bool is_right_ = false;           // nothing wrong was found in the line so far
-  std::vector<TxnId> holder_;       // by key: a writer between its read and its write
-  std::vector<const Read*> wrong_;  // reads that the line does not explain
+  // By index of a read with several sources: a statement for each of sources_of(). Only looked up.
+  std::unordered_map<std::uint32_t, std::vector<Statement>> choices_;
+  // What the latest replay found.
+  std::vector<const FinalWrite*> latest_;             // by key
+  std::vector<TxnId> next_writer_;                    // by index of a write: the next of its key
+  std::vector<TxnId> holder_;                         // by key
+  std::vector<const ExternalRead*> wrong_;            // reads that the line does not explain
   std::vector<std::pair<TxnId, TxnId>> overlapping_;  // writers of one key
-  StopPoll stop_;
+  bool is_right_ = false;                             // nothing had to be changed so far
   std::uint64_t played_ = 0;
 };
 
 }  // namespace
 
-ValueOrder find_value_order(const ValueFacts& facts, const OrderQuestion& question,
-                            std::span<const TxnId> part, std::span<const VersionStep> assumed,
-                            const CheckOptions& options) {
-  if (part.size() > options.steps_max) return {};  // a single replay needs as many steps
-  const bool is_whole = part.size() == facts.transactions().size();
-  std::vector<TxnId> likely = likely_order(facts, part);
-  if (is_whole && facts.contradictions().empty() &&
-      is_explained(facts, question, assumed, likely)) {
-    return {Verdict::kValid, false, std::move(likely), {}};
+std::unique_ptr<ValueOrderSearch> search_value_order(const TransactionFacts& facts,
+                                                     const OrderRule& rule,
+                                                     std::span<const Edge> versions,
+                                                     const std::vector<TxnId>& likely) {
+  return std::make_unique<LazySearch>(facts, rule, versions, likely);
+}
+
+bool is_serial(const TransactionFacts& facts, const OrderRule& rule, std::span<const Edge> versions,
+               const std::vector<TxnId>& likely) {
+  const TransactionTable& table = facts.table;
+  std::vector<std::uint32_t> place(table.size());
+  std::vector<WriteId> latest(table.key_count(), kNone);
+  EventNumber latest_begin = 0;
+  for (std::uint32_t at = 0; at < likely.size(); ++at) {
+    const TxnId txn = likely[at];
+    place[txn] = at;
+    if (rule.realtime && table.is_ok(txn) && table.completed(txn) < latest_begin) return false;
+    latest_begin = std::max(latest_begin, table.invoked(txn));
+    const auto is_explained = [&](const ExternalRead& read) { return read.sees(latest[read.key]); };
+    if (!std::ranges::all_of(facts.reads[txn], is_explained)) return false;
+    for (const FinalWrite& write : facts.writes[txn]) latest[write.key] = write.version;
   }
-  return ValueOrderSearch(facts, question, part, assumed, options, likely).run();
+  return std::ranges::all_of(
+      versions, [&](const Edge& edge) { return place[edge.from] < place[edge.arrow.to()]; });
 }
 
 }  // namespace ordeal::checkers

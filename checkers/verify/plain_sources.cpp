@@ -101,7 +101,8 @@ std::optional<OperationId> PlainSteps::source(OperationId reader, const PlainSte
 
 bool PlainSteps::is_initial(const PlainStep& read) const {
   const bool is_nothing = read.value.is_nil() || read.value == initial_of(read.key);
-  return is_nothing && writers(read.key, read.value).empty();
+  return is_nothing && std::ranges::all_of(writers(read.key, read.value),
+                                           [&](OperationId id) { return never_happened(id); });
 }
 
 }  // namespace ordeal::checkers

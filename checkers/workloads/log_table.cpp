@@ -4,8 +4,8 @@
 #include <tuple>
 
 #include "checkers/graphs/components.hpp"
+#include "checkers/graphs/order_edges.hpp"
 #include "checkers/graphs/shortest_path.hpp"
-#include "checkers/transactions/dependency_graph.hpp"
 
 namespace ordeal::checkers {
 namespace {
@@ -34,8 +34,8 @@ std::string called(const History& history, OperationId id) {
 }
 
 // The poll that explains a step; null if something else does.
-const LogEntry* poll_between(const LogTable& table, const CycleStep& step) {
-  if (step.kind != EdgeKind::kWr) return nullptr;
+const LogEntry* poll_between(const LogTable& table, const DependencyStep& step) {
+  if (step.kind != Dependency::kWr) return nullptr;
   for (const LogEntry& poll : table.of(step.to).polls) {
     const LogTable::Sender* sender = table.sender_of(poll);
     if (sender != nullptr && sender->id == step.from) return &poll;
@@ -43,18 +43,18 @@ const LogEntry* poll_between(const LogTable& table, const CycleStep& step) {
   return nullptr;
 }
 
-void tell(const History& history, const LogTable& table, const CycleStep& step, LogCycle& cycle) {
+void tell(const History& history, const LogTable& table, const DependencyStep& step,
+          LogCycle& cycle) {
   const std::string from = called(history, step.from);
   const std::string to = called(history, step.to);
   const LogEntry* poll = poll_between(table, step);
   const std::string key = poll == nullptr ? std::string() : history.values().plain(poll->key);
   cycle.operations.push_back(step.from);
-  cycle.steps.push_back(
-      {cycle.reasons.size(), {step.from, step.to, static_cast<Dependency>(step.kind)}, key});
+  cycle.steps.push_back({cycle.reasons.size(), step, key});
   if (poll != nullptr) {
     cycle.reasons.push_back(from + " sent " + history.value_text(poll->value) + " to " + key +
                             ", and " + to + " polled it.");
-  } else if (step.kind == EdgeKind::kProcess) {
+  } else if (step.kind == Dependency::kProcess) {
     cycle.reasons.push_back(from + " came before " + to + ", in the order of its process.");
   } else {
     cycle.reasons.push_back(from + " was over before " + to + " began.");
@@ -215,22 +215,13 @@ std::vector<LogEntry>::const_iterator LogTable::first_from(Value key, LogOffset 
 std::pair<LogCycle, std::uint64_t> cycle_of_logs(const History& history, const LogTable& table) {
   const auto count = static_cast<NodeId>(history.operations().size());
   const Digraph graph = graph_of(history, table);
-  constexpr EdgeKinds kAll =
-      bit(EdgeKind::kWr) | bit(EdgeKind::kProcess) | bit(EdgeKind::kRealtime);
   std::pair<LogCycle, std::uint64_t> found;
   for (const Subgraph& part : cyclic_parts(graph)) {
     if (found.second++ > 0) continue;
-    for (NodeId node = 0; node < part.graph.size() && found.first.operations.empty(); ++node) {
-      for (const Arrow arrow : part.graph.from(node)) {
-        if (arrow.kind() != EdgeKind::kWr) continue;
-        std::vector<PathStep> cycle = {{node, arrow.to(), EdgeKind::kWr}};
-        const auto back = shortest_path(part.graph, arrow.to(), node, {kAll, false});
-        cycle.insert(cycle.end(), back.begin(), back.end());
-        for (const CycleStep& step : steps_between_transactions(cycle, part.original, count)) {
-          tell(history, table, step, found.first);
-        }
-        break;
-      }
+    const auto polls = edges_on_cycles(part.graph, kAllEdges, bit(EdgeKind::kWr));
+    const auto cycle = shortest_cycle(part.graph, polls, {kAllEdges, 0});
+    for (const DependencyStep& step : steps_between_operations(cycle, part.original, count)) {
+      tell(history, table, step, found.first);
     }
   }
   return found;

@@ -1,0 +1,37 @@
+#include "checkers/graphs/order_edges.hpp"
+
+#include <functional>
+#include <queue>
+
+namespace ordeal::checkers {
+
+NodeId add_order_edges(const History& history, const std::vector<bool>& happened,
+                       std::vector<Edge>& edges) {
+  using Running = std::pair<EventNumber, OperationId>;  // with the event of its completion
+  std::priority_queue<Running, std::vector<Running>, std::greater<>> running;
+  std::vector<OperationId> latest(history.process_count(), kNoNode);
+  auto node_count = static_cast<NodeId>(history.operations().size());
+  NodeId moment = kNoNode;  // the latest
+  for (OperationId id = 0; id < history.operations().size(); ++id) {
+    if (!happened[id]) continue;
+    const Operation& operation = history.operation(id);
+    const auto is_one_over = [&] {
+      return !running.empty() && running.top().first < operation.invoke_event;
+    };
+    if (is_one_over()) {
+      if (moment != kNoNode) edges.push_back({moment, Arrow(node_count, EdgeKind::kRealtime)});
+      moment = node_count++;
+    }
+    for (; is_one_over(); running.pop()) {
+      edges.push_back({running.top().second, Arrow(moment, EdgeKind::kRealtime)});
+    }
+    OperationId& previous = latest[static_cast<std::size_t>(operation.process)];
+    if (previous != kNoNode) edges.push_back({previous, Arrow(id, EdgeKind::kProcess)});
+    previous = id;
+    if (moment != kNoNode) edges.push_back({moment, Arrow(id, EdgeKind::kRealtime)});
+    if (operation.is_ok() && history.has_real_time()) running.emplace(operation.complete_event, id);
+  }
+  return node_count;
+}
+
+}  // namespace ordeal::checkers

@@ -1,0 +1,127 @@
+#include <algorithm>
+#include <tuple>
+
+#include "checkers/graphs/components.hpp"
+#include "checkers/graphs/shortest_path.hpp"
+#include "checkers/transactions/facts.hpp"
+
+namespace ordeal::checkers {
+namespace {
+
+// A transaction's access to a key: the writers of the version that it met first and of the one that
+// it left; kNone for the initial version.
+struct Access {
+  TxnId txn = kNone;
+  TxnId first = kNone;
+  TxnId last = kNone;
+};
+
+// Orders the versions of one key.
+class KeyOrder {
+ public:
+  KeyOrder(const TransactionFacts& facts, std::uint32_t key, FindingLog& log)
+      : facts_(facts), key_(key), log_(log) {}
+
+  // Requires: ascending transactions.
+  void meet(const Access& access) {
+    if (!accesses_.empty() && accesses_.back().txn == access.txn) {
+      accesses_.back().last = access.last;
+    } else {
+      accesses_.push_back(access);
+    }
+  }
+
+  // Orders each access after the previous one of its process.
+  void follow_processes() {
+    std::vector<Access> sorted = accesses_;
+    const auto process_of = [&](const Access& access) { return facts_.table.process(access.txn); };
+    std::ranges::stable_sort(sorted, {}, process_of);
+    for (std::size_t i = 1; i < sorted.size(); ++i) {
+      if (process_of(sorted[i - 1]) == process_of(sorted[i])) add(sorted[i - 1], sorted[i]);
+    }
+  }
+
+  // Orders each access after the latest ones that completed before it began.
+  void follow_real_time() {
+    std::vector<TxnId> transactions;
+    for (const Access& access : accesses_) transactions.push_back(access.txn);
+    for (const auto& [before, after] : real_time_pairs(facts_.table, transactions)) {
+      add(accesses_[before], accesses_[after]);
+    }
+  }
+
+  // Logs a cycle of versions, if there is one. `writes_follow_reads`: a version that a transaction
+  // read precedes the one that it wrote.
+  bool find_cycle(bool writes_follow_reads) {
+    const auto writers = facts_.writers[key_];
+    const auto node_of = [&](TxnId writer) {
+      return static_cast<NodeId>(std::ranges::lower_bound(writers, writer) - writers.begin());
+    };
+    std::vector<Edge> edges;
+    for (const AssumedOrder& order : orders_) {
+      edges.push_back({node_of(order.from), Arrow(node_of(order.to), EdgeKind::kWw)});
+    }
+    for (const auto& [txn, first, last] : accesses_) {
+      if (!writes_follow_reads || first == kNone || first == txn || last != txn) continue;
+      edges.push_back({node_of(first), Arrow(node_of(txn), EdgeKind::kWw)});
+    }
+    const Digraph graph(static_cast<NodeId>(writers.size()), edges);
+    const auto cycle = shortest_cycle(graph, edges_on_cycles(graph, kAllEdges, kAllEdges), {});
+    if (cycle.empty()) return false;
+    const auto steps = steps_between_operations(cycle, writers, facts_.table.size());
+    if (Finding* finding = log_.add_cycle(Anomaly::kCyclicVersions, steps)) {
+      finding->key = key_;
+      finding->assumed = orders_;
+    }
+    return true;
+  }
+
+  const std::vector<AssumedOrder>& orders() const { return orders_; }
+
+ private:
+  void add(const Access& before, const Access& after) {
+    if (before.last == after.first || before.last == kNone) return;
+    if (after.first != kNone) {
+      orders_.push_back({before.last, after.first, key_, before.txn, after.txn});
+    } else if (Finding* finding =
+                   log_.add(Anomaly::kCyclicVersions, {after.txn, before.txn}, key_)) {
+      finding->evidence = {before.last};  // the initial version came back
+    }
+  }
+
+  const TransactionFacts& facts_;
+  std::uint32_t key_;
+  FindingLog& log_;
+  std::vector<Access> accesses_;  // in order of invocation
+  std::vector<AssumedOrder> orders_;
+};
+
+}  // namespace
+
+void assume_orders(TransactionFacts& facts, const Semantics& semantics, FindingLog& log) {
+  const bool is_sequential = semantics.sequential_keys == Assumed::kYes;
+  const bool is_linearizable = semantics.linearizable_keys == Assumed::kYes;
+  if (!is_sequential && !is_linearizable) return;
+  std::vector<KeyOrder> keys;
+  for (std::uint32_t key = 0; key < facts.table.key_count(); ++key)
+    keys.emplace_back(facts, key, log);
+  for (TxnId txn = 0; txn < facts.table.size(); ++txn) {
+    for (const ExternalRead& read : facts.reads[txn]) {
+      keys[read.key].meet({txn, facts.source_of(read), facts.source_of(read)});
+    }
+    for (const FinalWrite& write : facts.writes[txn]) keys[write.key].meet({txn, txn, txn});
+  }
+  for (KeyOrder& key : keys) {
+    if (is_sequential) key.follow_processes();
+    if (is_linearizable && facts.table.history().has_real_time()) key.follow_real_time();
+    if (key.find_cycle(semantics.wfr_keys == Assumed::kYes)) continue;
+    facts.assumed.insert(facts.assumed.end(), key.orders().begin(), key.orders().end());
+  }
+  const auto place = [](const AssumedOrder& order) {
+    return std::tuple(order.from, order.to, order.key);
+  };
+  std::ranges::stable_sort(facts.assumed, {}, place);
+  facts.assumed.erase(std::ranges::unique(facts.assumed, {}, place).begin(), facts.assumed.end());
+}
+
+}  // namespace ordeal::checkers

@@ -1,0 +1,337 @@
+#include "checkers/transactions/known_writes.hpp"
+
+#include <algorithm>
+#include <tuple>
+
+#include "checkers/graphs/session_clocks.hpp"
+#include "checkers/graphs/shortest_path.hpp"
+#include "checkers/transactions/dependency_graph.hpp"
+
+namespace ordeal::checkers {
+namespace {
+
+constexpr std::size_t kMissesMax = 16;  // compared to find a short explanation
+
+// A reader depends on a writer of the key that it reads.
+struct KnownWrite {
+  TxnId writer = kNone;
+  std::uint32_t read = 0;          // its index among all reads
+  std::uint32_t known_by = kNone;  // another read that observed the writer, if that is how
+  WriteId observed = kNone;        // the write that it observed
+};
+
+// Finds known writes in a graph of reads and process order. Keeps those that the reader certainly
+// missed, and those that would have to precede the version read.
+class KnownWrites {
+ public:
+  KnownWrites(const TransactionFacts& facts, bool sessions)
+      : facts_(facts),
+        table_(facts.table),
+        sessions_(sessions),
+        met_by_(table_.size()),
+        chain_of_(table_.history().process_count(), kNone),
+        first_row_(table_.key_count(), 0) {}
+
+  // Turns to a part of the dependency graph, whose transactions come first. Returns a topological
+  // order of its reads and process order; it is empty if they form a cycle.
+  const std::vector<NodeId>& look_at(const Subgraph& part) {
+    const EdgeKinds process = sessions_ ? bit(EdgeKind::kProcess) : 0;
+    const EdgeKinds kinds = bit(EdgeKind::kWr) | bit(EdgeKind::kChain) | process;
+    original_ = part.original;
+    members_ = {original_.begin(), std::ranges::lower_bound(original_, table_.size())};
+    // Only lists are known through auxiliary nodes.
+    const std::size_t size = facts_.has_lists() ? original_.size() : members_.size();
+    known_ = Digraph(static_cast<NodeId>(size), part.graph.edges(kinds));
+    order_ = topological_order(known_, kAllEdges);
+    return order_;
+  }
+
+  // Finds the writes that are known in the way of this anomaly. Returns whether one was missed.
+  bool log_miss(Anomaly anomaly, FindingLog& log) {
+    missed_.clear();
+    forcing_.clear();
+    if (anomaly == Anomaly::kCausalityViolation) {
+      if (!order_.empty()) know_by_chains();
+    } else {
+      const bool is_atomic = anomaly == Anomaly::kFracturedRead;
+      ++round_;
+      for (const TxnId reader : members_) know_by_reads(reader, is_atomic);
+      if (is_atomic && sessions_ && !facts_.has_lists()) know_by_processes();
+    }
+    if (!missed_.empty()) report_miss(anomaly, log);
+    return !missed_.empty();
+  }
+
+  // Adds the version orders that the known writes of log_miss() force, and the assumed ones.
+  // Returns an order that keeps them, or logs their cycle. Requires: the part is the whole graph.
+  std::vector<NodeId> force_orders(Anomaly anomaly, FindingLog& log) {
+    std::vector<Edge> edges = known_.edges(kAllEdges);
+    for (const Edge& edge : version_edges(facts_)) edges.push_back(edge);
+    for (const KnownWrite& known : forcing_) {
+      edges.push_back({known.writer, Arrow(source_of(known), EdgeKind::kWw)});
+    }
+    const Digraph graph(known_.size(), edges);
+    std::vector<NodeId> order = topological_order(graph, kAllEdges);
+    if (!order.empty()) return order;
+    // It is plainer to say that the reader missed the writer that replaced what it read.
+    for (const KnownWrite& known : forcing_) {
+      if (missed_.size() < kMissesMax && facts_.replaces(known.writer, read_of(known)))
+        missed_.push_back(known);
+    }
+    if (!missed_.empty()) {
+      report_miss(anomaly, log);
+      return {};
+    }
+    const Subgraph part = with_long_steps(facts_, cyclic_parts(graph).front());
+    const auto closing = edges_on_cycles(part.graph, kAllEdges, bit(EdgeKind::kWw));
+    const auto cycle = shortest_cycle(part.graph, closing, {kAllEdges, 0});
+    const auto steps = steps_between_operations(cycle, part.original, table_.size());
+    if (Finding* finding = log.add_cycle(anomaly, steps)) add_forced_steps(*finding);
+    return {};
+  }
+
+ private:
+  // A writer of a key. Rows are sorted by key, process and process order.
+  struct Row {
+    std::uint32_t key = 0;
+    std::uint32_t chain = 0;
+    std::uint32_t index = 0;  // in its chain
+    NodeId writer = 0;
+    std::uint32_t end = 0;  // of the rows with this key and chain
+  };
+
+  NodeId node_of(TxnId txn) const {
+    return static_cast<NodeId>(std::ranges::lower_bound(members_, txn) - members_.begin());
+  }
+
+  const ExternalRead& read_of(const KnownWrite& known) const {
+    return facts_.reads.all()[known.read];
+  }
+  TxnId source_of(const KnownWrite& known) const { return facts_.source_of(read_of(known)); }
+
+  // Requires: the known writer writes the key of the read.
+  void note(const KnownWrite& known) {
+    const ExternalRead& read = read_of(known);
+    if (facts_.has_lists()) {
+      const WriteId append = facts_.final_write(known.writer, read.key);
+      if (read.length == kNone || facts_.place[append] < read.length) return;
+    } else if (read.version != kNone) {
+      if (known.writer != source_of(known)) forcing_.push_back(known);
+      return;
+    }
+    if (missed_.size() < kMissesMax) missed_.push_back(known);
+  }
+
+  void know_by_reads(TxnId reader, bool is_atomic) {
+    by_key_.clear();
+    for (const ExternalRead& read : facts_.reads[reader]) by_key_.push_back(&read);
+    if (by_key_.size() < 2) return;
+    std::ranges::stable_sort(by_key_, {}, &ExternalRead::key);
+    for (const ExternalRead& read : facts_.reads[reader]) {
+      if (read.version == kNone || (facts_.has_lists() && read.length == kNone)) continue;
+      const auto observed = facts_.has_lists() ? facts_.versions[read.key].first(read.length)
+                                               : std::span(&read.version, 1);
+      for (const WriteId write : observed) {
+        const TxnId writer = table_.writer(write);
+        if (writer == kNone || writer == reader) continue;
+        const std::pair now(round_, reader);
+        if (std::exchange(met_by_[writer], now) != now) know(writer, read, write, is_atomic);
+      }
+    }
+  }
+
+  // Visits the reads of the keys that the known transaction wrote; the shorter list is the outer.
+  void know(TxnId writer, const ExternalRead& by, WriteId observed, bool is_atomic) {
+    const auto visit = [&](const ExternalRead* read) {
+      // What two reads of one list disagree about was logged by examine_lists().
+      const bool is_same_list = facts_.has_lists() && read->key == by.key;
+      if (is_same_list || !(is_atomic || read->last_at > by.first_at)) return;
+      note({writer, facts_.reads.index_of(*read), facts_.reads.index_of(by), observed});
+    };
+    const auto writes = facts_.writes[writer];
+    if (writes.size() < by_key_.size()) {
+      for (const FinalWrite& write : writes) {
+        std::ranges::for_each(std::ranges::equal_range(by_key_, write.key, {}, &ExternalRead::key),
+                              visit);
+      }
+      return;
+    }
+    for (const ExternalRead* read : by_key_) {
+      if (facts_.final_write(writer, read->key) != kNone) visit(read);
+    }
+  }
+
+  // Looks only at the latest earlier writer of each key in the process; it implies the others.
+  void know_by_processes() {
+    const FlatRows<TxnId> by_process(chain_of_.size(), [&](const auto& add) {
+      for (const TxnId txn : members_) add(static_cast<std::size_t>(table_.process(txn)), txn);
+    });
+    std::vector<TxnId> latest(table_.key_count(), kNone);
+    for (const TxnId txn : by_process.all()) {
+      for (const ExternalRead& read : facts_.reads[txn]) {
+        const TxnId writer = latest[read.key];
+        if (writer != kNone && table_.process(writer) == table_.process(txn))
+          note({writer, facts_.reads.index_of(read)});
+      }
+      for (const FinalWrite& write : facts_.writes[txn]) latest[write.key] = txn;
+    }
+  }
+
+  // The same for every process, by vector clocks.
+  void know_by_chains() {
+    const Chains chains = chains_of_processes();
+    const std::vector<Row> rows = rows_of_writers(chains);
+    SessionClocks clocks(known_, order_, chains);
+    for (std::uint32_t first = 0; first < chains.count && missed_.empty();
+         first += SessionClocks::kBlock) {
+      clocks.compute(first);
+      for (NodeId reader = 0; reader < members_.size(); ++reader) {
+        for (const ExternalRead& read : facts_.reads[members_[reader]]) {
+          know_by_clocks(reader, read, rows, clocks, first);
+        }
+      }
+    }
+  }
+
+  void know_by_clocks(NodeId reader, const ExternalRead& read, std::span<const Row> rows,
+                      const SessionClocks& clocks, std::uint32_t first_chain) {
+    // Where the whole graph of registers is looked at, nodes are transactions.
+    const TxnId source = facts_.has_lists() ? kNone : facts_.source_of(read);
+    for (std::uint32_t at = first_row_[read.key]; at < rows.size() && rows[at].key == read.key;
+         at = rows[at].end) {
+      if (rows[at].chain - first_chain >= SessionClocks::kBlock) continue;
+      const std::uint32_t heard = clocks.heard(reader, rows[at].chain - first_chain);
+      auto known = rows.subspan(at, rows[at].end - at);
+      if (known.back().index >= heard) {  // most readers depend on the last one
+        known = {known.begin(), std::ranges::lower_bound(known, heard, {}, &Row::index)};
+      }
+      // The reader itself may have written the key after it read it.
+      if (!known.empty() && known.back().writer == reader) known = known.first(known.size() - 1);
+      if (known.empty() || (source != kNone && clocks.precedes(known.back().writer, source)))
+        continue;
+      note({members_[known.back().writer], facts_.reads.index_of(read)});
+    }
+  }
+
+  Chains chains_of_processes() {
+    Chains chains{std::vector(known_.size(), kNone), std::vector(known_.size(), 0U), 0};
+    const auto chain_of = [&](TxnId txn) -> std::uint32_t& {
+      return chain_of_[static_cast<std::size_t>(table_.process(txn))];
+    };
+    std::vector<std::uint32_t> lengths;
+    for (NodeId node = 0; node < members_.size(); ++node) {
+      if (!facts_.happened[members_[node]]) continue;
+      std::uint32_t& chain = chain_of(members_[node]);
+      if (chain == kNone) chain = chains.count++;
+      lengths.resize(chains.count, 0);
+      chains.chain[node] = chain;
+      chains.index[node] = lengths[chain]++;
+    }
+    for (const TxnId txn : members_) chain_of(txn) = kNone;
+    return chains;
+  }
+
+  std::vector<Row> rows_of_writers(const Chains& chains) {
+    std::vector<Row> rows;
+    for (NodeId node = 0; node < members_.size(); ++node) {
+      for (const FinalWrite& write : facts_.writes[members_[node]]) {
+        rows.push_back({write.key, chains.chain[node], chains.index[node], node});
+      }
+    }
+    const auto group_of = [](const Row& row) { return std::uint64_t{row.key} << 32 | row.chain; };
+    std::ranges::stable_sort(rows, {}, group_of);
+    for (auto at = static_cast<std::uint32_t>(rows.size()); at-- > 0;) {
+      const bool goes_on = at + 1 < rows.size() && group_of(rows[at + 1]) == group_of(rows[at]);
+      rows[at].end = goes_on ? rows[at + 1].end : at + 1;
+      first_row_[rows[at].key] = at;
+    }
+    return rows;
+  }
+
+  // The steps by which the reader depends on the writer.
+  std::vector<DependencyStep> path_of(const KnownWrite& known, Anomaly anomaly) const {
+    const TxnId reader = read_of(known).txn;
+    if (anomaly != Anomaly::kCausalityViolation) {
+      return {
+          {known.writer, reader, known.known_by != kNone ? Dependency::kWr : Dependency::kProcess}};
+    }
+    const auto path = shortest_path(known_, node_of(known.writer), node_of(reader), {});
+    return steps_between_operations(path, original_, table_.size());
+  }
+
+  void report_miss(Anomaly anomaly, FindingLog& log) const {
+    if (log.found().has(anomaly)) return void(log.add(anomaly));
+    const KnownWrite* best = nullptr;
+    std::vector<DependencyStep> cycle;
+    for (const KnownWrite& known : missed_) {
+      auto path = path_of(known, anomaly);
+      if (best != nullptr && path.size() >= cycle.size()) continue;
+      best = &known;
+      cycle = std::move(path);
+      if (cycle.size() == 1) break;
+    }
+    cycle.insert(cycle.begin(), {read_of(*best).txn, best->writer, Dependency::kRw});
+    Finding& finding = *log.add_cycle(anomaly, cycle);
+    if (best->known_by == kNone) return;
+    finding.write = best->observed;
+    finding.other_write = facts_.final_write(best->writer, read_of(*best).key);
+    finding.evidence = {
+        facts_.source_of(facts_.reads.all()[best->known_by])};  // shows what is ahead in a list
+  }
+
+  void add_forced_steps(Finding& finding) const {
+    for (const DependencyStep& step : finding.cycle) {
+      const auto known = std::ranges::find_if(forcing_, [&](const KnownWrite& each) {
+        return each.writer == step.from && source_of(each) == step.to;
+      });
+      if (step.kind != Dependency::kWw || known == forcing_.end()) continue;
+      finding.forced.push_back({step.from, step.to, read_of(*known).txn, read_of(*known).key,
+                                path_of(*known, finding.anomaly)});
+    }
+  }
+
+  const TransactionFacts& facts_;
+  const TransactionTable& table_;
+  bool sessions_;
+  std::span<const NodeId> original_;  // by node of the part
+  std::span<const TxnId> members_;    // its beginning: the transactions
+  Digraph known_;
+  std::vector<NodeId> order_;
+  std::vector<KnownWrite> missed_;
+  std::vector<KnownWrite> forcing_;
+  // These are reused, so that a small part costs little.
+  std::uint32_t round_ = 0;
+  std::vector<std::pair<std::uint32_t, TxnId>> met_by_;  // by writer: the latest round and reader
+  std::vector<const ExternalRead*> by_key_;              // the reads of one transaction
+  std::vector<std::uint32_t> chain_of_;                  // by process
+  std::vector<std::uint32_t> first_row_;  // by key; stale if that row has another key
+};
+
+}  // namespace
+
+void find_missed_appends(const TransactionFacts& facts, std::span<const Subgraph> components,
+                         FindingLog& log) {
+  using enum Anomaly;
+  KnownWrites known(facts, true);
+  for (const Subgraph& component : components) {
+    known.look_at(component);
+    if (known.log_miss(kFracturedRead, log)) known.log_miss(kNonMonotonicRead, log);
+    if (!log.found().has(kCausalityViolation)) known.log_miss(kCausalityViolation, log);
+  }
+}
+
+std::vector<TxnId> force_version_orders(const TransactionFacts& facts, const Subgraph& dependencies,
+                                        bool sessions, FindingLog& log) {
+  using enum Anomaly;
+  KnownWrites known(facts, sessions);
+  const std::vector<NodeId>& by_reads = known.look_at(dependencies);
+  if (by_reads.empty()) return {};  // G1c was logged
+  for (const Anomaly anomaly : {kCausalityViolation, kFracturedRead, kNonMonotonicRead}) {
+    if (anomaly == kCausalityViolation && !sessions) continue;
+    if (known.log_miss(anomaly, log)) continue;
+    if (auto order = known.force_orders(anomaly, log); !order.empty()) return order;
+  }
+  return by_reads;
+}
+
+}  // namespace ordeal::checkers

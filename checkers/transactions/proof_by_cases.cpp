@@ -1,0 +1,203 @@
+#include "checkers/transactions/proof_by_cases.hpp"
+
+#include <algorithm>
+#include <optional>
+#include <set>
+
+#include "checkers/graphs/components.hpp"
+#include "checkers/graphs/growing_closure.hpp"
+#include "checkers/stop.hpp"
+
+namespace ordeal::checkers {
+namespace {
+
+// Orders one pair of writers after the other, in a graph of split moments. An order that closes a
+// cycle is excluded and the other one is taken; a pair that stays open is tried both ways.
+class CaseSearch {
+ public:
+  CaseSearch(const TransactionFacts& facts, const Subgraph& split, Moments moments,
+             std::uint64_t steps_max)
+      : facts_(facts),
+        split_(split),
+        moments_(moments),
+        closure_(split.graph),
+        readers_(facts.table.size(),
+                 [&](const auto& add) {
+                   for (const ExternalRead& read : facts.reads.all()) {
+                     if (!facts.has_lists() && read.version != kNone)
+                       add(facts.source_of(read), read);
+                   }
+                 }),
+        steps_left_(steps_max) {
+    for (std::uint32_t key = 0; key < facts.table.key_count(); ++key) {
+      const auto writers = facts.has_lists() ? facts.unobserved[key] : facts.writers[key];
+      for (std::size_t i = 0; i < writers.size(); ++i) {
+        for (const TxnId later : writers.subspan(i + 1)) open_.emplace(writers[i], later);
+      }
+    }
+  }
+
+  std::vector<CertifiedCase> run() {
+    auto proof = refute();
+    return proof ? std::move(proof->cases) : std::vector<CertifiedCase>();
+  }
+
+ private:
+  using Pair = std::pair<TxnId, TxnId>;  // two writers of a key, in the order supposed
+  struct Proof {
+    std::vector<CertifiedCase> cases;
+    std::set<Pair> rests_on;
+  };
+  // A pair that is ordered, and the step by which the other order closes a cycle; none for a guess.
+  struct Taken {
+    Pair pair;
+    std::optional<PathStep> otherwise;
+  };
+
+  static Pair turned(Pair pair) { return {pair.second, pair.first}; }
+
+  // The first overwrites the second, and so what the readers of the first have read.
+  std::vector<PathStep> steps_of(Pair pair) const {
+    std::vector<PathStep> steps = {{pair.first, pair.second, EdgeKind::kWw}};
+    for (const ExternalRead& read : readers_[pair.first]) {
+      if (read.txn == pair.second || facts_.final_write(pair.second, read.key) == kNone) continue;
+      steps.push_back({read.txn, pair.second, EdgeKind::kRw});
+    }
+    return steps;
+  }
+
+  // The ends of a path that makes a forbidden cycle with the step.
+  std::pair<NodeId, NodeId> way_back(const PathStep& step) const {
+    std::pair<NodeId, NodeId> ends;
+    split_edge(step.from, Arrow(step.to, step.kind), moments_, [&](const Edge& edge) {
+      ends = {edge.arrow.to(), edge.from};
+    });
+    if (moments_ == Moments::kParallel) ends.first = 2 * step.to;
+    return ends;
+  }
+
+  std::optional<PathStep> closing_step(Pair pair) {
+    steps_left_ -= std::min<std::uint64_t>(steps_left_, 1 + readers_[pair.first].size());
+    for (const PathStep& step : steps_of(pair)) {
+      const auto [from, to] = way_back(step);
+      if (closure_.leads(from, to)) return step;
+    }
+    return std::nullopt;
+  }
+
+  // The cycle that this order of a pair closes with the pairs that are taken now.
+  Proof contradiction(Pair pair, const PathStep& step) const {
+    Proof proof{{}, {pair}};
+    const auto [from, to] = way_back(step);
+    std::vector<PathStep> cycle = {{to, from, step.kind}};
+    const auto end = static_cast<std::uint32_t>(taken_.size()) + 1;
+    for (const auto& [edge, rests_on] : closure_.way(from, to, end)) {
+      if (rests_on > 0) proof.rests_on.insert(taken_[rests_on - 1].pair);
+      cycle.push_back(edge);
+    }
+    proof.cases = {{0, 0, steps_between_operations(cycle, split_.original, facts_.table.size())}};
+    return proof;
+  }
+
+  // Combines the proofs against both orders of a pair. One that does not rest on it is enough.
+  static Proof of_both(Pair pair, Proof proof, Proof other) {
+    if (proof.rests_on.erase(pair) == 0) return proof;
+    if (other.rests_on.erase(turned(pair)) == 0) return other;
+    proof.cases.insert(proof.cases.begin(), {pair.first, pair.second, {}});
+    proof.cases.insert(proof.cases.end(), other.cases.begin(), other.cases.end());
+    proof.rests_on.merge(other.rests_on);
+    return proof;
+  }
+
+  // Returns a proof that the open pairs have no order, and leaves them open; or nothing.
+  std::optional<Proof> refute() {
+    const std::size_t mark = taken_.size();
+    for (std::size_t before = open_.size() + 1; open_.size() < before;) {
+      before = open_.size();
+      for (const Pair& pair : std::vector(open_.begin(), open_.end())) {
+        if (steps_left_ == 0 || stop_.is_over()) return std::nullopt;
+        const auto if_so = closing_step(pair);
+        const auto if_turned = closing_step(turned(pair));
+        if (if_so && if_turned) {
+          return take_back(mark, of_both(pair, contradiction(pair, *if_so),
+                                         contradiction(turned(pair), *if_turned)));
+        }
+        if (if_so) take({turned(pair), if_so});
+        if (if_turned) take({pair, if_turned});
+      }
+    }
+    if (open_.empty()) return std::nullopt;
+    // Most depends on the order of the pair with the most readers.
+    const Pair pair = *std::ranges::max_element(open_, {}, [&](const Pair& each) {
+      return readers_[each.first].size() + readers_[each.second].size();
+    });
+    auto proof = refute_guess(pair);
+    if (proof && proof->rests_on.contains(pair)) {
+      auto other = refute_guess(turned(pair));
+      proof = other ? std::optional(of_both(pair, std::move(*proof), std::move(*other))) : other;
+    }
+    return proof ? std::optional(take_back(mark, std::move(*proof))) : proof;
+  }
+
+  std::optional<Proof> refute_guess(Pair pair) {
+    const GrowingClosure before = closure_;
+    take({pair, std::nullopt});
+    auto proof = refute();
+    if (!proof) return proof;
+    take_back_last();
+    closure_ = before;
+    return proof;
+  }
+
+  void take(const Taken& taken) {
+    open_.erase(std::minmax(taken.pair.first, taken.pair.second));
+    taken_.push_back(taken);
+    for (const PathStep& step : steps_of(taken.pair)) {
+      split_edge(step.from, Arrow(step.to, step.kind), moments_, [&](const Edge& edge) {
+        closure_.add(edge.from, edge.arrow, static_cast<std::uint32_t>(taken_.size()));
+      });
+    }
+  }
+
+  Taken take_back_last() {
+    const Taken taken = taken_.back();
+    taken_.pop_back();
+    open_.insert(std::minmax(taken.pair.first, taken.pair.second));
+    return taken;
+  }
+
+  // Reopens the pairs taken since `mark`. If the proof rests on one, adds the cycle that excluded
+  // its other order.
+  Proof take_back(std::size_t mark, Proof proof) {
+    while (taken_.size() > mark) {
+      const auto [pair, otherwise] = take_back_last();
+      if (!proof.rests_on.contains(pair)) continue;
+      proof = of_both(turned(pair), contradiction(turned(pair), *otherwise), std::move(proof));
+    }
+    return proof;
+  }
+
+  const TransactionFacts& facts_;
+  const Subgraph& split_;
+  Moments moments_;
+  GrowingClosure closure_;          // of the dependencies, and what follows from the taken pairs
+  FlatRows<ExternalRead> readers_;  // by writer of a register: the reads that observed it
+  std::set<Pair> open_;             // each ascending
+  std::vector<Taken> taken_;
+  std::uint64_t steps_left_;
+  StopPoll stop_;
+};
+
+}  // namespace
+
+std::vector<CertifiedCase> prove_by_cases(const TransactionFacts& facts,
+                                          const Subgraph& dependencies, const OrderRule& rule,
+                                          const CheckOptions& options) {
+  const Subgraph split = split_moments(dependencies, rule);
+  const std::uint64_t nodes = split.graph.size();
+  const bool is_cyclic = topological_order(split.graph, kAllEdges).empty();
+  if (is_cyclic || nodes * nodes / 8 > options.memory_max) return {};
+  return CaseSearch(facts, split, rule.moments, options.steps_max).run();
+}
+
+}  // namespace ordeal::checkers
