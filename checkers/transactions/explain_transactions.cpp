@@ -1,31 +1,19 @@
 #include "checkers/transactions/explain_transactions.hpp"
 
 #include <algorithm>
-#include <map>
 
-#include "checkers/history/describe.hpp"
+#include "checkers/transactions/transaction_words.hpp"
 
 namespace ordeal::checkers {
 namespace {
 
-constexpr std::size_t kMicroOperationsMax = 8;  // shown of a transaction
-constexpr std::size_t kIntroducedMax = 12;      // transactions without an order that are shown
-constexpr std::size_t kCasesMax = 8;            // the longest proof of that which is shown
+constexpr std::size_t kIntroducedMax = 12;  // transactions without an order that are shown
+constexpr std::size_t kCasesMax = 8;        // the longest proof of that which is shown
 
-std::string key_text(const TransactionTable& table, std::uint32_t key) {
-  return table.history().values().plain(table.key_value(key));
-}
-
-// "9 to key 233", "\"a\" to key \"x\"".
-std::string write_text(const TransactionTable& table, WriteId write) {
-  return table.history().value_text(table.write(write).value) + " to key " +
-         key_text(table, table.write(write).key);
-}
-
-class FindingTeller {
+class FindingTeller : TransactionWords {
  public:
   FindingTeller(const TransactionFacts& facts, const Finding& finding)
-      : facts_(facts), table_(facts.table), history_(table_.history()), finding_(finding) {
+      : TransactionWords(facts), finding_(finding) {
     told_.evidence = finding.evidence;
   }
 
@@ -62,41 +50,6 @@ class FindingTeller {
     std::uint32_t key = kNone;
     std::size_t sentence = 0;
   };
-
-  std::string name(TxnId txn) const { return 'T' + std::to_string(numbers_.at(txn)); }
-  std::string key(std::uint32_t id) const { return "key " + key_text(table_, id); }
-  std::string value(WriteId id) const { return history_.value_text(table_.write(id).value); }
-  std::string verb() const { return facts_.has_lists() ? "append" : "write"; }
-  std::string written(WriteId id) const { return verb() + " of " + write_text(table_, id); }
-  // "T2's write of 1 to key x".
-  std::string whose(WriteId id) const { return name(table_.writer(id)) + "'s " + written(id); }
-  std::string whose(TxnId txn, std::uint32_t of_key) const {
-    return name(txn) + "'s " + written(facts_.final_write(txn, of_key));
-  }
-
-  // "T1 is operation 12, by c3: append 5 to key 4, read key 233 -> [1 2]".
-  void introduce(TxnId txn) {
-    if (!numbers_.emplace(txn, numbers_.size() + 1).second) return;
-    told_.named.push_back(txn);
-    std::string text = name(txn) + " is operation " + std::to_string(txn) + ", by " +
-                       history_.process_text(table_.process(txn)) + ':';
-    if (!table_.is_ok(txn)) text += table_.is_failed(txn) ? " (failed)" : " (in doubt)";
-    const auto all = table_.micro_operations(txn);
-    for (std::size_t i = 0; i < std::min(all.size(), kMicroOperationsMax); ++i) {
-      text += (i == 0 ? " " : ", ") + text_of(all[i]);
-    }
-    told_.reasons.push_back(all.size() > kMicroOperationsMax ? text + ", ..." : text);
-  }
-
-  std::string text_of(const MicroOperation& micro) const {
-    if (micro.kind == MicroKind::kWrite) return verb() + ' ' + write_text(table_, micro.what);
-    const std::string read = "read " + key(micro.key);
-    if (micro.kind == MicroKind::kUnknownRead) return read;
-    if (!facts_.has_lists())
-      return read + " -> " + (micro.what == kNone ? "nil" : value(micro.what));
-    return read + " -> " +
-           (micro.what == kNone ? "[]" : short_text(history_, table_.list_value(micro.what)));
-  }
 
   // Describes an anomaly that needs no cycle.
   std::string sentence() const {
@@ -383,13 +336,8 @@ class FindingTeller {
                                                      : " was over");
   }
 
-  const TransactionFacts& facts_;
-  const TransactionTable& table_;
-  const History& history_;
   const Finding& finding_;
-  std::map<TxnId, std::size_t> numbers_;  // 1 for T1, ...
   std::vector<Supposed> supposed_;
-  Explanation told_;
 };
 
 }  // namespace

@@ -7,7 +7,7 @@ namespace ordeal::checkers {
 std::span<const TxnId> TransactionFacts::sources_of(const ExternalRead& read) const {
   if (read.version == kNone) return {};
   if (writers_of_value.row_count() > 0) return writers_of_value[read.version];
-  if (!table.is_written(read.version) || !table.is_final(read.version)) return {};
+  if (!table.is_final(read.version)) return {};
   return {&table.write(read.version).writer, 1};
 }
 

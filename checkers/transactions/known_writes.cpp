@@ -29,8 +29,7 @@ class KnownWrites {
         table_(facts.table),
         sessions_(sessions),
         met_by_(table_.size()),
-        chain_of_(table_.history().process_count(), kNone),
-        first_row_(table_.key_count(), 0) {}
+        chain_of_(table_.history().process_count(), kNone) {}
 
   // Turns to a part of the dependency graph, whose transactions come first. Returns a topological
   // order of its reads and process order; it is empty if they form a cycle.
@@ -91,13 +90,18 @@ class KnownWrites {
   }
 
  private:
-  // A writer of a key. Rows are sorted by key, process and process order.
-  struct Row {
+  // A writer of a key, and a reader.
+  struct Writer {
     std::uint32_t key = 0;
     std::uint32_t chain = 0;
     std::uint32_t index = 0;  // in its chain
-    NodeId writer = 0;
-    std::uint32_t end = 0;  // of the rows with this key and chain
+    NodeId node = 0;
+  };
+  struct Reader {
+    std::uint32_t key = 0;
+    std::uint32_t read = 0;
+    NodeId node = 0;
+    NodeId source = kNone;  // of a register: there the part is the whole graph
   };
 
   NodeId node_of(TxnId txn) const {
@@ -177,40 +181,59 @@ class KnownWrites {
     }
   }
 
-  // The same for every process, by vector clocks.
+  // The same for every process, by vector clocks. One key after the other keeps its writers cached.
   void know_by_chains() {
     const Chains chains = chains_of_processes();
-    const std::vector<Row> rows = rows_of_writers(chains);
+    std::vector<Writer> writers;
+    std::vector<Reader> readers;
+    for (NodeId node = 0; node < members_.size(); ++node) {
+      for (const FinalWrite& write : facts_.writes[members_[node]]) {
+        writers.push_back({write.key, chains.chain[node], chains.index[node], node});
+      }
+      for (const ExternalRead& read : facts_.reads[members_[node]]) {
+        const TxnId source = facts_.has_lists() ? kNone : facts_.source_of(read);
+        readers.push_back({read.key, facts_.reads.index_of(read), node, source});
+      }
+    }
+    const auto place = [](const Writer& writer) {
+      return std::uint64_t{writer.key} << 32 | writer.chain;
+    };
+    std::ranges::stable_sort(writers, {}, place);
+    std::ranges::stable_sort(readers, {}, &Reader::key);
     SessionClocks clocks(known_, order_, chains);
     for (std::uint32_t first = 0; first < chains.count && missed_.empty();
          first += SessionClocks::kBlock) {
       clocks.compute(first);
-      for (NodeId reader = 0; reader < members_.size(); ++reader) {
-        for (const ExternalRead& read : facts_.reads[members_[reader]]) {
-          know_by_clocks(reader, read, rows, clocks, first);
+      auto reader = readers.begin();
+      for (auto writer = writers.begin(); writer != writers.end();) {
+        const auto end = std::find_if(writer, writers.end(), [&](const Writer& other) {
+          return place(other) != place(*writer);
+        });
+        while (reader != readers.end() && reader->key < writer->key) ++reader;
+        for (auto each = reader;
+             clocks.covers(writer->node) && each != readers.end() && each->key == writer->key;
+             ++each) {
+          know_latest(*each, {writer, end}, clocks,
+                      clocks.heard(each->node, writer->chain - first));
         }
+        writer = end;
       }
     }
   }
 
-  void know_by_clocks(NodeId reader, const ExternalRead& read, std::span<const Row> rows,
-                      const SessionClocks& clocks, std::uint32_t first_chain) {
-    // Where the whole graph of registers is looked at, nodes are transactions.
-    const TxnId source = facts_.has_lists() ? kNone : facts_.source_of(read);
-    for (std::uint32_t at = first_row_[read.key]; at < rows.size() && rows[at].key == read.key;
-         at = rows[at].end) {
-      if (rows[at].chain - first_chain >= SessionClocks::kBlock) continue;
-      const std::uint32_t heard = clocks.heard(reader, rows[at].chain - first_chain);
-      auto known = rows.subspan(at, rows[at].end - at);
-      if (known.back().index >= heard) {  // most readers depend on the last one
-        known = {known.begin(), std::ranges::lower_bound(known, heard, {}, &Row::index)};
-      }
-      // The reader itself may have written the key after it read it.
-      if (!known.empty() && known.back().writer == reader) known = known.first(known.size() - 1);
-      if (known.empty() || (source != kNone && clocks.precedes(known.back().writer, source)))
-        continue;
-      note({members_[known.back().writer], facts_.reads.index_of(read)});
+  // `writers`: those of the key in one process, of whose transactions the reader has `heard` some.
+  void know_latest(const Reader& reader, std::span<const Writer> writers,
+                   const SessionClocks& clocks, std::uint32_t heard) {
+    if (writers.back().index >= heard) {  // most readers depend on the last one
+      writers = {writers.begin(), std::ranges::lower_bound(writers, heard, {}, &Writer::index)};
     }
+    // The reader itself may have written the key after it read it.
+    if (!writers.empty() && writers.back().node == reader.node)
+      writers = writers.first(writers.size() - 1);
+    if (writers.empty() ||
+        (reader.source != kNone && clocks.precedes(writers.back().node, reader.source)))
+      return;
+    note({members_[writers.back().node], reader.read});
   }
 
   Chains chains_of_processes() {
@@ -229,23 +252,6 @@ class KnownWrites {
     }
     for (const TxnId txn : members_) chain_of(txn) = kNone;
     return chains;
-  }
-
-  std::vector<Row> rows_of_writers(const Chains& chains) {
-    std::vector<Row> rows;
-    for (NodeId node = 0; node < members_.size(); ++node) {
-      for (const FinalWrite& write : facts_.writes[members_[node]]) {
-        rows.push_back({write.key, chains.chain[node], chains.index[node], node});
-      }
-    }
-    const auto group_of = [](const Row& row) { return std::uint64_t{row.key} << 32 | row.chain; };
-    std::ranges::stable_sort(rows, {}, group_of);
-    for (auto at = static_cast<std::uint32_t>(rows.size()); at-- > 0;) {
-      const bool goes_on = at + 1 < rows.size() && group_of(rows[at + 1]) == group_of(rows[at]);
-      rows[at].end = goes_on ? rows[at + 1].end : at + 1;
-      first_row_[rows[at].key] = at;
-    }
-    return rows;
   }
 
   // The steps by which the reader depends on the writer.
@@ -304,7 +310,6 @@ class KnownWrites {
   std::vector<std::pair<std::uint32_t, TxnId>> met_by_;  // by writer: the latest round and reader
   std::vector<const ExternalRead*> by_key_;              // the reads of one transaction
   std::vector<std::uint32_t> chain_of_;                  // by process
-  std::vector<std::uint32_t> first_row_;  // by key; stale if that row has another key
 };
 
 }  // namespace

@@ -30,7 +30,8 @@ class SideBySide {
         readers_of_initial_(table_.key_count()),
         latest_(table_.key_count(), kNone),
         queues_(table_.history().process_count()),
-        done_(queues_.size()) {
+        done_(queues_.size()),
+        awaited_(queues_.size()) {
     for (TxnId txn = 0; txn < table_.size(); ++txn) {
       if (!facts.happened[txn]) continue;
       for (const ExternalRead& read : facts.reads[txn]) ++readers_of(read).all;
@@ -115,15 +116,15 @@ class SideBySide {
     for (auto at = next_.rbegin(); at != next_.rend() && looks < kLooksMax; ++at, ++looks) {
       const TxnId txn = queues_[at->second][done_[at->second]];
       const bool is_later = table_.history().has_real_time() && first_end < table_.invoked(txn);
-      if (!is_later && !visit(txn)) return;
+      if (!is_later && !visit(at->second, txn)) return;
     }
   }
 
   // The transactions that can come next, the best last. One that cannot be wrong is the only one.
   std::vector<TxnId> find_candidates() {
     std::vector<TxnId> candidates;
-    each_next([&](TxnId txn) {
-      if (harm_of(txn) > 0) return true;
+    each_next([&](std::size_t process, TxnId txn) {
+      if (harm_of(process, txn) > 0) return true;
       const bool is_safe = std::ranges::all_of(
           facts_.writes[txn], [&](const auto& write) { return readers_[write.version].all == 0; });
       if (is_safe) candidates.clear();
@@ -137,8 +138,8 @@ class SideBySide {
   TxnId least_harmful() {
     TxnId best = kNone;
     int least = 0;
-    each_next([&](TxnId txn) {
-      const int harm = harm_of(txn);
+    each_next([&](std::size_t process, TxnId txn) {
+      const int harm = harm_of(process, txn);
       if (best == kNone || harm < least) {
         best = txn;
         least = harm;
@@ -150,11 +151,15 @@ class SideBySide {
 
   // The number of reads that would fail if the transaction came now.
   static constexpr int kMisses = 1'000'000;  // its own reads are not explained
-  int harm_of(TxnId txn) {
+  int harm_of(std::size_t process, TxnId txn) {
+    const auto is_open = [&](const ExternalRead& read) { return !read.sees(latest_[read.key]); };
+    ExternalRead& awaited = awaited_[process];
+    if (awaited.txn == txn && is_open(awaited)) return kMisses;
     const auto reads = facts_.reads[txn];
-    const bool can_read = std::ranges::all_of(
-        reads, [&](const ExternalRead& read) { return read.sees(latest_[read.key]); });
-    if (!can_read) return kMisses;
+    if (const auto open = std::ranges::find_if(reads, is_open); open != reads.end()) {
+      awaited = *open;
+      return kMisses;
+    }
     int harm = 0;
     for (const FinalWrite& write : facts_.writes[txn]) {
       const WriteId lost = latest_[write.key];
@@ -230,6 +235,7 @@ class SideBySide {
   std::vector<WriteId> latest_;              // by key
   std::vector<std::vector<TxnId>> queues_;   // by process
   std::vector<std::size_t> done_;            // by process
+  std::vector<ExternalRead> awaited_;        // by process: the read that last held it up
   std::vector<Due> next_;                    // the earliest last
   std::vector<TxnId> order_;
   std::vector<WriteId> lost_;  // what each write replaced

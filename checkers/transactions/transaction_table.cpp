@@ -154,7 +154,6 @@ void TransactionTable::read_write(TxnId txn, MicroOperation& micro, Value value)
   // A value written again after its first writer failed is a retry: the later writer counts.
   if (write.writer == kNone || is_failed(write.writer)) {
     write.writer = txn;
-    final_[micro.what] = false;
   } else if (!is_failed(txn)) {
     duplicates_.push_back({micro.what, txn});
   }
@@ -193,7 +192,7 @@ void TransactionTable::mark_final_writes(TxnId txn) {
     const MicroOperation& micro = micro_[i];
     if (micro.kind != MicroKind::kWrite || last_writer_[micro.key] == txn) continue;
     last_writer_[micro.key] = txn;
-    if (writer(micro.what) == txn) final_[micro.what] = true;
+    if (writer(micro.what) == txn && !is_failed(txn)) final_[micro.what] = true;
   }
 }
 

@@ -82,8 +82,10 @@ class TransactionTable {
   const WriteRow& write(WriteId id) const { return writes_[id]; }
   TxnId writer(WriteId id) const { return writes_[id].writer; }
   // Whether a transaction that did not fail wrote it.
-  bool is_written(WriteId id) const { return writer(id) != kNone && !is_failed(writer(id)); }
-  // Whether it is the last write of its transaction to its key.
+  bool is_written(WriteId id) const {
+    return is_final(id) || (writer(id) != kNone && !is_failed(writer(id)));
+  }
+  // Whether it is besides the last write of its transaction to its key.
   bool is_final(WriteId id) const { return final_[id]; }
   // The write of this value to this key. Adds one without a writer if there is none.
   WriteId write_of(std::uint32_t key, Value value);

@@ -46,6 +46,10 @@ class LazySearch final : public ValueOrderSearch {
 
  private:
   static constexpr Statement kNothing = ~Statement{0};
+  struct Latest {
+    WriteId version = kNone;
+    std::uint32_t index = 0;  // among all writes
+  };
 
   NodeId reading(TxnId txn) const { return moments_ * txn; }
   NodeId writing(TxnId txn) const { return moments_ * txn + moments_ - 1; }
@@ -168,7 +172,7 @@ class LazySearch final : public ValueOrderSearch {
   void play() {
     wrong_.clear();
     overlapping_.clear();
-    latest_.assign(table_.key_count(), nullptr);
+    latest_.assign(table_.key_count(), {});
     next_writer_.assign(is_parallel_ ? facts_.writes.all().size() : 0, kNone);
     holder_.assign(table_.key_count(), kNone);
     for (const NodeId node : solver_.line()) {
@@ -179,8 +183,9 @@ class LazySearch final : public ValueOrderSearch {
         ++played_;
         if (rule_.moments == Moments::kSnapshots) hold(write.key, txn, node == writing(txn));
         if (node != writing(txn)) continue;
-        const FinalWrite* before = std::exchange(latest_[write.key], &write);
-        if (is_parallel_ && before != nullptr) next_writer_[facts_.writes.index_of(*before)] = txn;
+        const Latest now{write.version, facts_.writes.index_of(write)};
+        const Latest before = std::exchange(latest_[write.key], now);
+        if (is_parallel_ && before.version != kNone) next_writer_[before.index] = txn;
       }
     }
   }
@@ -188,11 +193,9 @@ class LazySearch final : public ValueOrderSearch {
   void play_reads(TxnId txn) {
     for (const ExternalRead& read : facts_.reads[txn]) {
       ++played_;
-      const FinalWrite* latest = latest_[read.key];
-      const bool is_seen = read.sees(latest == nullptr ? kNone : latest->version);
       // With parallel snapshots the reader depends on the writer, so it matters which one it was.
       const bool is_open = is_parallel_ && choices_.contains(facts_.reads.index_of(read));
-      if (!is_seen || is_open) wrong_.push_back(&read);
+      if (!read.sees(latest_[read.key].version) || is_open) wrong_.push_back(&read);
     }
   }
 
@@ -335,7 +338,7 @@ class LazySearch final : public ValueOrderSearch {
   // By index of a read with several sources: a statement for each of sources_of(). Only looked up.
   std::unordered_map<std::uint32_t, std::vector<Statement>> choices_;
   // What the latest replay found.
-  std::vector<const FinalWrite*> latest_;             // by key
+  std::vector<Latest> latest_;                        // by key
   std::vector<TxnId> next_writer_;                    // by index of a write: the next of its key
   std::vector<TxnId> holder_;                         // by key
   std::vector<const ExternalRead*> wrong_;            // reads that the line does not explain

@@ -1,34 +1,43 @@
 #pragma once
 
-#include <algorithm>
-#include <array>
 #include <string_view>
 
 namespace ordeal::checkers {
 
-// An isolation level: the largest class of dependency cycles that it forbids, with all smaller
-// ones, and the order that it keeps besides dependencies.
+// An isolation level, defined a second time for the verifier alone.
 struct PlainLevel {
+  // The largest class of dependency cycles that it forbids, with all smaller ones.
   enum class Cycle { kWrites, kFlow, kOneMiss, kMissesApart, kAny };
+  // The order that it keeps besides dependencies.
   enum class Order { kFree, kProcess, kRealtime };
   // The moments of a transaction in an order: one, at which it reads and writes; two, one for each;
-  // the one at which it commits, while its reads may be stale; or the one at which its writes take
-  // effect, whatever it read.
-  enum class Moments { kOne, kTwo, kCommit, kVersions };
+  // two, between which others may write its keys; the one at which it commits, while its reads may
+  // be stale; or the one at which its writes take effect, whatever it read.
+  enum class Moments { kOne, kTwo, kOverlapping, kCommit, kVersions };
+  // Families of anomalies that need no cycle; verify_anomaly.cpp has their members.
+  enum Family : unsigned {
+    kShape = 1,         // the versions of a key make no sense, or an own write is missed
+    kDirty = 2,         // a read of what was never committed
+    kNonMonotonic = 4,  // a later read is older
+    kFractured = 8,     // two reads disagree about another transaction
+    kInternal = 16,
+    kLostUpdate = 32,
+    kCausal = 64,  // a write is missed on which the reader depends by reads and process order
+  };
+
   std::string_view name;
   Cycle cycle;
   Order order;
   Moments moments;
-  std::array<std::string_view, 3> shown;  // forbidden anomalies that need no cycle
+  unsigned families;
 
-  bool forbids(std::string_view anomaly) const {
-    return std::ranges::any_of(
-        shown, [&](std::string_view some) { return some.find(anomaly) != std::string_view::npos; });
-  }
+  bool forbids(Family family) const { return (families & family) != 0; }
+  bool asks_for_order() const { return moments <= Moments::kOverlapping; }
   bool keeps_processes(bool binds_every_level) const {
     return binds_every_level || order != Order::kFree;
   }
 };
+
 // Null if there is no such level.
 const PlainLevel* plain_level(std::string_view name);
 

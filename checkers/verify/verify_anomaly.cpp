@@ -15,34 +15,29 @@ class ShownAnomaly {
         second_(shown_by[shown_by.size() > 1 ? 1 : 0]),
         third_(shown_by[shown_by.size() > 2 ? 2 : 0]) {}
 
-  bool is_there(std::string_view name) const {
-    if (name == "G1a") return txns_.never_happened(second_) && sees_only(second_);
-    if (name == "G1b") return any_value([&](auto& read) { return is_half(read); });
-    if (name == "garbage-read") return any_value([&](auto& read) { return is_garbage(read); });
-    if (name == "non-repeatable-read") return reads_two_ways(txns_, first_);
-    if (name == "internal") return contradicts_itself(txns_, first_);
-    if (name == "own-write-missed") return any_value([](auto& read) { return read.misses_own; });
-    if (name == "future-read") return reads_its_future();
-    if (name == "duplicate-elements")
-      return any_value([&](auto& read) { return txns_.shows_twice(read); });
-    if (name == "incompatible-order") return txns_.are_lists() && reads_differ();
-    if (name == "lost-update") return loses_update();
-    if (name == "dirty-update") return builds_on_aborted();
-    if (name == "cyclic-versions") return turns_appends();
-    if (name == "non-monotonic-read") return sees_half(true);
-    return name == "fractured-read" && sees_half(false);
+  // The family of the anomaly, and whether it is there; nullopt if there is no such anomaly.
+  std::optional<std::pair<PlainLevel::Family, bool>> look_for(std::string_view name) const {
+    using enum PlainLevel::Family;
+    const auto has_twice = [&](const PlainStep& read) { return txns_.shows_twice(read); };
+    const auto has_half = [&](const PlainStep& read) { return is_half(read); };
+    if (name == "own-write-missed") return {{kShape, any_value(&PlainStep::misses_own)}};
+    if (name == "duplicate-elements") return {{kShape, any_value(has_twice)}};
+    if (name == "cyclic-versions") return {{kShape, turns_appends()}};
+    if (name == "G1a") return {{kDirty, txns_.never_happened(second_) && sees_only(second_)}};
+    if (name == "G1b") return {{kDirty, any_value(has_half)}};
+    if (name == "garbage-read") return {{kDirty, reads_garbage()}};
+    if (name == "future-read") return {{kDirty, reads_its_future()}};
+    if (name == "incompatible-order") return {{kDirty, txns_.are_lists() && reads_differ()}};
+    if (name == "dirty-update") return {{kDirty, builds_on_aborted()}};
+    if (name == "non-monotonic-read") return {{kNonMonotonic, sees_half(true)}};
+    if (name == "fractured-read") return {{kFractured, sees_half(false)}};
+    if (name == "non-repeatable-read") return {{kFractured, reads_two_ways(txns_, first_)}};
+    if (name == "internal") return {{kInternal, contradicts_itself(txns_, first_)}};
+    if (name == "lost-update") return {{kLostUpdate, loses_update()}};
+    return std::nullopt;
   }
 
  private:
-  // Whether this holds for some read of the one and some write of the other, of the same key.
-  template <class Condition>
-  bool any(OperationId reader, OperationId writer, Condition&& is_so) const {
-    return std::ranges::any_of(txns_.reads_of_others(reader), [&](const PlainStep& read) {
-      return std::ranges::any_of(txns_.writes(writer), [&](const PlainStep& write) {
-        return read.key == write.key && is_so(read, write);
-      });
-    });
-  }
   template <class Condition>
   bool any_value(Condition&& is_so) const {
     return std::ranges::any_of(txns_.reads(first_), is_so);
@@ -58,7 +53,8 @@ class ShownAnomaly {
   bool sees_only(OperationId writer) const {
     return std::ranges::any_of(txns_.writes(writer), [&](const PlainStep& write) {
       return !is_written(write.key, write.value, writer) && any_value([&](const PlainStep& read) {
-        return read.key == write.key && txns_.sees(read, write.value);
+        return read.key == write.key && txns_.sees(read, write.value) &&
+               (txns_.are_lists() || !txns_.is_initial(read));
       });
     });
   }
@@ -77,10 +73,12 @@ class ShownAnomaly {
     return first_ != second_ && is_written_over && !is_written(read.key, last, second_);
   }
 
-  bool is_garbage(const PlainStep& read) const {
-    const auto nobody = [&](Value value) { return txns_.writers(read.key, value).empty(); };
-    if (!txns_.are_lists()) return nobody(read.value) && !txns_.is_initial(read);
-    return std::ranges::any_of(txns_.elements(read.value), nobody);
+  bool reads_garbage() const {
+    return any_value([&](const PlainStep& read) {
+      const auto nobody = [&](Value value) { return txns_.writers(read.key, value).empty(); };
+      if (!txns_.are_lists()) return nobody(read.value) && !txns_.is_initial(read);
+      return std::ranges::any_of(txns_.elements(read.value), nobody);
+    });
   }
 
   bool reads_its_future() const {
@@ -122,24 +120,26 @@ class ShownAnomaly {
              const auto one = replaced(first_, write.key);
              const auto other = replaced(second_, write.key);
              if (!one || !other) return false;
-             return txns_.are_lists() ? std::ranges::equal(txns_.elements(one->value),
-                                                           txns_.elements(other->value))
-                                      : one->value == other->value;
+             return txns_.are_lists()
+                        ? std::ranges::equal(txns_.elements(one->value),
+                                             txns_.elements(other->value))
+                        : one->value == other->value && txns_.writer(write.key, one->value);
            });
   }
 
   // Whether the third read an append of the second behind one of the first, which failed.
   bool builds_on_aborted() const {
-    if (!txns_.are_lists() || !txns_.never_happened(first_)) return false;
-    if (txns_.never_happened(second_)) return false;
-    return any(third_, first_, [&](const PlainStep& read, const PlainStep& aborted) {
-      const auto list = txns_.elements(read.value);
-      const auto at = std::ranges::find(list, aborted.value);
-      return at != list.end() && !is_written(aborted.key, aborted.value, first_) &&
-             std::ranges::any_of(txns_.writes(second_), [&](const PlainStep& write) {
-               return write.key == read.key && std::find(at, list.end(), write.value) != list.end();
-             });
-    });
+    if (!txns_.never_happened(first_) || txns_.never_happened(second_)) return false;
+    for (const PlainStep& read : txns_.reads_of_others(third_)) {
+      bool is_dirty = false;
+      for (const Value element : txns_.elements(read.value)) {
+        const auto writers = txns_.writers(read.key, element);
+        if (is_dirty && std::ranges::count(writers, second_) > 0) return true;
+        is_dirty |=
+            std::ranges::count(writers, first_) > 0 && !is_written(read.key, element, first_);
+      }
+    }
+    return false;
   }
 
   // Whether a list has an append of the second without an earlier one of it ahead of that.
@@ -191,9 +191,9 @@ Problem problem_with_anomaly(const PlainSteps& txns, const PlainLevel& level,
   if (certificate.shown_by.empty()) return "it proves nothing";
   for (const OperationId id : certificate.shown_by)
     if (id >= txns.size()) return name(id) + " does not exist";
-  if (!level.forbids(certificate.anomaly)) return "the level allows " + certificate.anomaly;
-  if (ShownAnomaly(txns, certificate.shown_by).is_there(certificate.anomaly)) return {};
-  return certificate.anomaly + " is not there";
+  const auto seen = ShownAnomaly(txns, certificate.shown_by).look_for(certificate.anomaly);
+  if (!seen || !level.forbids(seen->first)) return "the level allows " + certificate.anomaly;
+  return seen->second ? Problem() : certificate.anomaly + " is not there";
 }
 
 }  // namespace ordeal::checkers

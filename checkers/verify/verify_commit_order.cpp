@@ -21,8 +21,8 @@ class CommitOrder {
       : txns_(txns),
         level_(level),
         is_bound_(level.keeps_processes(txns.bind_every_level())),
-        is_atomic_(level.forbids("fractured-read")),
-        is_causal_(level.name == "transactional-causal"),
+        is_atomic_(level.forbids(PlainLevel::kFractured)),
+        is_causal_(level.forbids(PlainLevel::kCausal)),
         place_(txns.size(), kNowhere),
         clocks_(is_causal_ ? txns.size() : 0) {}
 
@@ -37,7 +37,8 @@ class CommitOrder {
     }
     if (!problem && txns_.are_lists()) problem = problem_with_lists(txns_, order);
     if (problem) return refused(*problem);
-    return verified_unless(problem_with_contradictions(txns_, order, level_.forbids("internal")));
+    return verified_unless(
+        problem_with_contradictions(txns_, order, level_.forbids(PlainLevel::kInternal)));
   }
 
  private:
@@ -92,7 +93,7 @@ class CommitOrder {
       return look.seen.empty() || place_[known] > place_[look.seen.back()];
     };
     // If process order binds only some levels, earlier reads bind from monotonic atomic view on.
-    const bool is_free = !txns_.bind_every_level() && level_.name != "monotonic-atomic-view";
+    const bool is_free = !txns_.bind_every_level() && !level_.forbids(PlainLevel::kNonMonotonic);
     const std::size_t binding = is_causal_ ? 0 : is_atomic_ ? looks.size() : is_free ? 0 : at;
     for (std::size_t i = 0; i < binding; ++i) {
       for (const OperationId writer : looks[i].seen) {
@@ -113,7 +114,7 @@ class CommitOrder {
 
   // Whether another transaction read the same version of a key and replaced it, too.
   bool loses_update(OperationId id, const std::vector<Look>& looks) {
-    if (!level_.forbids("lost-update")) return false;
+    if (!level_.forbids(PlainLevel::kLostUpdate)) return false;
     std::map<Value, OperationId> versions;  // by key: the one it read last
     for (const Look& look : looks) {
       const bool replaces = look.read.own == 0 && txns_.writes_key(id, look.read.key);

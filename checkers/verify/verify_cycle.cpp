@@ -46,9 +46,9 @@ class ProvedCycle {
     for (std::size_t i = 0; i < cycle_.size(); ++i) {
       is_apart &= cycle_[i].kind != kRw || cycle_[(i + 1) % cycle_.size()].kind != kRw;
     }
-    if (level_.name == "prefix-consistency" && is_led_to_misses()) return true;
+    if (level_.moments == PlainLevel::Moments::kOverlapping && is_led_to_misses()) return true;
     // The reader missed a write that it depends on by reads and process order alone.
-    if (level_.name == "transactional-causal" && count(kRw) == 1 && count(kWw) == 0) return true;
+    if (level_.forbids(PlainLevel::kCausal) && count(kRw) == 1 && count(kWw) == 0) return true;
     if (misses_whom_it_knows()) return true;
     const Cycle cycle = count(kRw) > 1    ? (is_apart ? Cycle::kMissesApart : Cycle::kAny)
                         : count(kRw) == 1 ? Cycle::kOneMiss
@@ -72,8 +72,8 @@ class ProvedCycle {
     if (cycle_.size() != 2 || level_.cycle < Cycle::kFlow) return false;
     const auto& [reader, missed, kind] = cycle_[cycle_[0].kind == kRw ? 0 : 1];
     const auto is = [&](Dependency one) { return cycle_[0].kind == one || cycle_[1].kind == one; };
-    if (level_.forbids("fractured-read")) return is(kRw) && (is(kWr) || is(kProcess));
-    if (!txns_.bind_every_level() && !level_.forbids("non-monotonic-read")) return false;
+    if (level_.forbids(PlainLevel::kFractured)) return is(kRw) && (is(kWr) || is(kProcess));
+    if (!txns_.bind_every_level() && !level_.forbids(PlainLevel::kNonMonotonic)) return false;
     bool is_known = false;
     for (const PlainStep& read : txns_.reads_of_others(reader)) {
       if (is_known && txns_.writes_key(missed, read.key) && is_replaced(read, missed)) return true;
@@ -164,7 +164,8 @@ class ProvedCycle {
   bool is_replaced(const PlainStep& read, OperationId writer) const {
     if (txns_.is_initial(read)) return true;
     const auto source = txns_.writer(read.key, read.value);
-    if (source && is_taken({*source, writer, kWw})) return true;
+    if (!source) return false;  // the same value may be another version
+    if (is_taken({*source, writer, kWw})) return true;
     bool is_known = false;
     for (const PlainStep& other : txns_.reads_of_others(writer)) {
       is_known |= other.key == read.key && other.value == read.value;

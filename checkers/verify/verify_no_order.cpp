@@ -17,8 +17,8 @@ class FewTransactions {
   FewTransactions(const PlainSteps& txns, const PlainLevel& level,
                   const std::vector<OperationId>& part)
       : txns_(txns),
-        has_two_moments_(level.moments == PlainLevel::Moments::kTwo),
-        may_overlap_(level.name == "prefix-consistency"),
+        has_two_moments_(level.asks_for_order() && level.moments != PlainLevel::Moments::kOne),
+        may_overlap_(level.moments == PlainLevel::Moments::kOverlapping),
         kept_{level.keeps_processes(txns.bind_every_level()),
               level.order == PlainLevel::Order::kRealtime} {
     for (const OperationId id : part) {
@@ -28,8 +28,7 @@ class FewTransactions {
       }
       for (const PlainStep& write : txns.writes(id)) member.writes[write.key] = write.value;
       members_.push_back(std::move(member));
-      is_contradictory_ |=
-          level.moments <= PlainLevel::Moments::kTwo && contradicts_itself(txns, id);
+      is_contradictory_ |= level.asks_for_order() && contradicts_itself(txns, id);
     }
     stages_.assign(members_.size(), Stage::kWaits);
   }
@@ -131,7 +130,7 @@ Verification verify_no_order(const PlainSteps& txns, const PlainLevel& level,
   if (auto problem = problem_with_members(txns.history(), part)) return refused(*problem);
   // A value that nobody left there cannot be read, whether the level asks for an order or not.
   const bool asks_for_one =
-      level.moments <= PlainLevel::Moments::kTwo || (part.size() == 1 && level.forbids("G1a"));
+      level.asks_for_order() || (part.size() == 1 && level.forbids(PlainLevel::kDirty));
   if (level.cycle == PlainLevel::Cycle::kOneMiss && !asks_for_one) {
     return not_tried("parallel snapshots are not tried in all orders");
   }

@@ -22,7 +22,7 @@ Problem problem_when_played(const PlainSteps& txns, const PlainLevel& level,
     const bool ends = !begins || !has_two_moments;
     for (const PlainStep& write : txns.steps(id)) {
       if (!write.writes) continue;
-      if (!ends && level.name != "prefix-consistency") {
+      if (!ends && level.moments != PlainLevel::Moments::kOverlapping) {
         const auto [holder, is_free] = holders.emplace(write.key, id);
         if (!is_free && holder->second != id) return name(id) + " overlaps a writer of its keys";
       }

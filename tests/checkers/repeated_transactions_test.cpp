@@ -11,8 +11,10 @@
 #include "tests/checkers/certified.hpp"
 #include "tests/checkers/history_text.hpp"
 #include "tests/checkers/interleave.hpp"
+#include "tests/checkers/read_text.hpp"
 #include "tests/checkers/small_transactions.hpp"
 #include "tests/checkers/transaction_oracle.hpp"
+#include "tests/checkers/transaction_text.hpp"
 
 namespace ordeal::checkers::testing {
 namespace {
@@ -74,6 +76,70 @@ TEST_CASE("where what failed may have happened, verdicts keep the order of proce
       CHECK(problem_with(history, options, report) == "");
     }
   }
+}
+
+TEST_CASE("repeated values: a level that allows stale reads is decided rightly, or not at all") {
+  std::uint64_t refuted_by_several = 0;
+  for (std::uint64_t seed = 0; seed < histories_wanted(10'000); ++seed) {
+    CAPTURE(seed);
+    const History history = SmallTransactions(seed, 2 + seed % 3).history();
+    for (const std::string level : {"read-committed", "read-atomic", "transactional-causal"}) {
+      CAPTURE(level);
+      const Report report = find_checker(level)->check(history, {});
+      if (report.verdict == Verdict::kUnknown) continue;
+      REQUIRE((report.verdict == Verdict::kValid) == oracle_accepts(history, level));
+      REQUIRE_FALSE(is_refused(history, {}, report));
+      refuted_by_several += report.witness.size() > 2;
+    }
+  }
+  CHECK(refuted_by_several > 0);
+}
+
+TEST_CASE("a value that comes again does not hide the name of what is wrong elsewhere") {
+  const std::string again = "1 0 1: w z 7\n1 2 3: w z 7\n2 4 5: r z 7\n";
+  const History skewed = transactions_of(again + "3 6 8: r x nil, w y 1\n4 7 9: r y nil, w x 1\n");
+  const Report skew = find_checker("serializable")->check(skewed, {});
+  CHECK(skew.code == "TXN005");
+  CHECK(skew.witness == std::vector<OperationId>{3, 4});
+  CHECK(problem_with(skewed, {}, skew) == "");
+
+  const History torn = transactions_of(again + "3 6 7: w x 1, w y 1\n4 8 9: r x nil, r y 1\n");
+  const Report fractured = find_checker("read-atomic")->check(torn, {});
+  CHECK(fractured.verdict == Verdict::kInvalid);
+  CHECK(problem_with(torn, {}, fractured) == "");
+}
+
+TEST_CASE("a witness does not take a value for unique whose other writer it left out") {
+  // Without the third, the second and the fourth would lose an update, too.
+  const History history = transactions_of(
+      "1 0 1: w x 1\n2 2 3: r x 1, w x 2\n3 4 5: w x 1\n4 6 7: r x 1, w x 3\n"
+      "5 8 10: r y nil, w y 1\n6 9 11: r y nil, w y 2\n");
+  const Report report = find_checker("cursor-stability")->check(history, {});
+  CHECK(report.code == "TXN009");
+  CHECK(report.witness == std::vector<OperationId>{4, 5});
+}
+
+TEST_CASE("a read of nothing may have seen a delete, also where no times are told") {
+  const History history = history_read(
+      "{:type :ok, :process 0, :value [[:w :x 1]]}\n"
+      "{:type :ok, :process 0, :value [[:w :x nil]]}\n"
+      "{:type :ok, :process 0, :value [[:r :x nil]]}\n");
+  const Report report = find_checker("strong-session-serializable")->check(history, {});
+  CHECK(report.verdict == Verdict::kValid);
+  CHECK(problem_with(history, {}, report) == "");
+}
+
+TEST_CASE("a read of the initial value has not seen a failed write of the same") {
+  CheckOptions options;
+  options.semantics.initial = Value::integer(0);
+  const std::string failed = "1 0 1 fail: w x 0\n";
+  const History good = transactions_of(failed + "2 2 3: r x 0\n");
+  CHECK(find_checker("serializable")->check(good, options).verdict == Verdict::kValid);
+
+  const History stale = transactions_of(failed + "2 2 3: w x 1\n3 4 5: r x 0\n");
+  const Report report = find_checker("strict-serializable")->check(stale, options);
+  CHECK(report.code == "TXN203");
+  CHECK(problem_with(stale, options, report) == "");
 }
 
 }  // namespace ordeal::checkers::testing

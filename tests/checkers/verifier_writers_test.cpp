@@ -87,4 +87,18 @@ TEST_CASE(
   CHECK(commits(FailMeaning::kNeverHappened) == "operation 0 did not happen");
 }
 
+TEST_CASE("two reads of one value need not be of one version, and the initial value is no write") {
+  const char* const kAgain =
+      "1 0 1: w x 1\n2 2 3: r x 1, w x 2\n3 4 5: w x 1\n4 6 7: r x 1, w x 3\n";
+  CHECK(level_says(kAgain, "serializable", Verdict::kInvalid, showing("lost-update", {1, 3})) ==
+        "lost-update is not there");
+  CHECK(level_says(kAgain, "serializable", Verdict::kInvalid,
+                   of_cycle({{1, 3, Dependency::kRw}, {3, 1, Dependency::kRw}})) ==
+        "operation 1 need not come before operation 3");
+  Semantics switches;
+  switches.initial = Value::integer(0);
+  CHECK(level_says("1 0 1 fail: w x 0\n2 2 3: r x 0\n", "serializable", Verdict::kInvalid,
+                   showing("G1a", {1, 0}), switches) == "G1a is not there");
+}
+
 }  // namespace ordeal::checkers::testing
