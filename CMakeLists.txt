@@ -98,7 +98,7 @@ function(ordeal_library name)
 endfunction()
 
 ordeal_library(sim Boost::context)
-ordeal_library(checkers nlohmann_json::nlohmann_json)
+ordeal_library(checkers)
 ordeal_library(protocols ordeal::sim)
 ordeal_library(tools ordeal::protocols ordeal::checkers ${yaml_cpp} SQLite::SQLite3 CLI11::CLI11
   spdlog::spdlog nlohmann_json::nlohmann_json)

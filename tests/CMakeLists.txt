@@ -41,6 +41,7 @@ endfunction()
 
 ordeal_doctests(sim ordeal::sim)
 ordeal_doctests(checkers ordeal::checkers)
+target_link_libraries(ordeal_tests_checkers PRIVATE nlohmann_json::nlohmann_json)  # as an oracle
 ordeal_doctests(protocols ordeal::protocols)
 ordeal_doctests(tools ordeal::tools)
 # Small histories that several folders' tests speak of.

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <cstddef>
 #include <cstdint>
 #include <istream>
 #include <memory>
@@ -11,49 +12,45 @@ namespace ordeal::checkers {
 inline constexpr std::size_t kBytesThatTell = 4096;
 
 // The bytes of a stream, in a window that moves over them: readers look at memory, never at a
-// stream, and keep an unfinished token across a move.
+// stream.
 //
-// Promises: *end() is '\0', so that a scanner needs one comparison a byte; a byte order mark at the
-// beginning is skipped. Memory: 256 KiB, or twice the longest token that is kept; no more than the
+// Promises: a '\0' follows the window, so that a scanner needs one comparison a byte; a byte order
+// mark at the beginning is left out. Memory: 256 KiB, or twice the longest token; no more than the
 // size of a smaller file, if the stream tells it.
 class ByteSource {
  public:
   explicit ByteSource(std::istream& input);
 
-  // The contents of the window. Pointers into it are valid until refill().
-  const char* begin() const { return window_.get() + begin_; }
-  const char* end() const { return window_.get() + end_; }
+  // The bytes that are in memory and were not skipped. They stay valid until the next refill.
+  std::string_view window() const { return {buffer_.get() + begin_, end_ - begin_}; }
+  // Adds bytes to the window. Returns false if the input has no more.
+  bool refill();
+  // The next `count` bytes, or fewer if the input ends. Refills the window if necessary.
+  std::string_view ahead(std::size_t count) {
+    while (end_ - begin_ < count && refill()) continue;
+    return window().substr(0, count);
+  }
+  // Requires: the window has so many bytes.
+  void skip(std::size_t count) {
+    begin_ += count;
+    offset_ += count;
+  }
 
-  // Moves on: the last `keep` bytes of the window become its first, at begin(), and more bytes
-  // follow them; false when the input has no more. Requires: keep <= end() - begin().
-  bool refill(std::size_t keep);
-
-  // The contents of the window as the beginning of the input. Requires: refill() was not called
-  // yet, or kept everything.
-  std::string_view beginning() const { return {begin(), end_ - begin_}; }
-  // Whether that is the whole input.
+  // How many bytes were skipped.
+  std::uint64_t offset() const { return offset_; }
+  // Whether the window holds all the rest of the input.
   bool is_whole() const { return !input_; }
-
-  // Makes each colon outside of strings a blank from here on, so that a reader of EDN can read
-  // JSON. Requires: as for beginning().
-  void blank_colons_of_json();
-
   // The least size of the input, as far as the stream can tell; a hint for reserving.
   std::uint64_t size_hint() const { return size_hint_; }
 
  private:
-  void read_more();
-  void blank_colons(char* from);
-
   std::istream& input_;
   std::uint64_t size_hint_;
-  std::size_t capacity_;  // of the window, without its last byte
-  std::unique_ptr<char[]> window_;
+  std::size_t capacity_;  // of the buffer, without its last byte
+  std::unique_ptr<char[]> buffer_;
   std::size_t begin_ = 0;
   std::size_t end_ = 0;
-  bool is_json_ = false;
-  bool in_string_ = false;  // at the end of what was read
-  bool is_escaped_ = false;
+  std::uint64_t offset_ = 0;
 };
 
 }  // namespace ordeal::checkers

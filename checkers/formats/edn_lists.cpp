@@ -1,197 +1,164 @@
-// The part of EdnScanner that reads what has a beginning and an end: lists, sets and maps.
+// The part of EdnScanner that reads lists, sets and maps.
 
 #include <algorithm>
-#include <functional>
+#include <span>
 #include <string>
+#include <utility>
 
 #include "checkers/formats/edn_scanner.hpp"
 #include "checkers/formats/text.hpp"
 
 namespace ordeal::checkers {
+namespace {
+
+// Gives a keyword without a namespace this one; :_/a says that it has none.
+Value in_namespace(const Forms& forms, Value key, std::string_view name_space) {
+  const std::string_view text = forms.text(key);
+  if (text.starts_with(":_/")) return forms.pool.string(joined({":", text.substr(3)}));
+  if (!text.starts_with(':') || contains(text, "/")) return key;
+  return forms.pool.string(joined({":", name_space, "/", text.substr(1)}));
+}
+
+// The same value with its lists indexed, down to this depth.
+Value indexed(ValuePool& pool, Value value, int depth) {
+  if (!value.is_list() || depth == 0) return value;
+  std::vector<Value> parts;
+  for (const Value part : pool.elements_of(value)) parts.push_back(indexed(pool, part, depth - 1));
+  return pool.list(parts);
+}
+
+}  // namespace
+
 // Puts integers, which most of a history consists of, onto the stack. Stops before anything else,
-// before an integer with a leading 0, and before one too near to the end of the window. Whether it
+// before an integer with a leading 0, and before one at the end of the window. Returns whether it
 // found any.
 bool EdnScanner::take_integers() {
-  const char* start = at_;
-  while (true) {
-    const char* digit = at_;
-    std::int64_t number = 0;
-    while (is_digit(*digit))
-      number = static_cast<std::int64_t>(static_cast<std::uint64_t>(number) * 10 +
-                                         static_cast<std::uint64_t>(*digit++ - '0'));
-    const bool is_whole = *digit == ' ' || *digit == ']';
-    if (digit == at_ || digit - at_ > kSafeDigits || !is_whole) return at_ != start;
-    if (*at_ == '0' && digit - at_ != 1) return at_ != start;
-    stack_.push_back(Value::integer(number));
-    at_ = *digit == ' ' ? digit + 1 : digit;
+  const char* next = at_;
+  for (ShortNumber digits(next); digits.is_plain; digits = ShortNumber(next)) {
+    const char behind = *digits.end;
+    if (behind != ' ' && behind != ']' && behind != ',') break;
+    const Value integer = Value::integer(digits.number);
+    stack_.push_back(integer);
+    next = behind == ']' ? digits.end : digits.end + 1;
   }
+  return std::exchange(at_, next) != next;
 }
 
-// Puts what follows the key in the usual micro-operation onto the stack, where that begins at
-// `first`.
-bool EdnScanner::take_result(std::size_t first) {
-  if (stack_.size() == first + 3) return true;
-  if (stack_.size() != first + 2) return false;
-  if (at_[0] == 'n' && at_[1] == 'i' && at_[2] == 'l') {
-    at_ += 3;
-    stack_.emplace_back();
-    return true;
-  }
-  if (!has_appends_ || at_[0] != '[' || !is_digit(at_[1])) return false;
-  ++at_;
-  take_integers();
-  if (*at_ != ']') return false;
-  ++at_;
-  const Value list = pool_.version_list(stack_[first + 1], std::span(stack_).subspan(first + 2));
-  stack_.resize(first + 2);
-  stack_.push_back(list);
-  return true;
-}
-
-// Puts the usual micro-operation, [:append 5 7] or [:r 5 [1 7]], onto the stack. False if something
-// else is next, or the window does not have all of it; then nothing has happened.
+// Puts the usual micro-operation, [:append 5 7], [:r 5 nil] or [:r 5 [1 7]], onto the stack.
+// Returns false, and does nothing, if something else is next or the window lacks its end.
 bool EdnScanner::take_micro_operation() {
-  constexpr std::string_view kHeads[] = {"[:append ", "[:r ", "[:w "};
-  const Value words[] = {words_.append, words_.read, words_.write};
-  const std::string_view text(at_, static_cast<std::size_t>(end_ - at_));
-  const std::size_t kind = text.starts_with(kHeads[0])   ? 0
-                           : text.starts_with(kHeads[1]) ? 1
-                           : text.starts_with(kHeads[2]) ? 2
-                                                         : 3;
-  if (kind == 3) return false;
+  TextCursor head({at_, end_});
+  const Value word = head.take("[:append ") ? micro_.append
+                     : head.take("[:r ")    ? micro_.read
+                     : head.take("[:w ")    ? micro_.write
+                                            : Value::nil();
+  if (word.is_nil() || notation_ == Notation::kJson) return false;
   const char* start = at_;
   const std::size_t first = stack_.size();
-  at_ += kHeads[kind].size();
-  stack_.push_back(words[kind]);
+  at_ += head.at();
+  stack_.push_back(word);
   take_integers();
-  const bool is_whole = take_result(first) && *at_ == ']';
-  if (is_whole) {
+  const bool lacks_result = stack_.size() == first + 2;
+  if (lacks_result && at_[0] == 'n' && at_[1] == 'i' && at_[2] == 'l') {
+    at_ += 3;
+    stack_.emplace_back();
+  } else if (lacks_result && has_appends_ && at_[0] == '[' && is_digit(at_[1])) {
     ++at_;
-    ++micro_operations_;
-    has_appends_ = has_appends_ || kind == 0;
-    const Value list = pool_.unindexed_list(std::span(stack_).subspan(first));
-    stack_.resize(first);
-    stack_.push_back(list);
-  } else {
-    at_ = start;
-    stack_.resize(first);
+    take_integers();
+    const auto version = std::span(stack_).subspan(first + 2);
+    const Value list = *at_ == ']' ? pool_.version_list(stack_[first + 1], version) : Value::nil();
+    stack_.resize(first + 2);
+    if (*at_++ == ']') stack_.push_back(list);
   }
+  const bool is_whole = stack_.size() == first + 3 && *at_ == ']';
+  if (is_whole) {
+    stack_[first] = pool_.unindexed_list(std::span(stack_).subspan(first));
+    ++micro_operations_;
+    has_appends_ = has_appends_ || word == micro_.append;
+  }
+  stack_.resize(is_whole ? first + 1 : first);
+  at_ = is_whole ? at_ + 1 : start;
   return is_whole;
 }
 
-// Puts the forms up to the closing bracket onto the stack; the bracket is next then.
-bool EdnScanner::forms_until(char close, bool has_head, std::string_view kind) {
-  const Place opening = place();
-  if (!deeper()) return false;
+// Puts the forms between the next bracket and `close`, which is next then, onto the stack. Returns
+// the position of the first form there.
+std::size_t EdnScanner::push_forms(char close, bool has_head, std::string_view kind) {
+  const Place opening = here();
+  const std::size_t first = stack_.size();
+  deeper();
   ++at_;
-  while (true) {
-    if (!skip_blanks()) return false;
-    const bool is_taken = is_digit(*at_)
-                              ? take_integers()
-                              : *at_ == '[' && depth_ == value_depth_ + 1 && take_micro_operation();
-    if (is_taken) {
-      has_head = false;
+  for (char c = peek(); c != close; c = peek()) {
+    if (is_digit(c) ? take_integers()
+                    : c == '[' && depth_ == value_depth_ + 1 && take_micro_operation())
       continue;
+    if (at_ == end_) {
+      opening.refuse("this ", kind, " has no closing '", std::string(1, close),
+                     "': the file was cut off");
     }
-    if (*at_ == close) return true;
-    if (at_end()) {
-      return fail(opening, "this " + std::string(kind) + " has no closing '" + close +
-                               "': the file was cut off");
-    }
-    Value element;
-    if (!form(&element, has_head)) return false;
+    const Value element = form(has_head && stack_.size() == first);
     stack_.push_back(element);
-    has_head = false;
   }
+  return first;
 }
 
-// Takes what is on the stack since `first`, as a list.
-Value EdnScanner::list_of(std::size_t first) {
-  const std::span<const Value> elements = std::span(stack_).subspan(first);
-  const std::size_t depth = depth_ - value_depth_;
-  const bool is_micro_operation = depth == 2 && words_.is_micro_operation(elements);
-  const bool may_be_transaction = depth == 1 && micro_operations_ > 0;
-  const bool is_transaction = may_be_transaction && micro_operations_ == elements.size();
-  if (is_micro_operation) ++micro_operations_;
-  if (depth == 1) is_transaction_ = is_transaction;
-  if (may_be_transaction && !is_transaction) index_micro_operations(first);
-  const Value list =
-      is_micro_operation || is_transaction ? pool_.unindexed_list(elements) : pool_.list(elements);
-  stack_.resize(first);
-  return list;
+// Sorts the elements of a set, or the pairs of a map by key. The values of one pool have one order,
+// for texts that of their first appearance.
+void EdnScanner::sort_from(std::size_t first, bool is_map, Place opening) {
+  const auto key_of = [&](Value value) { return is_map ? pool_.elements_of(value)[0] : value; };
+  const auto all = std::span(stack_).subspan(first);
+  std::ranges::sort(all, {}, key_of);
+  const auto twice = std::ranges::adjacent_find(all, {}, key_of);
+  if (twice == all.end()) return;
+  opening.refuse(is_map ? "this map has the key " : "this set holds ", pool_.text(key_of(*twice)),
+                 " twice");
 }
 
 // Indexes lists that only looked like micro-operations: the list around them holds something else.
 void EdnScanner::index_micro_operations(std::size_t first) {
-  const auto indexed = [&](auto& self, Value list, std::size_t depth) -> Value {
-    const auto parts = pool_.elements_of(list);
-    std::vector<Value> copy(parts.begin(), parts.end());
-    for (Value& part : copy) {
-      if (part.is_list() && depth > 0) part = self(self, part, depth - 1);
-    }
-    return pool_.list(copy);
-  };
-  for (Value& element : std::span(stack_).subspan(first)) {
-    if (element.is_list()) element = indexed(indexed, element, 1);
-  }
+  if (depth_ - value_depth_ != 1 || micro_operations_ == 0) return;
+  for (Value& element : std::span(stack_).subspan(first)) element = indexed(pool_, element, 2);
 }
 
-// Whether two neighbours since `first` of the stack, which is sorted, are the same element or have
-// the same key.
-bool EdnScanner::is_twice(std::size_t first, bool is_map, Value* twice) const {
-  const auto name_of = [&](Value value) { return is_map ? pool_.elements_of(value)[0] : value; };
-  const auto all = std::span(stack_).subspan(first);
-  const auto same = std::ranges::adjacent_find(all, {}, name_of);
-  if (same != all.end()) *twice = name_of(*same);
-  return same != all.end();
-}
-
-bool EdnScanner::sequence(char close, bool sorted, Value* value) {
-  const Place opening = place();
-  const std::size_t first = stack_.size();
-  if (!forms_until(close, !sorted, "list")) return false;
+// Reads a list, a vector or a set. A transaction is not indexed, nor are its micro-operations.
+Value EdnScanner::sequence(char close) {
+  const Place opening = here();
+  const bool is_set = close == '}';
+  const std::size_t first = push_forms(close, !is_set, "list");
+  if (is_set) sort_from(first, false, opening);
+  const auto elements = std::span(stack_).subspan(first);
+  const std::size_t depth = depth_ - value_depth_;
+  const bool is_micro_operation = depth == 2 && micro_.is_one(elements);
+  const bool is_transaction =
+      depth == 1 && !elements.empty() && micro_operations_ == elements.size();
+  if (is_micro_operation) ++micro_operations_;
+  if (depth == 1) is_transaction_ = is_transaction;
+  if (!is_transaction) index_micro_operations(first);
+  const Value list =
+      is_micro_operation || is_transaction ? pool_.unindexed_list(elements) : pool_.list(elements);
+  stack_.resize(first);
+  --depth_;
   ++at_;
-  Value twice;
-  if (sorted) std::sort(stack_.begin() + static_cast<std::ptrdiff_t>(first), stack_.end());
-  if (sorted && is_twice(first, false, &twice)) {
-    return fail(opening, "this set holds " + pool_.text(twice) + " twice");
-  }
-  *value = list_of(first);
-  return shallower();
+  return list;
 }
 
-// Gives a keyword without a namespace this one; :_/a says that it has none.
-Value EdnScanner::in_namespace(Value key, std::string_view name_space) {
-  if (!key.is_string()) return key;
-  const std::string text(pool_.text_of(key));
-  if (text.starts_with(":_/")) return pool_.string(':' + text.substr(3));
-  if (!text.starts_with(':') || text.find('/') != std::string::npos) return key;
-  return pool_.string(std::string(1, ':').append(name_space) + '/' + text.substr(1));
-}
-
-bool EdnScanner::map(Value* value, std::string_view name_space) {
-  const Place opening = place();
-  const std::size_t first = stack_.size();
-  if (!forms_until('}', false, "map")) return false;
-  if (depth_ - value_depth_ == 1 && micro_operations_ > 0) index_micro_operations(first);
-  const std::span<Value> forms = std::span(stack_).subspan(first);
-  if (forms.size() % 2 != 0) return fail(place(), "the last key of this map has no value");
-  ++at_;
+Value EdnScanner::map(std::string_view name_space) {
+  const Place opening = here();
+  const std::size_t first = push_forms('}', false, "map");
+  index_micro_operations(first);
+  const auto forms = std::span(stack_).subspan(first);
+  if (forms.size() % 2 != 0) here().refuse("the last key of this map has no value");
   for (std::size_t i = 0; i < forms.size() / 2; ++i) {
-    if (!name_space.empty()) forms[i * 2] = in_namespace(forms[i * 2], name_space);
+    if (!name_space.empty()) forms[i * 2] = in_namespace(micro_, forms[i * 2], name_space);
     forms[i] = pool_.list(forms.subspan(i * 2, 2));
   }
   stack_.resize(first + forms.size() / 2);
-  // By key; what one pool holds has one order, that of first appearance for texts.
-  std::sort(stack_.begin() + static_cast<std::ptrdiff_t>(first), stack_.end(),
-            [&](Value a, Value b) { return pool_.elements_of(a)[0] < pool_.elements_of(b)[0]; });
-  Value twice;
-  if (is_twice(first, true, &twice)) {
-    return fail(opening, "this map has the key " + pool_.text(twice) + " twice");
-  }
-  *value = pool_.list(std::span(stack_).subspan(first));
+  sort_from(first, true, opening);
+  const Value list = pool_.list(std::span(stack_).subspan(first));
   stack_.resize(first);
-  return shallower();
+  --depth_;
+  ++at_;
+  return list;
 }
 
 }  // namespace ordeal::checkers

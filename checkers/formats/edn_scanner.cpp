@@ -1,326 +1,311 @@
 #include "checkers/formats/edn_scanner.hpp"
 
 #include <algorithm>
-#include <array>
-#include <charconv>
-#include <cstring>
-#include <iterator>
+#include <string>
 
-#include "checkers/formats/edn_number.hpp"
-#include "checkers/formats/edn_string.hpp"
+#include "checkers/formats/edn_literals.hpp"
 #include "checkers/formats/text.hpp"
 #include "checkers/formats/utf8.hpp"
 
 namespace ordeal::checkers {
-namespace {
 
-constexpr std::ptrdiff_t kShownOfGarbage = 12;
-
-// Classes of bytes, as bits. A continuation is a byte of UTF-8 that begins no code point.
-constexpr std::uint8_t kInToken = 1;
-constexpr std::uint8_t kBlank = 2;
-constexpr std::uint8_t kBeyondAscii = 4;
-constexpr std::uint8_t kContinuation = 8;
-constexpr int kContinuationBit = 3;
-
-constexpr std::array<std::uint8_t, 256> classes_of_bytes() {
-  std::array<std::uint8_t, 256> classes{};
-  for (int c = 'a'; c <= 'z'; ++c) classes[static_cast<std::size_t>(c)] = kInToken;
-  for (int c = 'A'; c <= 'Z'; ++c) classes[static_cast<std::size_t>(c)] = kInToken;
-  for (int c = '0'; c <= '9'; ++c) classes[static_cast<std::size_t>(c)] = kInToken;
-  for (const char c : std::string_view(".*+!-_?$%&=<>/:#'|@")) {
-    classes[static_cast<std::size_t>(c)] = kInToken;
+struct EdnScanner::ByteClasses {
+  constexpr explicit ByteClasses(std::uint8_t of_colon) {
+    const auto set = [&](std::string_view bytes, std::uint8_t kind) {
+      for (const char c : bytes) of[static_cast<unsigned char>(c)] = kind;
+    };
+    for (int c = 'a'; c <= 'z'; ++c) of[c] = of[c - 'a' + 'A'] = kInToken;
+    for (int c = 0x80; c < 0x100; ++c) of[c] = kInToken | kBeyondAscii;
+    for (int c = 0x80; c < 0xC0; ++c) of[c] |= kContinuation;
+    set("0123456789.*+!-_?$%&=<>/'|@", kInToken);
+    set(" ,\t\r\f", kBlank);
+    set({"\n;\0", 3}, kMayBeSkipped);
+    set("#", kInToken | kMayBeSkipped);
+    set(":", of_colon);
   }
-  for (std::size_t c = 0x80; c < 0x100; ++c) classes[c] = kInToken | kBeyondAscii;
-  for (std::size_t c = 0x80; c < 0xC0; ++c) classes[c] |= kContinuation;
-  for (const char c : std::string_view(" ,\t\r\n\f")) classes[static_cast<std::size_t>(c)] = kBlank;
-  return classes;
+  std::uint8_t of[256] = {};
+};
+
+EdnScanner::EdnScanner(ByteSource* bytes, ValuePool& pool, Notation notation)
+    : bytes_(bytes), pool_(pool), micro_(pool), notation_(notation) {
+  static constexpr ByteClasses kOfEdn(kInToken);
+  static constexpr ByteClasses kOfJson(kBlank);
+  classes_ = notation == Notation::kJson ? kOfJson.of : kOfEdn.of;
+  restart(bytes == nullptr ? "" : bytes->window(), {1, 1});
 }
-
-constexpr auto kClasses = classes_of_bytes();
-
-std::uint8_t class_of(char c) { return kClasses[static_cast<unsigned char>(c)]; }
-
-// The words that lead a micro-operation; other keywords at the head of a list are values.
-bool begins_micro_operation(std::string_view text) {
-  constexpr std::string_view kWords[] = {":r",     ":w",    ":append", ":read",
-                                         ":write", ":send", ":poll"};
-  return std::find(std::begin(kWords), std::end(kWords), text) != std::end(kWords);
-}
-
-}  // namespace
-
-EdnScanner::EdnScanner(ByteSource& bytes, ValuePool& pool)
-    : bytes_(&bytes),
-      pool_(pool),
-      words_(pool),
-      begin_(bytes.begin()),
-      at_(begin_),
-      end_(bytes.end()) {}
 
 void EdnScanner::restart(std::string_view text, Place place) {
   begin_ = at_ = text.data();
   end_ = begin_ + text.size();
-  base_ = 0;
   line_ = place.line;
-  line_base_ = 1 - place.column;  // wraps; only differences are used
-  continuations_ = 0;
-  depth_ = 0;
-  stack_.clear();
+  column_0_ = -static_cast<std::ptrdiff_t>(place.column);
 }
 
-Place EdnScanner::place() const {
-  const std::uint64_t offset = base_ + static_cast<std::uint64_t>(at_ - begin_);
-  return {line_, offset - line_base_ - continuations_ + 1};
-}
-
-bool EdnScanner::fail(Place place, std::string message) {
-  error_ = place.error(std::move(message));
-  return false;
-}
-
-bool EdnScanner::fail_at_end(std::string_view expected) {
-  return fail(place(), "the file ends where " + std::string(expected) +
-                           " should come: it was probably cut off");
-}
-
-std::string EdnScanner::near() {
-  const char* start = at_;
-  while (end_ - at_ < kShownOfGarbage && refill(start)) continue;
-  std::string shown;
-  for (const char* c = at_; c != end_ && c - at_ < kShownOfGarbage && *c != '\n'; ++c) {
-    const auto byte = static_cast<unsigned char>(*c);
-    shown += byte < 0x20 || byte >= 0x7f ? '?' : *c;
-  }
-  return '\'' + shown + '\'';
-}
-
+// Reads more of the input. The bytes from `start` on stay in memory, and `start` moves with them.
 bool EdnScanner::refill(const char*& start) {
   if (bytes_ == nullptr) return false;
-  const auto read = at_ - start;
-  base_ += static_cast<std::uint64_t>(start - begin_);
-  const bool more = bytes_->refill(static_cast<std::size_t>(end_ - start));
-  begin_ = start = bytes_->begin();
+  const std::ptrdiff_t read = at_ - start;
+  column_0_ -= start - begin_;
+  bytes_->skip(static_cast<std::size_t>(start - begin_));
+  const bool has_more = bytes_->refill();
+  begin_ = start = bytes_->window().data();
   at_ = begin_ + read;
-  end_ = bytes_->end();
-  return more;
+  end_ = begin_ + bytes_->window().size();
+  return has_more;
 }
 
-void EdnScanner::begin_line(const char* first) {
+// Whether so many bytes follow; they are in memory then.
+bool EdnScanner::has(std::ptrdiff_t count) {
+  for (const char* start = at_; end_ - at_ < count;) {
+    if (!refill(start)) return false;
+  }
+  return true;
+}
+
+// Moves over one byte, and counts lines and columns.
+void EdnScanner::step() {
+  if (is(kContinuation, *at_)) ++column_0_;
+  if (*at_++ != '\n') return;
   ++line_;
-  line_base_ = base_ + static_cast<std::uint64_t>(first - begin_);
-  continuations_ = 0;
+  column_0_ = at_ - begin_ - 1;
 }
 
-void EdnScanner::skip_comment() {
-  while (true) {
-    while (*at_ != '\n' && at_ != end_) continuations_ += class_of(*at_++) >> kContinuationBit;
-    const char* start = at_;
-    if (at_ != end_ || !refill(start)) return;
-  }
-}
-
-bool EdnScanner::skip_all_blanks() {
-  while (true) {
-    while ((class_of(*at_) & kBlank) != 0) {
-      if (*at_++ == '\n') begin_line(at_);
-    }
-    const char* start = at_;
-    if (at_ == end_) {
-      if (!refill(start)) return true;
+char EdnScanner::skip_more() {
+  while (has(1)) {
+    if (is(kBlank, *at_) || *at_ == '\n') {
+      step();
     } else if (*at_ == ';') {
-      skip_comment();
-    } else if (*at_ == '#') {
-      if (at_ + 1 == end_ && !refill(start)) return true;
-      if (at_[1] != '_') return true;
+      while (has(1) && *at_ != '\n') step();
+    } else if (*at_ == '#' && has(2) && at_[1] == '_') {
       at_ += 2;
-      if (!skip_discarded()) return false;
+      skip_form();
     } else {
-      return true;
+      break;
     }
   }
+  return *at_;
 }
 
-bool EdnScanner::skip_discarded() {
-  Value ignored;
+void EdnScanner::skip_form() {
   const std::size_t counted = micro_operations_;
-  if (!deeper() || !skip_blanks() || !form(&ignored, false)) return false;
+  deeper();
+  peek();
+  form();
+  --depth_;
   micro_operations_ = counted;
-  return shallower();
 }
 
-bool EdnScanner::too_deep() {
-  return fail(place(), "nested more than " + std::to_string(kDepthMax) + " deep");
+void EdnScanner::deeper() {
+  if (++depth_ > kDepthMax) here().refuse("nested more than ", std::to_string(kDepthMax), " deep");
 }
 
-bool EdnScanner::expect(char bracket, std::string_view where) {
-  if (!skip_blanks()) return false;
-  if (*at_ == bracket) {
-    ++at_;
-    return true;
+char EdnScanner::skip_tags() {
+  while ((peek() == '#' || *at_ == '^') && has(2)) {
+    const auto letter = static_cast<unsigned char>(at_[1] | 0x20);
+    if (*at_ == '^') {
+      ++at_;
+      skip_form();
+    } else if (at_[1] == '^') {
+      ++at_;  // the old notation of metadata
+    } else if ((letter >= 'a' && letter <= 'z') || letter >= 0x80) {
+      token();
+    } else {
+      break;
+    }
   }
-  const std::string wanted = std::string("'") + bracket + "' " + std::string(where);
-  if (at_end()) return fail_at_end(wanted);
-  return fail(place(), "expected " + wanted + ", found " + near());
+  return *at_;
 }
 
-bool EdnScanner::token(std::string_view* text) {
+void EdnScanner::refuse_next(std::string_view what) {
+  if (!has(1)) here().refuse("the file ends where ", what, " should come: it was probably cut off");
+  has(kExcerptBytes);
+  here().refuse("expected ", what, ", found ", excerpt_of({at_, end_}));
+}
+
+void EdnScanner::expect(char bracket, std::string_view what) {
+  if (peek() != bracket) refuse_next(joined({"'", {&bracket, 1}, "' that begins ", what}));
+  ++at_;
+}
+
+bool EdnScanner::goes_on(char close, std::string_view what) {
+  if (peek() == close) {
+    ++at_;
+    return false;
+  }
+  if (at_ == end_ && !what.empty())
+    refuse_next(joined({"the closing '", {&close, 1}, "' of ", what}));
+  return true;
+}
+
+char EdnScanner::open_records() {
+  if (skip_tags() != '[' && *at_ != '(') return '\0';
+  return *at_++ == '[' ? ']' : ')';
+}
+
+bool EdnScanner::has_record(char close) {
+  skip_tags();
+  return close == '\0' ? at_ != end_ : goes_on(close, "the history");
+}
+
+void EdnScanner::expect_end() {
+  if (!at_end()) here().refuse("something follows the end of the history");
+}
+
+std::string_view EdnScanner::token() {
   const char* start = at_;
   std::uint8_t kinds = 0;
-  while (true) {
-    const char* here = at_;  // in a register: a char may alias everything, at_ too
-    std::uint64_t continuations = 0;
-    for (std::uint8_t kind = class_of(*here); (kind & kInToken) != 0; kind = class_of(*++here)) {
-      continuations += kind >> kContinuationBit;
-      kinds |= kind;
-    }
-    at_ = here;
-    continuations_ += continuations;
-    if (at_ != end_ || !refill(start)) break;
-  }
-  *text = {start, static_cast<std::size_t>(at_ - start)};
-  if ((kinds & kBeyondAscii) == 0 || is_utf8(*text)) return true;
-  const Place end = place();
-  return fail({end.line, end.column - code_points_of(*text)}, "this word is not UTF-8");
+  do {
+    const char* next = at_;  // in a register: a char may alias everything, at_ too
+    for (; is(kInToken, *next); ++next) kinds |= classes_[static_cast<unsigned char>(*next)];
+    at_ = next;
+  } while (at_ == end_ && refill(start));
+  const std::string_view text(start, at_);
+  if ((kinds & kBeyondAscii) == 0) return text;
+  if (!is_utf8(text)) Place{line_, here().column - text.size()}.refuse("this word is not UTF-8");
+  column_0_ += static_cast<std::ptrdiff_t>(text.size() - code_points_of(text));
+  return text;
 }
 
-bool EdnScanner::take_word(std::string_view word) {
-  if (static_cast<std::size_t>(end_ - at_) <= word.size()) return false;
-  if (std::memcmp(at_, word.data(), word.size()) != 0) return false;
-  if ((class_of(at_[word.size()]) & kInToken) != 0) return false;
-  at_ += word.size();
+bool EdnScanner::take_keyword(std::string_view name) {
+  if (peek() != ':' || end_ - at_ <= std::ssize(name) + 1) return false;
+  if (std::string_view(at_ + 1, name.size()) != name || is(kInToken, at_[name.size() + 1]))
+    return false;
+  at_ += name.size() + 1;
   return true;
 }
 
-bool EdnScanner::keyword(std::string_view* name, std::string_view what) {
-  if (!skip_blanks()) return false;
-  if (at_end()) return fail_at_end(what);
-  const Place start = place();
-  if (*at_ != ':') {
-    return fail(start, "expected " + std::string(what) + ", found " + near());
-  }
-  if (!token(name)) return false;
-  name->remove_prefix(1);
-  return !name->empty() || fail(start, "a keyword has no name");
+std::string_view EdnScanner::keyword(std::string_view what) {
+  if (peek() != ':') refuse_next(what);
+  const Place start = here();
+  const std::string_view text = token();
+  if (text.size() == 1) start.refuse("a keyword has no name");
+  return text.substr(1);
 }
 
-bool EdnScanner::number(Value* value) {
-  const char* start = at_;
-  const bool negative = *at_ == '-';
-  if (*at_ == '-' || *at_ == '+') ++at_;
-  std::int64_t number = 0;
-  const char* digits = at_;
-  const char* here = digits;
-  const bool is_padded = digits[0] == '0' && is_digit(digits[1]);
-  while (is_digit(*here) && here - digits != kSafeDigits) number = number * 10 + (*here++ - '0');
-  at_ = here;
-  const bool has_digits = at_ != digits;
-  if (at_ != end_ && has_digits && !is_padded && (class_of(*at_) & kInToken) == 0) {
-    *value = Value::integer(negative ? -number : number);
-    return true;
-  }
-  // Rare: a long number, a fraction, a symbol that begins with a sign, or the end of the window.
-  at_ = start;
-  const Place first = place();
-  std::string_view text;
-  if (!token(&text)) return false;
-  const auto other = edn_number(text, pool_);
-  if (!other) return fail(first, "a number with a 0 before it: to Clojure it would be octal");
-  *value = *other;
-  return true;
+std::string_view EdnScanner::name(std::string_view what) {
+  return peek() == '"' ? micro_.word(string()) : keyword(what);
 }
 
-bool EdnScanner::string(Value* value, bool is_raw) {
-  const Place opening = place();
-  const char* start = at_++;
-  bool escaped = false;
-  while (*at_ != '"') {
-    if (at_ == end_) {
-      if (!refill(start)) return fail(opening, "this string has no end: the file was cut off");
-      continue;
-    }
-    if (*at_ == '\\') {
-      escaped = true;
-      if (++at_ == end_) {
-        if (!refill(start)) return fail(opening, "this string has no end: the file was cut off");
-      }
-    }
-    continuations_ += class_of(*at_) >> kContinuationBit;
-    if (*at_++ == '\n') begin_line(at_);
-  }
-  const std::string_view raw(start + 1, static_cast<std::size_t>(at_ - start - 1));
-  ++at_;
-  if (!is_utf8(raw)) return fail(opening, "this string is not UTF-8");
-  if (!escaped || is_raw) {
-    *value = pool_.string(raw);
-    return true;
-  }
-  if (!decode_edn_string(raw, &decoded_)) {
-    return fail(opening, "this string has an escape that EDN has not");
-  }
-  *value = pool_.string(decoded_);
-  return true;
-}
-
-// What follows a backslash: any character at all, perhaps the first of a name.
-bool EdnScanner::character(Value* value) {
-  const Place backslash = place();
-  const char* start = at_++;
-  if (at_ == end_ && !refill(start)) return fail_at_end("a character");
-  std::string name;
-  if ((class_of(*at_) & kInToken) == 0) {
-    name = *at_++;
-    if (name == "\n") begin_line(at_);
-  }
-  std::string_view rest;
-  if (!token(&rest)) return false;
-  const auto text = edn_character(name.append(rest));
-  if (!text) {
-    return fail(backslash,
-                "no such character: it is one alone, or a name such as \\newline, \\u with four "
-                "digits, or \\o with up to three");
-  }
-  *value = pool_.string(*text);
-  return true;
-}
-
-bool EdnScanner::word(Value* value, bool is_head) {
-  std::string_view text;
-  if (!token(&text)) return false;
-  if (text.empty()) return fail(place(), "expected a name, found " + near());
-  if (text == "nil" || (is_json_ && text == "null")) {
-    *value = Value::nil();
-    return true;
-  }
-  if (is_head && depth_ - value_depth_ == 2 && begins_micro_operation(text)) text.remove_prefix(1);
-  *value = pool_.string(text);
-  return true;
-}
-
-bool EdnScanner::form(Value* value, bool is_head) {
-  const char c = *at_;
-  if (is_digit(c) || c == '-' || c == '+') return number(value);
-  if (c == '[') return sequence(']', false, value);
-  if (c == '(') return sequence(')', false, value);
-  if (c == '{') return map(value);
-  if (c == '"') return string(value);
-  if (c == '#' || c == '^') {
-    if (!skip_tags()) return false;
-    if (at_end()) return fail_at_end("a form after a tag");
-    if (*at_ == '#') return hash_form(value);
-    return deeper() && form(value, is_head) && shallower();
-  }
-  if (c == '\\') return character(value);
-  if ((class_of(c) & kInToken) != 0) return word(value, is_head);
-  if (at_end()) return fail_at_end("a value");
-  return fail(place(), "expected a value, found " + near());
-}
-
-bool EdnScanner::value(Value* value) {
+Value EdnScanner::value() {
   value_depth_ = depth_;
   micro_operations_ = 0;
   is_transaction_ = false;
-  return skip_blanks() && form(value, false);
+  peek();
+  return form();
+}
+
+Value EdnScanner::form(bool is_head) {
+  const char c = *at_;
+  if (is_digit(c) || c == '-' || c == '+') return number();
+  if (c == '[' || c == '(') return sequence(c == '[' ? ']' : ')');
+  if (c == '{') return map();
+  if (c == '"') return string();
+  if (c == '\\') return character();
+  if (c != '#' && is(kInToken, c)) return word(is_head);
+  if (c != '#' && c != '^') refuse_next("a value");
+  if (skip_tags() == '#') return hash_form();
+  if (at_ == end_) refuse_next("a form after a tag");
+  deeper();
+  const Value tagged = form(is_head);
+  --depth_;
+  return tagged;
+}
+
+Value EdnScanner::number() {
+  const bool is_negative = *at_ == '-';
+  const ShortNumber digits(is_digit(*at_) ? at_ : at_ + 1);
+  if (digits.is_plain && digits.end != end_ && !is(kInToken, *digits.end)) {
+    at_ = digits.end;
+    return Value::integer(is_negative ? -digits.number : digits.number);
+  }
+  // Rare: a long number, a fraction, a symbol that begins with a sign, or the end of the window.
+  const Place start = here();
+  const auto other = edn_number(token(), pool_);
+  if (!other) start.refuse("a number with a 0 before it: to Clojure it would be octal");
+  return *other;
+}
+
+// A raw string, which is a regular expression, keeps its backslashes.
+Value EdnScanner::string(bool is_raw) {
+  const Place opening = here();
+  const char* start = at_++;
+  bool has_escapes = false;
+  for (bool is_escaped = false; is_escaped || *at_ != '"';) {
+    if (at_ == end_) {
+      if (!refill(start)) opening.refuse("this string has no end: the file was cut off");
+      continue;
+    }
+    is_escaped = !is_escaped && *at_ == '\\';
+    has_escapes |= is_escaped;
+    step();
+  }
+  const std::string_view raw(start + 1, at_++);
+  if (!is_utf8(raw)) opening.refuse("this string is not UTF-8");
+  if (!has_escapes || is_raw) return pool_.string(raw);
+  const auto text = edn_string(raw);
+  if (!text) opening.refuse("this string has an escape that EDN has not");
+  return pool_.string(*text);
+}
+
+// Any character at all may follow the backslash; it may be the first of a name.
+Value EdnScanner::character() {
+  const Place backslash = here();
+  ++at_;
+  if (!has(1)) refuse_next("a character");
+  std::string name;
+  if (!is(kInToken, *at_)) {
+    name = *at_;
+    step();
+  }
+  if (const auto text = edn_character(name.append(token()))) return pool_.string(*text);
+  backslash.refuse(
+      "no such character: it is one alone, or a name such as \\newline, \\u with four digits, or "
+      "\\o with up to three");
+}
+
+// The head of a micro-operation loses its colon; other keywords at the head of a list are values.
+Value EdnScanner::word(bool is_head) {
+  constexpr std::string_view kHeads[] = {":r",     ":w",    ":append", ":read",
+                                         ":write", ":send", ":poll"};
+  const std::string_view text = token();
+  if (text.empty()) refuse_next("a name");
+  if (text == "nil" || (notation_ != Notation::kEdn && text == "null")) return Value::nil();
+  const bool is_operation =
+      is_head && depth_ - value_depth_ == 2 && std::ranges::find(kHeads, text) != std::end(kHeads);
+  return pool_.string(text.substr(is_operation ? 1 : 0));
+}
+
+// Reads a set #{}, a regular expression #"", a variable #'name, ##NaN, or #:ns{:a 1}, which is
+// {:ns/a 1}.
+Value EdnScanner::hash_form() {
+  const Place start = here();
+  const char kind = at_[1];
+  if (kind == '<') return printed_object();
+  if (kind == '{' || kind == '"' || kind == '\'') {
+    at_ += kind == '\'' ? 2 : 1;
+    return kind == '{' ? sequence('}') : kind == '"' ? string(true) : word();
+  }
+  if (kind != '#' && kind != ':') {
+    has(kExcerptBytes);
+    start.refuse("a form of EDN cannot begin with ", excerpt_of({at_, end_}));
+  }
+  const std::string text(token());
+  if (text == "##NaN" || text == "##Inf" || text == "##-Inf") return pool_.string(text);
+  if (kind == '#') start.refuse("of what begins with ## there is ##NaN, ##Inf and ##-Inf alone");
+  if (text.size() <= 2 || text[2] == ':' || *at_ != '{') {
+    start.refuse("#: begins a map whose keys are of one namespace, #:name{...}");
+  }
+  return map(std::string_view(text).substr(2));
+}
+
+// Reads #<Object java.lang.Object@5b2>, as old Clojure printed what has no notation. Its end is not
+// marked: in a line of a log it is the next >, or the end of the line.
+Value EdnScanner::printed_object() {
+  if (bytes_ != nullptr) here().refuse("what was printed as #<...> cannot be read back");
+  const std::string_view text(at_, std::find(at_, end_ - 1, '>') + 1);
+  if (!is_utf8(text)) here().refuse("this object is not UTF-8");
+  while (at_ != text.data() + text.size()) step();
+  return pool_.string(text);
 }
 
 }  // namespace ordeal::checkers

@@ -1,26 +1,25 @@
 #pragma once
 
 #include <cstdint>
-#include <optional>
-#include <string>
 #include <string_view>
 #include <vector>
 
-#include "checkers/formats/byte_source.hpp"
-#include "checkers/formats/micro_words.hpp"
-#include "checkers/formats/read_history.hpp"
+#include "checkers/formats/micro_operations.hpp"
+#include "checkers/formats/reading.hpp"
 
 namespace ordeal::checkers {
 
-// A place in a text: both count from 1, columns in code points.
-struct Place {
-  std::uint64_t line = 0;
-  std::uint64_t column = 0;
+// JSON is read as EDN in which null is nil, and a colon is a blank. The cell of a table may hold
+// either, so there null is nil and a colon begins a keyword.
+enum class Notation : std::uint8_t { kEdn, kJson, kCell };
 
-  ReadError error(std::string message) const { return {line, column, std::move(message)}; }
-};
-
-// Reads EDN, the notation of Clojure, in which Jepsen and its kin write histories, as a stream.
+// Reads EDN, the notation of Clojure, in which Jepsen and its kin write histories, as a stream. It
+// throws a ReadError where the input is not what a function asks for.
+//
+//   scanner.expect('{', "an event");
+//   while (scanner.goes_on('}')) {
+//     if (scanner.name("a member") == "time") time = scanner.field(); else scanner.value();
+//   }
 //
 // Forms become Values. A list, vector or set is a list (the elements of a set sorted), a map is a
 // list of [key value] pairs sorted by key. A keyword is a string with its colon, but the head of a
@@ -28,107 +27,114 @@ struct Place {
 // as written, characters (\a, \newline) what they stand for; for numbers see edn_number(). Tags
 // (#inst), metadata and forms after #_ are skipped. A set or map with an element or key twice is an
 // error. Depth: at most 64.
-//
-// Every function that returns false has set error().
 class EdnScanner {
  public:
-  EdnScanner(ByteSource& bytes, ValuePool& pool);
-  // For the texts that restart() is given, each of which stands at `place` of its file. Requires:
-  // text.data()[text.size()] is '\0', and the text lives while it is scanned.
-  explicit EdnScanner(ValuePool& pool) : pool_(pool), words_(pool) {}
+  // Without `bytes` the scanner reads the texts that restart() is given.
+  EdnScanner(ByteSource* bytes, ValuePool& pool, Notation notation);
+  // Requires: a '\0' follows the text, and the text lives while it is scanned.
   void restart(std::string_view text, Place place);
 
-  // The input is JSON with blanks for colons: null is nil, too.
-  void expect_json() { is_json_ = true; }
-
-  // Skips blanks, commas, comments and forms after #_.
-  bool skip_blanks() {
-    if (*at_ == ',') ++at_;
-    if (*at_ == ' ') ++at_;
-    return begins_form(*at_) || skip_all_blanks();
+  // Skips blanks, commas, comments and forms after #_. Returns the next byte; '\0' at the end.
+  char peek() {
+    const char* next = at_;
+    while (is(kBlank, *next)) ++next;
+    at_ = next;
+    return is(kMayBeSkipped, *next) ? skip_more() : *next;
   }
-  bool at_end() const { return at_ == end_; }
-  char peek() const { return *at_; }
-  Place place() const;
+  bool at_end() { return peek() == '\0' && at_ == end_; }
+  // The place of the next form.
+  Place place() {
+    peek();
+    return here();
+  }
+  // Skips tags (#jepsen.history.Op) and metadata, too. Returns the next byte.
+  char skip_tags();
 
-  // Consumes this character, which must be next: '{', '}', '(' or ')', '[' or ']'.
-  bool expect(char bracket, std::string_view where);
-  void consume() { ++at_; }
-  // Consumes this word if it is next as a whole: ":type", and not ":types".
-  bool take_word(std::string_view word);
-  // Reads a keyword, without its colon. Valid until the next call.
-  bool keyword(std::string_view* name, std::string_view what);
-  // Reads any form. A list of nothing but micro-operations is a transaction; it is not indexed, nor
-  // are they: see ValuePool::unindexed_list().
-  bool value(Value* value);
-  // Whether the latest value() was a transaction.
+  // Takes the opening bracket of `what`.
+  void expect(char bracket, std::string_view what);
+  // Takes the closing bracket and returns false, if that bracket is next. If `what` names the list,
+  // refuses the end of the input.
+  bool goes_on(char close, std::string_view what = {});
+  // The records of a history follow each other, or stand in one list. open_records() takes the
+  // opening bracket of that list, if there is one; has_record() needs its result.
+  char open_records();
+  bool has_record(char close);
+  // Refuses anything behind the history.
+  void expect_end();
+
+  // Takes the keyword with this name, if it is next. Requires: the name is ASCII.
+  bool take_keyword(std::string_view name);
+  // Reads a keyword, or a string, without its colon. The name is valid until the next call.
+  std::string_view keyword(std::string_view what);
+  std::string_view name(std::string_view what);
+  // Reads any form.
+  Value value();
+  Field field() {
+    const Place start = place();
+    return {true, value(), start};
+  }
+  // Whether the latest value() was a list of nothing but micro-operations.
   bool is_transaction() const { return is_transaction_; }
-  // Skips tags (#jepsen.history.Op) and metadata before a form.
-  bool skip_tags();
 
-  ValuePool& pool() { return pool_; }
-  const ReadError& error() const { return error_; }
-  // Fails with this message, at `place`.
-  bool fail(Place place, std::string message);
-  // Fails because the input ends where `expected` should come.
-  bool fail_at_end(std::string_view expected);
+  // Refuses the next form, or the end of the input, because `what` should come.
+  [[noreturn]] void refuse_next(std::string_view what);
 
  private:
+  // Classes of bytes, as bits. A continuation is a byte of UTF-8 that begins no code point.
+  enum ByteClass : std::uint8_t {
+    kContinuation = 1,
+    kBeyondAscii = 2,
+    kInToken = 4,
+    kBlank = 8,
+    kMayBeSkipped = 16
+  };
+  struct ByteClasses;
   static constexpr std::size_t kDepthMax = 64;
 
+  bool is(ByteClass kind, char c) const {
+    return (classes_[static_cast<unsigned char>(c)] & kind) != 0;
+  }
+  Place here() const { return {line_, static_cast<std::uint64_t>(at_ - begin_ - column_0_)}; }
   bool refill(const char*& start);
-  bool token(std::string_view* text);
-  bool number(Value* value);
-  bool string(Value* value, bool is_raw = false);
-  bool character(Value* value);
-  bool word(Value* value, bool is_head);
-  bool hash_form(Value* value);
-  bool printed_object(Value* value);
-  bool sequence(char close, bool sorted, Value* value);
-  bool map(Value* value, std::string_view name_space = {});
-  bool map_of_namespace(Value* value);
-  bool is_twice(std::size_t first, bool is_map, Value* twice) const;
-  Value in_namespace(Value key, std::string_view name_space);
-  bool forms_until(char close, bool has_head, std::string_view kind);
+  bool has(std::ptrdiff_t count);
+  void step();
+  char skip_more();
+  void skip_form();
+  void deeper();
+  std::string_view token();
+  Value form(bool is_head = false);
+  Value number();
+  Value string(bool is_raw = false);
+  Value character();
+  Value word(bool is_head = false);
+  Value hash_form();
+  Value printed_object();
+
+  // Defined in edn_lists.cpp.
   bool take_integers();
   bool take_micro_operation();
-  bool take_result(std::size_t first);
-  Value list_of(std::size_t first);
+  std::size_t push_forms(char close, bool has_head, std::string_view kind);
+  void sort_from(std::size_t first, bool is_map, Place opening);
   void index_micro_operations(std::size_t first);
-  bool form(Value* value, bool is_head);
-  // Whether this byte certainly begins a form: it is not skipped by skip_blanks(), nor the end.
-  static bool begins_form(char c) { return c > ',' && c != ';'; }
-  bool skip_all_blanks();
-  bool skip_discarded();
-  void skip_comment();
-  bool deeper() { return ++depth_ <= kDepthMax || too_deep(); }
-  bool too_deep();
-  bool shallower() {
-    --depth_;
-    return true;
-  }
-  void begin_line(const char* first);
-  std::string near();
+  Value sequence(char close);
+  Value map(std::string_view name_space = {});
 
-  ByteSource* bytes_ = nullptr;
+  ByteSource* bytes_;
   ValuePool& pool_;
-  MicroWords words_;
+  MicroOperations micro_;
+  Notation notation_;
+  const std::uint8_t* classes_;
   const char* begin_ = nullptr;  // of what is in memory
   const char* at_ = nullptr;
   const char* end_ = nullptr;
-  std::uint64_t base_ = 0;  // bytes before begin_
   std::uint64_t line_ = 1;
-  std::uint64_t line_base_ = 0;      // bytes before the current line
-  std::uint64_t continuations_ = 0;  // bytes of the current line that begin no code point
+  std::ptrdiff_t column_0_ = -1;  // from begin_, as if each code point of the line were one byte
   std::size_t depth_ = 0;
   std::size_t value_depth_ = 0;       // of the value that is read
-  std::size_t micro_operations_ = 0;  // right inside it
+  std::size_t micro_operations_ = 0;  // right inside that value
   bool is_transaction_ = false;
-  bool is_json_ = false;
   bool has_appends_ = false;  // so that reads return versions of lists
   std::vector<Value> stack_;  // elements of the lists that are open
-  std::string decoded_;
-  ReadError error_;
 };
 
 }  // namespace ordeal::checkers

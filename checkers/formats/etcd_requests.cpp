@@ -1,109 +1,87 @@
-#include "checkers/formats/etcd_requests.hpp"
+// Splits a request to etcd by key: what is linearizable as a whole is so for each key. Leaves out
+// what says nothing of the latest state: reads of an older revision, refused requests, and
+// conditions. A key with a lease may be gone at any time after it was put.
 
-#include <span>
-#include <string>
-#include <string_view>
+#include "checkers/formats/operation_lines.hpp"
 
 namespace ordeal::checkers {
 namespace {
 
-// The member of an object, which is a list of pairs; nil if there is none.
-Value member(const ValuePool& pool, Value object, std::string_view name) {
-  if (!object.is_list()) return {};
-  for (const Value entry : pool.elements_of(object)) {
-    if (!entry.is_list() || pool.elements_of(entry).size() != 2) continue;
-    const auto pair = pool.elements_of(entry);
-    if (pair[0].is_string() && pool.text_of(pair[0]) == name) return pair[1];
-  }
-  return {};
-}
-
-std::span<const Value> elements(const ValuePool& pool, Value list) {
-  return list.is_list() ? pool.elements_of(list) : std::span<const Value>();
-}
-
-std::string_view text(const ValuePool& pool, Value value) {
-  return value.is_string() ? pool.text_of(value) : std::string_view();
-}
-
 bool is_number_but_0(Value value) { return value.is_integer() && value.as_integer() != 0; }
 
-// The recorder keeps only a hash of a long value.
-Value value_of(ValuePool& pool, Value kept) {
-  const Value hash = member(pool, kept, "Hash");
-  if (is_number_but_0(hash)) return pool.string("hash " + std::to_string(hash.as_integer()));
-  const Value value = member(pool, kept, "Value");
-  return value.is_nil() ? pool.string("") : value;
-}
-
-class EtcdParts {
- public:
-  EtcdParts(ValuePool& pool, Value response)
-      : pool_(pool),
-        response_(response),
-        is_in_doubt_(!text(pool, member(pool, response, "Error")).empty()) {}
-
-  void read(Value range, Value result) {
-    if (is_in_doubt_ || is_number_but_0(member(pool_, range, "Revision"))) return;
-    const auto found = elements(pool_, member(pool_, result, "KVs"));
-    for (const Value entry : found) {
-      parts.push_back(
-          {false, member(pool_, entry, "Key"), value_of(pool_, member(pool_, entry, "Value"))});
+struct EtcdRequest : Forms {
+  // The value nil is deleted, or nothing is there.
+  void add(std::string_view function, Value key, Value value, bool may_have_happened) const {
+    ToldOperation& operation = operations.begin(whole.place);
+    for (const Told told : {Told::kClient, Told::kCall, Told::kReturn}) {
+      operation.tell({told}, whole.member(told).value, whole.member(told).place);
     }
-    const bool is_of_one = text(pool_, member(pool_, range, "End")).empty();
-    if (found.empty() && is_of_one) parts.push_back({false, member(pool_, range, "Start"), {}});
+    operation.tell({Told::kFunction}, pool.string(function), whole.place);
+    operation.tell({Told::kKey}, key, whole.place);
+    operation.tell({Told::kValue}, value, whole.place);
+    operation.tell({Told::kOutcome}, pool.string(may_have_happened ? "unknown" : "ok"),
+                   whole.place);
+    operations.end();
   }
 
-  void transaction(Value transaction) {
-    const Value result = member(pool_, response_, "Txn");
-    const bool is_failure = text(pool_, member(pool_, result, "Failure")) == "true";
-    const auto operations = elements(
-        pool_,
-        member(pool_, transaction, is_failure ? "OperationsOnFailure" : "OperationsOnSuccess"));
-    const auto results = elements(pool_, member(pool_, result, "Results"));
-    for (std::size_t i = 0; i < operations.size(); ++i) {
-      operate(operations[i], i < results.size() ? results[i] : Value::nil());
-    }
+  // The recorder keeps only a hash of a long value.
+  Value value_in(Value entry) const {
+    const Value hash = member(member(entry, "Value"), "Hash");
+    if (is_number_but_0(hash)) return pool.string("hash " + pool.text(hash));
+    const Value value = member(member(entry, "Value"), "Value");
+    return value.is_nil() ? pool.string("") : value;
   }
 
-  std::vector<EtcdPart> parts;
-
- private:
-  void operate(Value operation, Value result) {
-    const std::string_view type = text(pool_, member(pool_, operation, "Type"));
-    if (type == "range-operation") return read(member(pool_, operation, "Range"), result);
-    const Value put = member(pool_, operation, "Put");
-    const bool deletes = type == "delete-operation";
-    const Value key = member(pool_, deletes ? member(pool_, operation, "Delete") : put, "Key");
-    const Value value = deletes ? Value::nil() : value_of(pool_, member(pool_, put, "Value"));
-    parts.push_back({true, key, value, is_in_doubt_});
-    const bool is_leased = !deletes && is_number_but_0(member(pool_, put, "LeaseID"));
-    if (is_leased) parts.push_back({true, key, {}, true});
+  void add_range(Value range, Value result) const {
+    if (is_in_doubt || is_number_but_0(member(range, "Revision"))) return;
+    const auto found = parts(member(result, "KVs"));
+    for (const Value entry : found) add("read", member(entry, "Key"), value_in(entry), false);
+    if (found.empty() && text(member(range, "End")).empty())
+      add("read", member(range, "Start"), {}, false);
   }
 
-  ValuePool& pool_;
-  Value response_;
-  bool is_in_doubt_;
+  void add_step(Value step, Value result) const {
+    const std::string_view type = text(member(step, "Type"));
+    if (type == "range-operation") return add_range(member(step, "Range"), result);
+    if (type == "delete-operation")
+      return add("write", member(member(step, "Delete"), "Key"), {}, is_in_doubt);
+    const Value put = member(step, "Put");
+    add("write", member(put, "Key"), value_in(put), is_in_doubt);
+    if (is_number_but_0(member(put, "LeaseID"))) add("write", member(put, "Key"), {}, true);
+  }
+
+  void add_transaction(Value transaction, Value result) const {
+    const bool is_failure = text(member(result, "Failure")) == "true";
+    const auto steps =
+        parts(member(transaction, is_failure ? "OperationsOnFailure" : "OperationsOnSuccess"));
+    const auto results = parts(member(result, "Results"));
+    for (std::size_t i = 0; i < steps.size(); ++i)
+      add_step(steps[i], i < results.size() ? results[i] : Value::nil());
+  }
+
+  OperationLines& operations;
+  const ToldOperation& whole;
+  bool is_in_doubt;
 };
 
 }  // namespace
 
-bool is_etcd_request(const ValuePool& pool, Value request) {
-  const std::string_view type = text(pool, member(pool, request, "Type"));
-  const bool has_others = !member(pool, request, "Range").is_nil() ||
-                          !member(pool, request, "Txn").is_nil() || type.starts_with("lease") ||
-                          type == "defragment" || type == "compact";
-  return !type.empty() && has_others;
+bool is_etcd_request(const Forms& forms, Value request) {
+  const std::string_view type = forms.text(forms.member(request, "Type"));
+  if (type.starts_with("lease") || type == "defragment" || type == "compact") return true;
+  return !type.empty() &&
+         !(forms.member(request, "Range").is_nil() && forms.member(request, "Txn").is_nil());
 }
 
-std::vector<EtcdPart> parts_of_etcd_request(ValuePool& pool, Value request, Value response) {
-  if (!text(pool, member(pool, response, "ClientError")).empty()) return {};
-  EtcdParts parts(pool, response);
-  const Value range = member(pool, request, "Range");
-  const Value transaction = member(pool, request, "Txn");
-  if (!range.is_nil()) parts.read(range, member(pool, response, "Range"));
-  if (!transaction.is_nil()) parts.transaction(transaction);
-  return parts.parts;
+void add_etcd_request(OperationLines& operations, ToldOperation whole, Value request,
+                      Value response) {
+  const Forms forms{operations.values()};
+  if (!forms.text(forms.member(response, "ClientError")).empty()) return;
+  const EtcdRequest etcd{forms, operations, whole,
+                         !forms.text(forms.member(response, "Error")).empty()};
+  const Value range = forms.member(request, "Range");
+  if (!range.is_nil()) etcd.add_range(range, forms.member(response, "Range"));
+  etcd.add_transaction(forms.member(request, "Txn"), forms.member(response, "Txn"));
 }
 
 }  // namespace ordeal::checkers

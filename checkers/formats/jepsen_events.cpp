@@ -2,23 +2,86 @@
 
 #include <algorithm>
 #include <array>
+#include <vector>
+
+#include "checkers/history/usual_words.hpp"
 
 namespace ordeal::checkers {
 namespace {
 
 constexpr std::int64_t kClockSlackNs = 100'000'000;
+constexpr std::string_view kEventTypes[] = {"ok", "fail", "info", "invoke"};
+constexpr std::string_view kAllOrNone = ": either all values are [key value] or none is";
+
+void refuse_unless_empty(Place place, const std::string& problem) {
+  if (!problem.empty()) place.refuse(problem);
+}
+
+// Makes {:from a :to b :amount n} the list [a b n]; anything else stays what it is.
+Value as_transfer(const Forms& forms, Value value) {
+  constexpr std::array<std::string_view, 3> kNames = {":from", ":to", ":amount"};
+  std::array<Value, 3> found;
+  for (const Value entry : forms.parts(value)) {
+    const auto pair = forms.parts(entry);
+    const auto name = std::ranges::find(kNames, pair.size() == 2 ? forms.text(pair[0]) : "");
+    if (name == kNames.end()) return value;
+    found[static_cast<std::size_t>(name - kNames.begin())] = pair[1];
+  }
+  return forms.parts(value).size() == kNames.size() ? forms.pool.list(found) : value;
+}
+
+// Adds [rebalanced keys...] to the sends and polls. The log is a list of {:keys [k ...] ...}.
+Value with_rebalancing(const Forms& forms, Value output, Value log) {
+  std::vector<Value> moved = {forms.pool.string("rebalanced")};
+  for (const Value row : forms.parts(log)) {
+    for (const Value key : forms.parts(forms.member(row, "keys"))) moved.push_back(key);
+  }
+  std::vector<Value> parts(forms.parts(output).begin(), forms.parts(output).end());
+  parts.push_back(forms.pool.list(moved));
+  return forms.pool.list(parts);
+}
 
 }  // namespace
 
 std::optional<EventType> event_type_of(std::string_view name) {
-  if (name == "invoke") return EventType::kInvoke;
-  if (name == "ok") return EventType::kOk;
-  if (name == "fail") return EventType::kFail;
-  if (name == "info") return EventType::kInfo;
-  return std::nullopt;
+  const auto row = std::ranges::find(kEventTypes, name);
+  if (row == std::end(kEventTypes)) return std::nullopt;
+  return static_cast<EventType>(row - kEventTypes);
 }
 
-Semantics semantics_of_jepsen() {
+void JepsenEvent::read_type(EdnScanner& scanner) {
+  type_place = scanner.place();
+  const std::string_view name = scanner.name("one of :invoke, :ok, :fail, :info");
+  const auto known = event_type_of(name);
+  if (!known) type_place.refuse("type :", name, " is none of :invoke, :ok, :fail, :info");
+  type = *known;
+}
+
+std::string other_function(const HistoryBuilder& builder, const Operation& open,
+                           Function function) {
+  if (function == open.function) return {};
+  return joined({"this completes a ", builder.function_name(function),
+                 ", but the process invoked a ", builder.function_name(open.function), " at event ",
+                 std::to_string(open.invoke_event)});
+}
+
+std::string other_key(HistoryBuilder& builder, const Operation& open, Value key) {
+  if (key == builder.key_of(open)) return {};
+  return joined({"key ", builder.values().text(key), " is not the key it was invoked with, ",
+                 builder.values().text(builder.key_of(open))});
+}
+
+std::string other_echo(HistoryBuilder& builder, const Operation& open, Value echo) {
+  if (echo.is_nil()) return {};
+  ValuePool& pool = builder.values();
+  const bool is_cas = open.function == Function::kCas;
+  const Value asked = is_cas ? pool.list(std::array{open.expected, open.input}) : open.input;
+  if (echo == asked) return {};
+  return joined(
+      {"value ", pool.text(echo), " is not the value it was invoked with, ", pool.text(asked)});
+}
+
+Semantics JepsenEvents::semantics() const {
   Semantics semantics;
   semantics.is_initial_told = false;
   semantics.negative_balance = NegativeBalance::kForbidden;
@@ -26,344 +89,271 @@ Semantics semantics_of_jepsen() {
   semantics.duplicates = Duplicates::kAllowed;
   semantics.unseen_messages = UnseenMessages::kForbidden;
   semantics.sessions = Sessions::kBindCausalAndSessions;
+  if (has_refused_cas_ && !has_failed_cas_) semantics.failed_cas = FailedCas::kValueDiffered;
   return semantics;
 }
 
-JepsenEvents::JepsenEvents(HistoryBuilder& builder)
-    : builder_(builder),
-      pool_(builder.values()),
-      words_(pool_),
-      transfer_(builder.function("transfer")),
-      times_(builder) {
-  builder.expect_any_order();
+Function JepsenEvents::function_called(std::string_view name) {
+  const auto known = functions_.find(name);
+  if (known != functions_.end()) return known->second;
+  return functions_[std::string(name)] = builder.function(usual_function_name(name));
 }
 
-JepsenEvents::Problem JepsenEvents::placed(const JepsenEvent& event,
-                                           const HistoryProblem& problem) const {
-  if (problem.member == "process" && !has_processes_.value_or(true)) {
-    return event.place.error(
-        "the event has no :process, and an operation is under way already: whose each event is "
-        "must be told where two overlap, such as :process 3");
+void JepsenEvents::add(JepsenEvent& event) {
+  check_index(event.index);
+  Field& process = event.process;
+  if (!process.present) process = {false, Value::integer(0), event.place};
+  process.value = latest_name(process.value);
+  if (is_of_nemesis(event)) return;
+  if (process.present != has_processes_.value_or(process.present)) {
+    event.place.refuse(process.present ? "this event has a :process, those before have none"
+                                       : "this event has no :process, those before it have");
   }
-  if (problem.member == "process") return event.process.place.error(problem.message);
-  if (problem.member == "type") return event.type_place.error(problem.message);
-  if (problem.member == "f") return event.function_place.error(problem.message);
-  return event.place.error(problem.message);
-}
-
-JepsenEvents::Problem JepsenEvents::check_index(const JepsenEvent& event) {
-  if (!event.index.present || !event.index.value.is_integer()) return std::nullopt;
-  const std::int64_t index = event.index.value.as_integer();
-  if (latest_index_ && index <= *latest_index_) {
-    return event.index.place.error("index " + std::to_string(index) + " comes after index " +
-                                   std::to_string(*latest_index_) +
-                                   ": the event is doubled or out of order");
+  has_processes_ = process.present;
+  if (!process.value.is_integer() && !process.value.is_string()) {
+    process.place.refuse(":process must be an integer or a name, not ", pool_.text(process.value));
   }
-  latest_index_ = index;
-  return std::nullopt;
-}
-
-// The time of an event, never earlier than the one before it in its process: that does one thing
-// after the other, whatever its clock says.
-JepsenEvents::Problem JepsenEvents::take_time(const JepsenEvent& event) {
-  const auto told = times_.nanoseconds(event.time.value, event.time_unit);
-  const std::int64_t before = builder_.latest_time_of(event.process.value);
-  const bool is_told = told.value_or(-1) >= 0;
-  all_have_times_ = all_have_times_ && is_told;
-  time_ns_ = std::max(told.value_or(0), before);
-  if (!is_told || event.index.present || before - *told <= kClockSlackNs) return std::nullopt;
-  return event.time.place.error("time goes back from " + std::to_string(before) + " to " +
-                                std::to_string(*told) + ": the event is doubled or out of order");
+  const std::int64_t time_ns = time_of(event);
+  settle_function(event);
+  split_key(event);
+  const bool is_invocation = event.type == EventType::kInvoke;
+  if (!has_invocations_) has_invocations_ = is_invocation || event.function != Function::kTxn;
+  if (is_invocation && !*has_invocations_) {
+    event.type_place.refuse(
+        "an invocation, but the file began with a completion that had none: either all operations "
+        "have their invocation or none has (were lines cut off at the beginning?)");
+  }
+  if (!*has_invocations_) builder.forget_real_time();
+  if (is_invocation || !*has_invocations_) invoke(event, time_ns);
+  if (!is_invocation) complete(event, time_ns);
 }
 
 // Jepsen stamps an operation before it writes it down, so neighbours may be swapped by
 // microseconds: its index is right, and its checkers go by that.
 void JepsenEvents::settle_order() {
-  if (!builder_.times_go_back()) return;
-  const bool is_by_index = latest_index_ && !builder_.is_one_by_one();
+  if (!builder.times_go_back()) return;
+  const bool is_by_index = latest_index_ && !builder.is_one_by_one();
   if (is_by_index || !all_have_times_ || !has_invocations_.value_or(true)) {
-    builder_.even_out_times();
+    builder.even_out_times();
   } else {
-    builder_.order_by_time();
+    builder.order_by_time();
   }
+}
+
+void JepsenEvents::check_index(const Field& index) {
+  if (!index.value.is_integer()) return;
+  if (index.value.as_integer() <= latest_index_) {
+    index.place.refuse("index ", pool_.text(index.value), " comes after index ",
+                       std::to_string(*latest_index_), ": the event is doubled or out of order");
+  }
+  latest_index_ = index.value.as_integer();
+}
+
+// The process that this process of the file has become. If we gave its name to another process, it
+// gets a new name, too.
+Value JepsenEvents::latest_name(Value process) {
+  const auto renamed = renamed_.find(process);
+  if (renamed != renamed_.end()) return renamed->second.name;
+  if (!process.is_string()) return process;
+  if (origins_.contains(process)) return new_name(process);
+  named_in_file_.insert(process);
+  return process;
+}
+
+// Gives the process a name that no process has yet, neither from us nor from the file.
+Value JepsenEvents::new_name(Value process_in_file) {
+  Renamed& renamed = renamed_[process_in_file];
+  do {
+    renamed.name =
+        pool_.string(name_beside(builder.process_text(process_in_file), ++renamed.times));
+  } while (origins_.contains(renamed.name) || named_in_file_.contains(renamed.name));
+  origins_[renamed.name] = process_in_file;
+  return renamed.name;
 }
 
 // A nemesis tells what it did by events of type info that complete nothing. Processes with other
 // keywords are clients, as in Knossos' own tests: to leave them out would hide what they did.
 bool JepsenEvents::is_of_nemesis(const JepsenEvent& event) {
   const Value process = event.process.value;
-  const std::string_view name = process.is_string() ? pool_.text_of(process) : std::string_view();
+  const std::string_view name = micro_.text(process);
   if (name == ":nemesis" || name == "nemesis") return true;
   const bool may_be = name.starts_with(':') || process == Value::integer(-1);
-  return may_be && event.type == EventType::kInfo && builder_.open_operation(process) == nullptr &&
-         !builder_.is_retired(process);
+  return may_be && event.type == EventType::kInfo && builder.open_operation(process) == nullptr &&
+         !builder.is_retired(process);
 }
 
-JepsenEvents::Problem JepsenEvents::add(JepsenEvent& event) {
-  if (auto problem = check_index(event)) return problem;
-  take_latest_name(event);
-  const Value process = event.process.value;
-  if (is_of_nemesis(event)) {
-    ++skipped_;
-    return std::nullopt;
+// The time of an event is never earlier than the one before it in its process: a process does one
+// thing after the other, whatever its clock says.
+std::int64_t JepsenEvents::time_of(const JepsenEvent& event) {
+  const std::int64_t told = times.nanoseconds(event.time.value, event.time.unit).value_or(-1);
+  const std::int64_t before = builder.latest_time_of(event.process.value);
+  all_have_times_ = all_have_times_ && told >= 0;
+  if (told >= 0 && !event.index.present && before - told > kClockSlackNs) {
+    event.time.place.refuse("time goes back from ", std::to_string(before), " to ",
+                            std::to_string(told), ": the event is doubled or out of order");
   }
-  if (!has_processes_) has_processes_ = event.process.present;
-  if (event.process.present != *has_processes_) {
-    return event.place.error(*has_processes_ ? "this event has no :process, those before it have"
-                                             : "this event has a :process, those before have none");
-  }
-  if (!event.process.present) {
-    event.process = {true, Value::integer(0), event.place};
-    take_latest_name(event);
-  }
-  if (!event.process.value.is_integer() && !event.process.value.is_string()) {
-    return event.process.place.error(":process must be an integer or a name, not " +
-                                     pool_.text(process));
-  }
-  if (auto problem = take_time(event)) return problem;
-  if (auto problem = settle_function(event)) return problem;
-  if (auto problem = split_key(event)) return problem;
-  const bool is_invocation = event.type == EventType::kInvoke;
-  if (!has_invocations_) {
-    has_invocations_ = is_invocation || event.function != Function::kTxn;
-    if (!*has_invocations_) builder_.forget_real_time();
-  }
-  if (is_invocation && !*has_invocations_) {
-    return event.type_place.error(
-        "an invocation, but the file began with a completion that had none: either all operations "
-        "have their invocation or none has (were lines cut off at the beginning?)");
-  }
-  if (is_invocation) return add_invocation(event);
-  return *has_invocations_ ? add_completion(event) : add_bare_completion(event);
+  return std::max(told, before);
 }
 
-JepsenEvents::Problem JepsenEvents::settle_function(JepsenEvent& event) {
-  if (!event.is_transaction && is_keyed_transaction(event.value.value)) {
-    const auto pair = pool_.elements_of(event.value.value);
-    event.value.value = with_key(pair[0], pair[1]);
+void JepsenEvents::settle_function(JepsenEvent& event) {
+  Value& value = event.value.value;
+  if (!event.is_transaction && value.is_list()) {
+    value = micro_.in_usual_notation(value);
+    event.is_transaction = micro_.is_transaction(value);
   }
-  if (is_spelled_out(event.value.value)) event.value.value = shortened(event.value.value);
-  const Value value = event.value.value;
-  const bool in_vain = event.type == EventType::kFail || event.type == EventType::kInfo;
-  const Operation* open = builder_.open_operation(event.process.value);
-  const bool ends_transaction = in_vain && open != nullptr && open->function == Function::kTxn;
-  event.is_transaction = event.is_transaction || is_transaction(value);
-  if (ends_transaction || event.is_transaction) event.function = Function::kTxn;
-  if (event.function) {
-    return *event.function == Function::kTxn ? check_micro_operations(event) : std::nullopt;
-  }
-  if (value.is_list() && pool_.elements_of(value).empty()) {
+  const Operation* open = builder.open_operation(event.process.value);
+  const bool ends_transaction =
+      event.is_in_vain() && open != nullptr && open->function == Function::kTxn;
+  const bool is_empty = value.is_list() && micro_.parts(value).empty();
+  if (ends_transaction || event.is_transaction || (is_empty && !event.function)) {
     event.function = Function::kTxn;
-    return std::nullopt;
   }
-  if (event.type != EventType::kInvoke && open != nullptr) {
+  if (!event.function) {
+    if (event.type == EventType::kInvoke || open == nullptr)
+      event.place.refuse("the event has no :f");
     event.function = open->function;
-    return std::nullopt;
+    return;
   }
-  return event.place.error("the event has no :f");
-}
-
-bool JepsenEvents::is_pair(Value value) const {
-  return value.is_list() && pool_.elements_of(value).size() == 2;
+  if (event.function != Function::kTxn || event.is_transaction || is_empty) return;
+  if (event.is_in_vain() && has_invocations_ == true) return;
+  event.is_of_logs = micro_.are_of_logs(value);
+  if (event.is_of_logs) return;
+  const Place place = event.value.present ? event.value.place : event.place;
+  place.refuse(
+      "a txn needs a :value that is a list of micro-operations, [:r key nil], [:w key value] or "
+      "[:append key value]");
 }
 
 // A written pair may be a key and a value, or a value. Reads show which.
 JepsenEvents::Keying JepsenEvents::keying_shown_by(const JepsenEvent& event) const {
-  const Value value = event.value.value;
   if (event.key.present) return Keying::kNone;
   if (event.type != EventType::kInvoke) return Keying::kUndecided;
-  const bool pair = is_pair(value);
-  const bool is_of_nil = pair && pool_.elements_of(value)[1].is_nil();
+  const auto parts = micro_.parts(event.value.value);
+  const bool is_pair = parts.size() == 2;
   switch (*event.function) {
     case Function::kRead:
     case Function::kDequeue:
     case Function::kPop:
-      return is_of_nil ? Keying::kPairs : Keying::kNone;
+      return is_pair && parts[1].is_nil() ? Keying::kPairs : Keying::kNone;
     case Function::kCas:
-      if (!pair || !is_pair(pool_.elements_of(value)[1])) return Keying::kNone;
-      return is_pair(pool_.elements_of(value)[0]) ? Keying::kUndecided : Keying::kPairs;
+      if (!is_pair || !micro_.is_pair(parts[1])) return Keying::kNone;
+      return micro_.is_pair(parts[0]) ? Keying::kUndecided : Keying::kPairs;
     case Function::kAcquire:
     case Function::kRelease:
-      return pair ? Keying::kPairs : Keying::kNone;
+      return is_pair ? Keying::kPairs : Keying::kNone;
     case Function::kWrite:
     case Function::kAdd:
     case Function::kEnqueue:
     case Function::kPush:
     case Function::kAppend:
     case Function::kRemove:
-      return pair ? Keying::kUndecided : Keying::kNone;
+      return is_pair ? Keying::kUndecided : Keying::kNone;
     default:
       return Keying::kUndecided;
   }
 }
 
-JepsenEvents::Problem JepsenEvents::split_key(JepsenEvent& event) {
-  if (event.function == Function::kTxn || event.function == transfer_) return std::nullopt;
+void JepsenEvents::split_key(JepsenEvent& event) {
+  if (event.function == Function::kTxn || event.function == transfer_) return;
+  Field& value = event.value;
   if (keying_ == Keying::kUndecided) {
     keying_ = keying_shown_by(event);
+    decided_at_ = event.place.line;
     if (keying_ == Keying::kPairs) {
-      builder_.take_keys_apart([](Function function) { return function >= Function::kTxn; });
+      builder.take_keys_apart([](Function function) { return function >= Function::kTxn; });
     }
-    if (keying_ != Keying::kUndecided) decided_at_ = event.place.line;
   }
   if (keying_ == Keying::kNone && event.function == Function::kRead &&
       keying_shown_by(event) == Keying::kPairs) {
-    return event.value.place.error(
-        "a read of [key nil], but line " + std::to_string(decided_at_) +
-        " has a value without a key: either all values are [key value] or none is");
+    value.place.refuse("a read of [key nil], but line ", std::to_string(decided_at_),
+                       " has a value without a key", kAllOrNone);
   }
-  if (keying_ != Keying::kPairs) return std::nullopt;
-  if (is_pair(event.value.value)) {
-    const auto pair = pool_.elements_of(event.value.value);
-    event.key = {true, pair[0], event.value.place};
-    event.value.value = pair[1];
-    return std::nullopt;
+  if (keying_ != Keying::kPairs) return;
+  if (const auto pair = micro_.parts(value.value); pair.size() == 2) {
+    event.key = {true, pair[0], value.place};
+    value.value = pair[1];
+  } else if (!event.is_in_vain() && event.function < Function::kOther) {
+    value.place.refuse("the value ", pool_.text(value.value), " is not [key value], as line ",
+                       std::to_string(decided_at_), " has it", kAllOrNone);
   }
-  if (event.type == EventType::kFail || event.type == EventType::kInfo) return std::nullopt;
-  if (event.function >= Function::kOther) return std::nullopt;
-  return event.value.place.error("the value " + pool_.text(event.value.value) +
-                                 " is not [key value], as line " + std::to_string(decided_at_) +
-                                 " has it: either all values are [key value] or none is");
 }
 
-JepsenEvents::Problem JepsenEvents::add_invocation(JepsenEvent& event) {
-  const Value value = event.value.value;
-  if (event.function == Function::kTxn) {
-    return invoke(event, event.is_of_logs ? value : transaction(value, true));
-  }
-  if (event.function == transfer_) return invoke(event, transfer(value));
-  return invoke(event, event.function == Function::kRead ? Value::nil() : value);
-}
-
-JepsenEvents::Problem JepsenEvents::invoke(const JepsenEvent& event, Value input) {
-  Invocation invocation{.time_ns = time_ns_,
-                        .process = event.process.value,
-                        .function = *event.function,
-                        .key = event.key.value,
-                        .input = input,
-                        .is_final = event.is_final};
-  if (event.function == Function::kWrite && !event.value.present) {
-    return event.place.error("a write needs its :value");
-  }
-  if (event.function == Function::kCas) {
-    if (!is_pair(input)) return event.value.place.error("a cas needs a :value [from to]");
-    const auto pair = pool_.elements_of(input);
-    invocation.expected = pair[0];
-    invocation.input = pair[1];
-  }
-  auto problem = builder_.invoke(invocation);
-  if (problem && builder_.is_retired(invocation.process)) {
-    invocation.process = another_name(invocation.process);
-    problem = builder_.invoke(invocation);
-  }
-  if (problem) return placed(event, *problem);
-  return std::nullopt;
-}
-
-// Replaces the process by the one that it has become. If the file has a process with a name that we
-// gave to another one, that gets a new name, too.
-void JepsenEvents::take_latest_name(JepsenEvent& event) {
+void JepsenEvents::invoke(JepsenEvent& event, std::int64_t time_ns) {
   Value& process = event.process.value;
-  const auto renamed = renamed_.find(process);
-  if (renamed != renamed_.end()) {
-    process = renamed->second.name;
-  } else if (process.is_string() && origins_.contains(process)) {
-    process = new_name_of(process);
-  } else if (process.is_string()) {
-    named_in_file_.insert(process);
+  if (builder.is_retired(process)) {
+    const auto origin = origins_.find(process);
+    process = new_name(origin == origins_.end() ? process : origin->second);
   }
+  const Function function = *event.function;
+  Invocation invocation{.time_ns = time_ns,
+                        .process = process,
+                        .function = function,
+                        .key = event.key.value,
+                        .is_final = event.is_final};
+  Value& input = invocation.input;
+  if (function != Function::kRead) input = event.value.value;
+  if (function == Function::kTxn && !event.is_of_logs) input = micro_.filled_in(input, true);
+  if (function == transfer_) input = as_transfer(micro_, input);
+  if (function == Function::kWrite && !event.value.present)
+    event.place.refuse("a write needs its :value");
+  if (function == Function::kCas) {
+    if (!micro_.is_pair(input)) event.value.place.refuse("a cas needs a :value [from to]");
+    invocation.expected = micro_.parts(input)[0];
+    input = micro_.parts(input)[1];
+  }
+  if (const auto problem = builder.invoke(invocation)) refuse(event, *problem);
 }
 
-Value JepsenEvents::another_name(Value process) {
-  const auto known = origins_.find(process);
-  return new_name_of(known == origins_.end() ? process : known->second);
-}
-
-// A name that no process has yet, neither from us nor from the file.
-Value JepsenEvents::new_name_of(Value origin) {
-  Renamed& renamed = renamed_[origin];
-  do {
-    renamed.name = pool_.string(name_beside(builder_.process_text(origin), ++renamed.times));
-  } while (origins_.contains(renamed.name) || named_in_file_.contains(renamed.name));
-  origins_[renamed.name] = origin;
-  return renamed.name;
-}
-
-JepsenEvents::Problem JepsenEvents::add_completion(JepsenEvent& event) {
-  const Value process = event.process.value;
-  Conclusion conclusion{.time_ns = time_ns_, .process = process};
-  if (event.type == EventType::kFail) conclusion.completion = Completion::kFail;
-  if (event.type == EventType::kInfo) conclusion.completion = Completion::kInfo;
-  if (const Operation* open = builder_.open_operation(process)) {
+void JepsenEvents::complete(const JepsenEvent& event, std::int64_t time_ns) {
+  Conclusion conclusion{time_ns, event.process.value, static_cast<Completion>(event.type)};
+  if (const Operation* open = builder.open_operation(conclusion.process)) {
     const bool is_failed_cas = event.type == EventType::kFail && open->function == Function::kCas;
     has_refused_cas_ = has_refused_cas_ || event.is_refused;
     has_failed_cas_ = has_failed_cas_ || (is_failed_cas && !event.is_refused);
-    if (open->function != *event.function) {
-      return event.function_place.error(
-          "this completes a " + std::string(builder_.function_name(*event.function)) +
-          ", but the process invoked a " + std::string(builder_.function_name(open->function)) +
-          " at event " + std::to_string(open->invoke_event));
-    }
-    if (auto problem = check_same_key(event, *open)) return problem;
-    if (event.type == EventType::kOk) {
-      if (auto problem = read_output(event, *open, &conclusion.output)) return problem;
-    } else if (words_.are_same_of_logs(pool_, open->input, event.value.value)) {
-      conclusion.output = event.value.value;  // what it sent and polled before it ended
-    }
-    if (event.rebalance_log.present && words_.are_of_logs(pool_, conclusion.output)) {
-      conclusion.output = with_rebalancing(conclusion.output, event.rebalance_log.value);
+    refuse_unless_empty(event.function_place, other_function(builder, *open, *event.function));
+    if (event.key.present)
+      refuse_unless_empty(event.key.place, other_key(builder, *open, event.key.value));
+    conclusion.output = output_of(event, *open);
+    if (!micro_.parts(event.rebalance_log.value).empty() && micro_.are_of_logs(conclusion.output)) {
+      conclusion.output = with_rebalancing(micro_, conclusion.output, event.rebalance_log.value);
     }
   }
-  std::string error;
-  if (event.error.present && event.type != EventType::kOk) {
-    error = pool_.plain(event.error.value);
-    conclusion.error = error;
-  }
-  if (auto problem = builder_.complete(conclusion)) return placed(event, *problem);
-  return std::nullopt;
+  const bool has_error = event.error.present && event.is_in_vain();
+  const std::string error = has_error ? pool_.plain(event.error.value) : std::string();
+  conclusion.error = error;
+  if (const auto problem = builder.complete(conclusion)) refuse(event, *problem);
 }
 
-// Adds a completion without an invocation, which it also tells.
-JepsenEvents::Problem JepsenEvents::add_bare_completion(JepsenEvent& event) {
-  while (builder_.is_retired(event.process.value)) {
-    event.process.value = another_name(event.process.value);
-  }
-  if (auto problem = add_invocation(event)) return problem;
-  return add_completion(event);
-}
-
-JepsenEvents::Problem JepsenEvents::check_same_key(const JepsenEvent& event,
-                                                   const Operation& open) {
-  const Value invoked = builder_.key_of(open);
-  if (!event.key.present || event.key.value == invoked) return std::nullopt;
-  return event.key.place.error("key " + pool_.text(event.key.value) +
-                               " is not the key it was invoked with, " + pool_.text(invoked));
-}
-
-JepsenEvents::Problem JepsenEvents::read_output(const JepsenEvent& event, const Operation& open,
-                                                Value* output) {
-  const Value value = event.value.value;
-  if (open.function == Function::kTxn && event.is_of_logs) {
-    *output = value;
-    return check_same_logs(event, open);
+Value JepsenEvents::output_of(const JepsenEvent& event, const Operation& open) {
+  const auto& [present, value, place, unit] = event.value;
+  if (event.is_in_vain() || event.is_of_logs) {
+    if (micro_.are_same_of_logs(open.input, value)) return value;
+    if (event.is_in_vain()) return Value::nil();
+    place.refuse("these are not the sends and polls it was invoked with, ", pool_.text(open.input));
   }
   if (open.function == Function::kTxn) {
-    *output = transaction(value, false);
-    return check_same_transaction(event, open);
+    if (micro_.are_same(open.input, value)) return micro_.filled_in(value, false);
+    place.refuse("these are not the micro-operations it was invoked with, ",
+                 pool_.text(open.input));
   }
-  *output = open.function == transfer_ ? transfer(value) : value;
-  if (open.function != Function::kWrite && open.function != Function::kCas) return std::nullopt;
-  *output = Value::nil();
-  Value asked = open.input;
-  if (open.function == Function::kCas) asked = pool_.list(std::array{open.expected, open.input});
-  if (value.is_nil() || value == asked) return std::nullopt;
-  if (is_answer(pool_, value)) {
-    has_refused_cas_ = has_refused_cas_ || pool_.text_of(value) == "false";
-    *output = value;
-    return std::nullopt;
+  if (open.function == transfer_) return as_transfer(micro_, value);
+  if (open.function != Function::kWrite && open.function != Function::kCas) return value;
+  const std::string problem = other_echo(builder, open, value);
+  if (problem.empty()) return Value::nil();
+  if (!is_answer(pool_, value)) place.refuse(problem);
+  has_refused_cas_ = has_refused_cas_ || pool_.text_of(value) == "false";
+  return value;
+}
+
+void JepsenEvents::refuse(const JepsenEvent& event, const HistoryProblem& problem) const {
+  if (problem.member == "process" && !event.process.present) {
+    event.place.refuse(
+        "the event has no :process, and an operation is under way already: whose each event is "
+        "must be told where two overlap, such as :process 3");
   }
-  return event.value.place.error("value " + pool_.text(value) +
-                                 " is not the value it was invoked with, " + pool_.text(asked));
+  if (problem.member == "process") event.process.place.refuse(problem.message);
+  if (problem.member == "type") event.type_place.refuse(problem.message);
+  (problem.member == "f" ? event.function_place : event.place).refuse(problem.message);
 }
 
 }  // namespace ordeal::checkers

@@ -1,78 +1,71 @@
 #pragma once
 
-#include <array>
-#include <cstdint>
-#include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
 
-#include "checkers/formats/read_history.hpp"
-#include "checkers/history/history.hpp"
+#include "checkers/formats/line_scanner.hpp"
 
 namespace ordeal::checkers {
 
-// The members an event line may have, in the order they are written.
-enum class Member : std::uint8_t {
-  kIndex,
-  kTime,
-  kProcess,
-  kType,
-  kF,
-  kKey,
-  kValue,
-  kError,
-  kNode,
-};
-inline constexpr std::size_t kMemberCount = 9;
-inline constexpr std::array<std::string_view, kMemberCount> kMemberNames = {
-    "index", "time", "process", "type", "f", "key", "value", "error", "node"};
-
-// One event line taken apart: a flat object whose members are values of a pool.
-//
-// parse() refuses invalid JSON, a member given twice, a top level that is not an object and a
-// misspelt member name; other unknown members are skipped. The reader has to check the types of
-// members: one that no Value can hold (a boolean, a fraction, an object) is kept as a word for the
-// error message.
+// Takes apart a line that is one JSON object, and refuses any other line. EdnScanner reads the JSON
+// of other recorders and is lenient; this is for our own files, where a lost comma means damage.
 class JsonLine {
  public:
-  // Parses the line, and adds its strings and lists to the pool. Nullopt if all is well. Requires:
-  // the byte after the line may be read, and is a newline, a carriage return or '\0'.
-  std::optional<ReadError> parse(std::string_view line, std::uint64_t line_number, ValuePool& pool);
+  struct Member {
+    std::string_view text;  // as it is written; empty if the member is absent
+    Value value;
+    std::string_view instead;  // "a boolean", "an object", ...: it holds what no Value can hold
+  };
+  // A member whose name is unknown, or was given before.
+  struct Extra {
+    std::string name;
+    std::size_t at = 0;  // the byte of the line where its value begins
+  };
 
-  bool has(Member member) const { return slot(member).present; }
-  // The value; nil when absent. Requires: what_instead(member) is empty.
-  Value value(Member member) const { return slot(member).value; }
-  // "a boolean", "a fraction", ... when the member holds what no Value can; empty otherwise.
-  std::string_view what_instead(Member member) const { return slot(member).instead; }
+  // Keeps the members with these names. If the member "f" is "txn", the lists of a later "value"
+  // are not indexed; see ValuePool::unindexed_list().
+  JsonLine(const LineScanner& line, ValuePool& pool, std::span<const std::string_view> names)
+      : line_(line), pool_(pool), names_(names), members_(names.size()) {}
 
-  // An error that points at the member's value, or at the line when the member is absent.
-  ReadError error_at(Member member, std::string message) const;
-  ReadError error_at(std::string_view member_name, std::string message) const;
+  // Reads the current line. The members are valid as long as the line is.
+  void parse();
+  const Member& operator[](std::size_t name) const { return members_[name]; }
+  const std::vector<Extra>& extras() const { return extras_; }
+
+  // Refuses the value of a member, or the line if the member is absent.
+  template <class... Texts>
+  [[noreturn]] void refuse(std::size_t name, const Texts&... texts) const {
+    const std::string_view text = members_[name].text;
+    line_.refuse_at(text.empty() ? 0 : byte_at(text.data()), texts...);
+  }
 
  private:
-  friend class JsonLineFiller;
-  struct Slot {
-    bool present = false;
-    Value value;
-    std::string_view instead;
-  };
-  const Slot& slot(Member member) const { return slots_[static_cast<std::size_t>(member)]; }
-  // Reads the usual kind of line, fast. False for any other one, valid or not; slots_ are spoilt
-  // then.
-  bool parse_plain(std::string_view line, ValuePool& pool);
+  std::size_t byte_at(const char* at) const {
+    return static_cast<std::size_t>(at - line_.text().data());
+  }
+  [[noreturn]] void refuse_syntax() const;
+  char peek();
+  bool take(char c);
+  bool goes_on(char close, bool is_first);
+  std::string_view string();
+  std::size_t read_member(std::size_t expected);
+  Value value(Member* member, int depth);
+  Value nested(Member* member, int depth);
+  Value rare_number(Member* member);
 
-  std::array<Slot, kMemberCount> slots_;
-  std::string_view line_;
-  std::uint64_t line_number_ = 0;
+  const LineScanner& line_;
+  ValuePool& pool_;
+  std::span<const std::string_view> names_;
+  std::vector<Member> members_;
+  std::vector<Extra> extras_;
+  const char* at_ = nullptr;
+  const char* end_ = nullptr;
+  bool is_transaction_ = false;
+  int indexed_from_ = 0;      // the least depth of the lists that are indexed
   std::vector<Value> stack_;  // elements of the lists that are open
+  std::string decoded_;
 };
-
-// Column (from 1, in code points) of the value of the nth (from 0) top-level member of that name;
-// 1 when there is none. Requires: the line holds a valid JSON object at least up to there.
-std::uint64_t column_of_member(std::string_view line, std::string_view name, int nth = 0);
-
-// Column (from 1, in code points) of a byte offset into the line.
-std::uint64_t column_of_byte(std::string_view line, std::size_t byte);
 
 }  // namespace ordeal::checkers

@@ -1,22 +1,26 @@
 #include "checkers/formats/json_text.hpp"
 
-#include <algorithm>
-#include <nlohmann/json.hpp>
+#include "checkers/formats/utf8.hpp"
 
 namespace ordeal::checkers {
 
 void add_json_text(std::string& out, std::string_view text) {
-  const bool is_printed_ascii = std::ranges::all_of(text, [](char c) {
-    return static_cast<unsigned char>(c) >= 0x20 && static_cast<unsigned char>(c) < 0x80;
-  });
-  if (!is_printed_ascii) {
-    out += nlohmann::json(text).dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
-    return;
-  }
+  constexpr std::string_view kEscaped = "\"\\\b\f\n\r\t";
+  constexpr std::string_view kLetters = "\"\\bfnrt";
+  constexpr std::string_view kHex = "0123456789abcdef";
   out += '"';
-  for (const char c : text) {
-    if (c == '"' || c == '\\') out += '\\';
-    out += c;
+  for (std::size_t size = 1; !text.empty(); text.remove_prefix(size)) {
+    const auto byte = static_cast<unsigned char>(text[0]);
+    size = byte < 0x80 ? 1 : broken_code_point_size(text);
+    if (byte >= 0x80) {
+      out += code_point_size(text) == 0 ? "\xEF\xBF\xBD" : text.substr(0, size);
+    } else if (byte >= 0x20 && byte != '"' && byte != '\\') {
+      out += text[0];
+    } else if (const std::size_t row = kEscaped.find(text[0]); row != std::string_view::npos) {
+      out += {'\\', kLetters[row]};
+    } else {
+      out += {'\\', 'u', '0', '0', kHex[byte / 16], kHex[byte % 16]};
+    }
   }
   out += '"';
 }

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <limits>
-#include <string>
 
 namespace ordeal::checkers {
 namespace {
@@ -11,189 +10,148 @@ constexpr std::int64_t kNeverReturned = std::numeric_limits<std::int64_t>::max()
 
 // The unit of a time since 1970, if that is between 2001 and 2100.
 TimeUnit unit_since_1970(std::int64_t time) {
-  constexpr std::int64_t kLeast = 1'000'000'000;
-  constexpr std::int64_t kMost = 4'102'444'800;
   const auto is_in = [&](std::int64_t factor) {
-    return time >= kLeast * factor && time <= kMost * factor;
+    return time >= 1'000'000'000 * factor && time <= 4'102'444'800 * factor;
   };
   if (is_in(1)) return TimeUnit::kSeconds;
   if (is_in(1'000)) return TimeUnit::kMilliseconds;
   return is_in(1'000'000) ? TimeUnit::kMicroseconds : TimeUnit::kUntold;
 }
 
-EventType type_of(Completion completion) {
-  switch (completion) {
-    case Completion::kOk:
-      return EventType::kOk;
-    case Completion::kFail:
-      return EventType::kFail;
-    case Completion::kInfo:
-      break;
-  }
-  return EventType::kInfo;
-}
-
 }  // namespace
 
 // A duration in another unit is of use only if that of the times is known. Whole seconds,
 // milliseconds and microseconds since 1970 are told by their size; the first operation decides.
-TimeUnit OperationLines::unit_of_whole(Value time) {
-  if (!time.is_integer()) return TimeUnit::kUntold;
-  if (!unit_of_whole_) {
-    const bool has_unit = operation_.member(Told::kDuration).unit != TimeUnit::kUntold;
-    unit_of_whole_ = has_unit ? unit_since_1970(time.as_integer()) : TimeUnit::kUntold;
+OperationLines::Time OperationLines::read_time(Told told) {
+  auto [present, value, place, unit] = operation_.member(told);
+  if (value.is_nil()) return std::nullopt;
+  if (unit == TimeUnit::kUntold && told != Told::kDuration && value.is_integer()) {
+    const bool is_needed = operation_.member(Told::kDuration).unit != TimeUnit::kUntold;
+    if (!unit_of_whole_) unit_of_whole_ = is_needed ? unit_since_1970(value.as_integer()) : unit;
+    unit = *unit_of_whole_;
   }
-  return *unit_of_whole_;
+  if (const Time time = events_.times.nanoseconds(value, unit)) return time;
+  place.refuse("expected a time: nanoseconds, seconds with a fraction, or a date, found ",
+               values().text(value));
 }
 
-OperationLines::Problem OperationLines::read_time(Told told, std::optional<std::int64_t>& time_ns) {
-  const ToldOperation::Member& member = operation_.member(told);
-  if (member.value.is_nil()) return std::nullopt;
-  const bool is_guessed = member.unit == TimeUnit::kUntold && told != Told::kDuration;
-  time_ns =
-      times_.nanoseconds(member.value, is_guessed ? unit_of_whole(member.value) : member.unit);
-  if (time_ns) return std::nullopt;
-  return member.place.error(
-      "expected a time: nanoseconds, seconds with a fraction, or a date, found " +
-      values().text(member.value));
-}
-
-OperationLines::Problem OperationLines::read_times(Times& times) {
-  std::optional<std::int64_t> duration;
-  if (auto problem = read_time(Told::kCall, times.call_ns)) return problem;
-  if (auto problem = read_time(Told::kReturn, times.return_ns)) return problem;
-  if (auto problem = read_time(Told::kDuration, duration)) return problem;
-  if (duration && times.call_ns && !times.return_ns) times.return_ns = *times.call_ns + *duration;
-  if (duration && times.return_ns && !times.call_ns) times.call_ns = *times.return_ns - *duration;
-  if (duration && !times.call_ns && !times.return_ns) {
-    // It may be the time of the call or of the return: so assume that the operation began one
-    // duration before it and was over one after it.
-    std::optional<std::int64_t> moment;
-    if (auto problem = read_time(Told::kTime, moment)) return problem;
-    if (moment) times = {std::max<std::int64_t>(*moment - *duration, 0), *moment + *duration};
+OperationLines::Times OperationLines::read_times() {
+  Times times = {read_time(Told::kCall), read_time(Told::kReturn)};
+  const Time duration = read_time(Told::kDuration);
+  if (duration && times.call && !times.end) times.end = *times.call + *duration;
+  if (duration && times.end && !times.call) times.call = *times.end - *duration;
+  // A single time may be that of the call or of the return: so assume that the operation began one
+  // duration before it and was over one duration after it.
+  if (const Time moment = duration && !times.call ? read_time(Told::kTime) : std::nullopt) {
+    times = {std::max<std::int64_t>(*moment - *duration, 0), *moment + *duration};
   }
   // Go writes 0 for a missing time.
-  const bool is_zero = times.return_ns == 0 && times.call_ns.value_or(0) > 0;
-  if (is_zero || times.return_ns == kNeverReturned) times.return_ns.reset();
-  return std::nullopt;
+  if ((times.end == 0 && times.call > 0) || times.end == kNeverReturned) times.end.reset();
+  return times;
 }
 
-// Settles the times of an operation. One that has no return, and did not fail, is in doubt.
-OperationLines::Problem OperationLines::settle_times(Times& times, Completion& completion) {
-  if (auto problem = read_times(times)) return problem;
-  const Place place = operation_.place();
-  const bool has_times = times.call_ns || times.return_ns;
+// An operation that has no return, and did not fail, is in doubt.
+OperationLines::Times OperationLines::settle_times(Completion& completion) {
+  Times times = read_times();
+  const Place place = operation_.place;
+  const bool has_times = times.call || times.end;
   if (has_times != has_times_.value_or(has_times)) {
-    return place.error(has_times ? "this operation has times, those before it have none"
-                                 : "this operation has no time of its call, those before it have");
+    place.refuse(has_times ? "this operation has times, those before it have none"
+                           : "this operation has no time of its call, those before it have");
   }
   has_times_ = has_times;
-  if (!has_times) return std::nullopt;
-  if (!times.call_ns) {
-    return place.error("the operation has no time of its call, such as \"call\":12.5");
+  if (!has_times) return times;
+  if (!times.call) place.refuse("the operation has no time of its call, such as \"call\":12.5");
+  if (*times.call < 0) operation_.member(Told::kCall).place.refuse("the time is before 0");
+  if (times.end && times.end < times.call) {
+    const Place end =
+        operation_.has(Told::kReturn) ? operation_.member(Told::kReturn).place : place;
+    end.refuse("it returns before it is called (are both times of one clock, in one unit?)");
   }
-  if (*times.call_ns < 0) return operation_.member(Told::kCall).place.error("the time is before 0");
-  if (times.return_ns && *times.return_ns < *times.call_ns) {
-    return (operation_.has(Told::kReturn) ? operation_.member(Told::kReturn).place : place)
-        .error("it returns before it is called (are both times of one clock, in one unit?)");
+  if (times.end) return times;
+  if (operation_.completion == Completion::kOk) {
+    place.refuse("the operation is ok, but has no time of its return, such as \"return\":13.1");
   }
-  if (times.return_ns) return std::nullopt;
-  if (operation_.completion().value_or(Completion::kInfo) == Completion::kOk) {
-    return place.error(
-        "the operation is ok, but has no time of its return, such as \"return\":13.1");
-  }
-  if (completion == Completion::kFail && !operation_.is_refused()) {
-    times.return_ns = times.call_ns;  // any time will do: it never happened
+  if (completion == Completion::kFail && !operation_.is_refused) {
+    times.end = times.call;  // any time will do: it never happened
   } else {
     completion = Completion::kInfo;
   }
-  return std::nullopt;
+  return times;
 }
 
-JepsenMember OperationLines::member_from(Told told, Value value) const {
-  const ToldOperation::Member& member = operation_.member(told);
-  return {true, value, member.is_told ? member.place : operation_.place()};
-}
-
-// Makes an event of it, so that operations mean what Jepsen's mean.
-JepsenEvent OperationLines::event_of(EventType type) const {
+void OperationLines::add_event(EventType type, Time time) {
+  const bool is_call = type == EventType::kInvoke;
+  const auto field = [&](Told told, bool present) {
+    return Field{present, operation_.member(told).value, operation_.member(told).place};
+  };
   JepsenEvent event;
   event.type = type;
-  event.place = event.type_place = operation_.place();
+  event.place = event.type_place = operation_.place;
   event.function_place = operation_.member(Told::kFunction).place;
-  const Value client = operation_.member(Told::kClient).value;
-  event.process = member_from(Told::kClient, client.is_nil() ? client_ : client);
-  const bool is_call = type == EventType::kInvoke;
-  event.key = member_from(Told::kKey, operation_.member(Told::kKey).value);
-  event.key.present = is_call || operation_.has(Told::kKey);
-  event.value = is_call ? member_from(Told::kInput, operation_.input())
-                        : member_from(Told::kOutput, operation_.output());
-  event.error = member_from(Told::kError, operation_.member(Told::kError).value);
-  event.error.present = operation_.has(Told::kError);
-  return event;
+  if (!operation_.function.empty() || !operation_.phase)
+    event.function = builder_.function(operation_.function);
+  event.process = field(Told::kClient, true);
+  if (event.process.value.is_nil()) event.process.value = client_;
+  event.key = field(Told::kKey, is_call || operation_.has(Told::kKey));
+  event.value = field(is_call ? Told::kInput : Told::kOutput, true);
+  event.value.value = is_call ? operation_.input : operation_.output;
+  event.error = field(Told::kError, operation_.has(Told::kError));
+  event.is_refused = operation_.is_refused;
+  if (time) event.time = {true, Value::integer(*time), operation_.place, TimeUnit::kNanoseconds};
+  events_.add(event);
 }
 
-OperationLines::Problem OperationLines::end() {
-  if (auto problem = operation_.settle()) return problem;
-  const bool is_half = operation_.phase().has_value();
+ToldOperation& OperationLines::begin(Place place) {
+  operation_.begin(place);
+  return operation_;
+}
+
+void OperationLines::end() {
+  operation_.settle();
+  const bool is_half = operation_.phase.has_value();
   if (is_half != has_halves_.value_or(is_half)) {
-    return operation_.place().error(
+    operation_.place.refuse(
         is_half ? "this line tells a call or a return, those before it whole operations"
                 : "this line tells a whole operation, those before it calls and returns");
   }
   has_halves_ = is_half;
-  return is_half ? add_half(*operation_.phase()) : add_whole();
+  if (!is_half) return add_whole();
+  const bool is_call = operation_.phase == Phase::kCall;
+  const Time moment = read_time(Told::kTime);
+  const Time own = read_time(is_call ? Told::kCall : Told::kReturn);
+  const auto end = static_cast<EventType>(operation_.completion.value_or(Completion::kOk));
+  add_event(is_call ? EventType::kInvoke : end, own ? own : moment);
 }
 
-OperationLines::Problem OperationLines::add_half(Phase phase) {
-  const bool is_call = phase == Phase::kCall;
-  JepsenEvent event = event_of(
-      is_call ? EventType::kInvoke : type_of(operation_.completion().value_or(Completion::kOk)));
-  if (!operation_.function().empty()) event.function = builder_.function(operation_.function());
-  std::optional<std::int64_t> time_ns;
-  for (const Told told : {Told::kTime, is_call ? Told::kCall : Told::kReturn}) {
-    if (auto problem = read_time(told, time_ns)) return problem;
-  }
-  if (time_ns) event.time = {true, Value::integer(*time_ns), operation_.place()};
-  return events_.add(event);
-}
-
-OperationLines::Problem OperationLines::add_whole() {
-  Times times;
-  Completion completion = operation_.completion().value_or(Completion::kOk);
-  if (auto problem = settle_times(times, completion)) return problem;
-  const std::size_t before = builder_.operation_count();
-  JepsenEvent call = event_of(EventType::kInvoke);
-  JepsenEvent end = event_of(type_of(completion));
-  call.function = end.function = builder_.function(operation_.function());
-  end.is_refused = operation_.is_refused();
-  if (auto problem = events_.add(call)) return problem;
-  if (auto problem = events_.add(end)) return problem;
-  if (builder_.operation_count() == before) return std::nullopt;  // the nemesis'
-  // Without times the lines are in order, of each client at least.
-  const std::int64_t moment = 2 * static_cast<std::int64_t>(before);
-  if (!times.call_ns) times = {moment, moment + 1};
-  if (is_time_cut_ && times.return_ns) times.return_ns = builder_.latest_time_or(*times.return_ns);
-  builder_.set_latest_times(*times.call_ns, times.return_ns);
-  has_outcomes_ = has_outcomes_ || operation_.member(Told::kOutcome).is_told;
-  if (!operation_.completion()) untold_.push_back(static_cast<OperationId>(before));
-  return std::nullopt;
+void OperationLines::add_whole() {
+  Completion completion = operation_.completion.value_or(Completion::kOk);
+  Times times = settle_times(completion);
+  const auto id = static_cast<OperationId>(builder_.operation_count());
+  add_event(EventType::kInvoke);
+  add_event(static_cast<EventType>(completion));
+  if (builder_.operation_count() == id) return;  // it was the nemesis'
+  // Without times the lines are in order, those of each client at least.
+  if (!times.call) times = {std::int64_t{2} * id, std::int64_t{2} * id + 1};
+  if (is_time_cut_ && times.end) times.end = builder_.latest_time_or(*times.end);
+  builder_.set_latest_times(*times.call, times.end);
+  has_outcomes_ = has_outcomes_ || operation_.member(Told::kOutcome).present;
+  if (!operation_.completion) untold_.push_back(id);
 }
 
 HistoryFile OperationLines::finish() {
-  HistoryFile file;
-  file.semantics.sessions = Sessions::kBindCausalAndSessions;
-  file.semantics.is_initial_told = false;
-  if (has_halves_.value_or(false)) {
+  Semantics semantics;
+  semantics.sessions = Sessions::kBindCausalAndSessions;
+  semantics.is_initial_told = false;
+  if (has_halves_ == true) {
     events_.settle_order();
   } else {
-    file.semantics.failed_cas = events_.failed_cas();
+    semantics.failed_cas = events_.semantics().failed_cas;
     if (has_outcomes_) builder_.put_in_doubt(untold_);
     builder_.order_by_time();
-    if (!has_times_.value_or(false)) builder_.forget_times();
+    if (has_times_ != true) builder_.forget_times();
   }
-  file.history = builder_.finish();
-  return file;
+  return file_of(builder_.finish(), semantics);
 }
 
 }  // namespace ordeal::checkers

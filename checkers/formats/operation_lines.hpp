@@ -1,49 +1,44 @@
 #pragma once
 
-#include <cstdint>
 #include <optional>
-#include <string_view>
 #include <vector>
 
 #include "checkers/formats/jepsen_events.hpp"
+#include "checkers/formats/line_scanner.hpp"
 #include "checkers/formats/told_operation.hpp"
 
 namespace ordeal::checkers {
 
 // Builds a history from whole operations, one after the other in any order, or from their calls and
-// returns.
+// returns. It makes events of them, so that operations mean what Jepsen's mean.
+//
+// Use: begin(), ToldOperation::tell() and end() for each operation; then finish().
 class OperationLines {
  public:
-  using Problem = std::optional<ReadError>;
-
   ValuePool& values() { return builder_.values(); }
   // From now on, operations that name no client are of this one.
   void set_client(Value client) { client_ = client; }
 
-  void begin(Place place) { operation_.begin(place); }
-  ToldOperation& operation() { return operation_; }
+  ToldOperation& begin(Place place);
   // The file may have been cut off within this operation's last time, its return or its duration.
   void expect_cut_time() { is_time_cut_ = true; }
-  Problem end();
+  void end();
   HistoryFile finish();
 
  private:
+  using Time = std::optional<std::int64_t>;  // nanoseconds
   struct Times {
-    std::optional<std::int64_t> call_ns, return_ns;
+    Time call, end;
   };
 
-  Problem read_times(Times& times);
-  Problem read_time(Told told, std::optional<std::int64_t>& time_ns);
-  TimeUnit unit_of_whole(Value time);
-  Problem settle_times(Times& times, Completion& completion);
-  JepsenMember member_from(Told told, Value value) const;
-  JepsenEvent event_of(EventType type) const;
-  Problem add_half(Phase phase);
-  Problem add_whole();
+  Time read_time(Told told);
+  Times read_times();
+  Times settle_times(Completion& completion);
+  void add_event(EventType type, Time time = std::nullopt);
+  void add_whole();
 
-  HistoryBuilder builder_;
-  JepsenEvents events_{builder_};
-  RecordedTimes times_{builder_};
+  JepsenEvents events_;
+  HistoryBuilder& builder_ = events_.builder;
   ToldOperation operation_{builder_.values()};
   Value client_ = Value::integer(0);
   bool is_time_cut_ = false;
@@ -53,5 +48,17 @@ class OperationLines {
   bool has_outcomes_ = false;
   std::vector<OperationId> untold_;  // returned, without saying how they ended
 };
+
+// Reads operations that are rows of a table. Returns its last word, if that may have been cut off.
+std::optional<LastWord> read_operation_table(ByteSource& bytes, OperationLines& operations);
+bool looks_like_operation_table(std::string_view beginning);
+
+// Whether this is a request as etcd's robustness tests write it, in the files operations.json of
+// their clients: {"Type":"txn","Txn":{"OperationsOnSuccess":[...]},...}. A response is
+// {"Revision":5,"Txn":{...},...}.
+bool is_etcd_request(const Forms& forms, Value request);
+// Adds an operation for each key of the request, with the client and the times of `whole`.
+void add_etcd_request(OperationLines& operations, ToldOperation whole, Value request,
+                      Value response);
 
 }  // namespace ordeal::checkers

@@ -7,201 +7,120 @@
 // in their order; `#` begins a comment, of which one names the object.
 
 #include <algorithm>
-#include <array>
-#include <charconv>
 
-#include "checkers/formats/cut_line.hpp"
-#include "checkers/formats/line_source.hpp"
-#include "checkers/formats/read_history.hpp"
-#include "checkers/formats/utf8.hpp"
+#include "checkers/formats/line_scanner.hpp"
+#include "checkers/history/told_names.hpp"
 
 namespace ordeal::checkers {
 namespace {
 
-using Problem = std::optional<ReadError>;
-
-// How methods of an object are called, and what they are to us.
-struct MethodRow {
-  std::string_view object;
-  std::string_view method;
-  Function function;
-  bool takes_value;
+// The methods that put a value into an object, and those that take one.
+struct CalledObject {
+  std::string_view name, puts, takes;
+  Function put, take;
 };
-
-constexpr std::array kMethods = {
-    MethodRow{"queue", "enq", Function::kEnqueue, true},
-    MethodRow{"queue", "enqueue", Function::kEnqueue, true},
-    MethodRow{"queue", "add", Function::kEnqueue, true},
-    MethodRow{"queue", "push", Function::kEnqueue, true},
-    MethodRow{"queue", "deq", Function::kDequeue, false},
-    MethodRow{"queue", "dequeue", Function::kDequeue, false},
-    MethodRow{"queue", "remove", Function::kDequeue, false},
-    MethodRow{"queue", "pop", Function::kDequeue, false},
-    MethodRow{"stack", "push", Function::kPush, true},
-    MethodRow{"stack", "add", Function::kPush, true},
-    MethodRow{"stack", "pop", Function::kPop, false},
-    MethodRow{"stack", "remove", Function::kPop, false},
-};
-
-constexpr std::array<std::string_view, 2> kObjects = {"queue", "stack"};
+constexpr CalledObject kCalledObjects[] = {
+    {"queue", " enq enqueue add push ", " deq dequeue remove pop ", Function::kEnqueue,
+     Function::kDequeue},
+    {"stack", " push add ", " pop remove ", Function::kPush, Function::kPop}};
 
 class CallReturnReader {
  public:
-  explicit CallReturnReader(ByteSource& bytes) : lines_(bytes) {}
+  explicit CallReturnReader(ByteSource& bytes) : line_(bytes) {}
 
-  Problem read() {
-    while (lines_.next()) {
-      line_ = lines_.line();
-      at_ = 0;
-      skip_blanks();
-      if (at_ == line_.size()) continue;
-      if (Problem problem = line_[at_] == '#' ? read_comment() : read_event()) return problem;
+  HistoryFile read() {
+    while (line_.next_line()) {
+      line_.skip_blanks();
+      if (!line_.at_end()) line_.peek() == '#' ? read_comment() : read_event();
     }
-    return std::nullopt;
+    HistoryFile file = file_of(builder_.finish());
+    refuse_if_cut(*file.history, last_word_);
+    return file;
   }
-
-  History finish() { return builder_.finish(); }
-  const std::optional<LastWord>& last_word() const { return last_word_; }
 
  private:
-  Problem wrong(std::string message) const { return wrong_at(at_, std::move(message)); }
-  Problem wrong_at(std::size_t at, std::string message) const {
-    if (lines_.is_unterminated()) message += " (in the last line: the file was perhaps cut off)";
-    return ReadError{lines_.number(), column_of(at), std::move(message)};
+  // Takes the next word, and notes where it begins.
+  std::string_view word(bool skips_blanks = true) {
+    if (skips_blanks) line_.skip_blanks();
+    word_start_ = line_.at();
+    return line_.take_until(" \t()[]");
   }
-
-  std::uint64_t column_of(std::size_t at) const { return code_points_of(line_.substr(0, at)) + 1; }
-
-  void skip_blanks() { at_ = std::min(line_.find_first_not_of(" \t", at_), line_.size()); }
-
-  std::string_view word() {
-    const std::size_t start = at_;
-    at_ = std::min(line_.find_first_of(" \t()[]", at_), line_.size());
-    return line_.substr(start, at_ - start);
-  }
-
-  Problem read_comment() {
-    constexpr std::string_view kSign = "@object";
-    const std::size_t sign = line_.find(kSign, at_);
-    if (sign == std::string_view::npos) return std::nullopt;
-    if (!is_utf8(line_)) return wrong("the line is not UTF-8");
-    at_ = sign + kSign.size();
-    skip_blanks();
-    const std::size_t start = at_;
-    std::string_view name = word();
-    if (name.starts_with("atomic-")) name.remove_prefix(7);
-    if (!object_.empty() && name != object_) {
-      return wrong_at(start, "a second object; a file is about one");
-    }
-    const auto known = std::ranges::find(kObjects, name);
-    if (known == kObjects.end()) {
-      return wrong_at(start, "expected atomic-queue or atomic-stack, found \"" +
-                                 std::string(line_.substr(start, at_ - start)) + '"');
-    }
-    object_ = *known;
-    return std::nullopt;
-  }
-
-  Problem read_event() {
-    if (object_.empty()) return wrong("expected `# @object NAME` before the first call");
-    if (!is_utf8(line_)) return wrong("the line is not UTF-8");
-    const std::size_t start = at_;
-    if (line_[at_] != '[') return wrong("expected [THREAD] call METHOD or [THREAD] return");
-    ++at_;
-    const Value thread = value_of(word());
-    if (thread.is_nil() || at_ == line_.size() || line_[at_] != ']') {
-      return wrong("expected the thread's number and ']'");
-    }
-    ++at_;
-    skip_blanks();
-    const std::size_t verb_start = at_;
-    const std::string_view verb = word();
-    if (verb == "call") return read_call(thread, start);
-    if (verb == "return") return read_return(thread, start);
-    return wrong_at(verb_start, "expected call or return");
-  }
-
-  Problem read_call(Value thread, std::size_t start) {
-    skip_blanks();
-    const std::size_t method_start = at_;
-    const std::string_view method = word();
-    const auto row = std::ranges::find_if(kMethods, [&](const MethodRow& candidate) {
-      return candidate.object == object_ && candidate.method == method;
-    });
-    if (row == kMethods.end()) {
-      return wrong_at(method_start, "a " + std::string(object_) + " has no method \"" +
-                                        std::string(method) + '"');
-    }
-    Value input;
-    if (Problem problem = read_argument(row->takes_value, &input)) return problem;
-    const auto problem =
-        builder_.invoke({.process = thread, .function = row->function, .input = input});
-    return problem ? wrong_at(start, problem->message) : std::nullopt;
-  }
-
-  // `(7)`, ` 7`, `()` or nothing.
-  Problem read_argument(bool wanted, Value* input) {
-    skip_blanks();
-    const bool bracket = at_ < line_.size() && line_[at_] == '(';
-    if (bracket) ++at_;
-    const std::size_t start = at_;
-    *input = value_of(word());
-    if (wanted && input->is_nil()) return wrong_at(start, "expected the value it puts in");
-    if (!wanted && !input->is_nil()) return wrong_at(start, "it takes no value");
-    if (bracket && (at_ == line_.size() || line_[at_++] != ')')) return wrong("expected ')'");
-    return expect_end();
-  }
-
-  Problem read_return(Value thread, std::size_t start) {
-    skip_blanks();
-    const std::size_t value_start = at_;
-    const std::string_view text = word();
-    if (Problem problem = expect_end()) return problem;
-    Conclusion conclusion{.process = thread};
-    if (const Operation* open = builder_.open_operation(thread)) {
-      const bool returns = open->function == Function::kDequeue || open->function == Function::kPop;
-      if (returns && text.empty()) return wrong_at(value_start, "expected what it took, or empty");
-      if (!returns && !text.empty()) return wrong_at(value_start, "it returns no value");
-      if (text != "empty") conclusion.output = value_of(text);
-      if (lines_.is_unterminated() && !conclusion.output.is_nil()) {
-        last_word_ = {lines_.number(), column_of(value_start), Value::nil(), conclusion.output,
-                      "empty"};
-      }
-    }
-    const auto problem = builder_.complete(conclusion);
-    return problem ? wrong_at(start, problem->message) : std::nullopt;
-  }
-
-  Problem expect_end() {
-    skip_blanks();
-    if (at_ == line_.size() || line_[at_] == '#') return std::nullopt;
-    return wrong("expected the end of the line");
-  }
-
-  // An integer, a name, or nil for nothing.
   Value value_of(std::string_view text) {
-    if (text.empty()) return Value::nil();
-    std::int64_t number = 0;
-    const auto [end, failure] = std::from_chars(text.data(), text.data() + text.size(), number);
-    const bool whole = failure == std::errc() && end == text.data() + text.size();
-    return whole ? Value::integer(number) : builder_.values().string(text);
+    return text.empty() ? Value::nil() : Forms{builder_.values()}.integer_or_string(text);
+  }
+  void expect_end() {
+    line_.skip_blanks();
+    line_.expect(line_.at_end() || line_.peek() == '#', "expected the end of the line");
   }
 
-  LineSource lines_;
+  void read_comment() {
+    constexpr std::string_view kSign = "@object";
+    const std::size_t sign = line_.text().find(kSign);
+    if (sign == std::string_view::npos) return;
+    line_.expect_utf8();
+    line_.move_to(sign + kSign.size());
+    TextCursor name(word());
+    name.take("atomic-");
+    if (object_ != nullptr && name.rest() != object_->name)
+      line_.refuse_at(word_start_, "a second object; a file is about one");
+    object_ = std::ranges::find(kCalledObjects, name.rest(), &CalledObject::name);
+    if (object_ != std::end(kCalledObjects)) return;
+    line_.refuse_at(word_start_, "expected atomic-queue or atomic-stack, found \"", name.text(),
+                    "\"");
+  }
+
+  void read_event() {
+    const std::size_t start = line_.at();
+    line_.expect(object_ != nullptr, "expected `# @object NAME` before the first call");
+    line_.expect_utf8();
+    line_.expect(line_.take('['), "expected [THREAD] call METHOD or [THREAD] return");
+    const Value thread = value_of(word(false));
+    line_.expect(!thread.is_nil() && line_.take(']'), "expected the thread's number and ']'");
+    const std::string_view verb = word();
+    if (verb != "call" && verb != "return") line_.refuse_at(word_start_, "expected call or return");
+    const auto problem = verb == "call" ? read_call(thread) : read_return(thread);
+    if (problem) line_.refuse_at(start, problem->message);
+  }
+
+  // The argument is `(7)`, ` 7`, `()` or nothing.
+  std::optional<HistoryProblem> read_call(Value thread) {
+    const std::string_view method = word();
+    const bool puts = is_one_of(object_->puts, method);
+    if (!puts && !is_one_of(object_->takes, method))
+      line_.refuse_at(word_start_, "a ", object_->name, " has no method \"", method, "\"");
+    line_.skip_blanks();
+    const bool has_bracket = line_.take('(');
+    const Value input = value_of(word(false));
+    if (puts == input.is_nil())
+      line_.refuse_at(word_start_, puts ? "expected the value it puts in" : "it takes no value");
+    line_.expect(!has_bracket || line_.take(')'), "expected ')'");
+    expect_end();
+    return builder_.invoke({0, thread, puts ? object_->put : object_->take, {}, input});
+  }
+
+  std::optional<HistoryProblem> read_return(Value thread) {
+    const std::string_view text = word();
+    expect_end();
+    const Operation* open = builder_.open_operation(thread);
+    if (open != nullptr && (open->function == object_->take) == text.empty()) {
+      line_.refuse_at(word_start_,
+                      text.empty() ? "expected what it took, or empty" : "it returns no value");
+    }
+    const Value output = text == "empty" ? Value::nil() : value_of(text);
+    if (line_.is_unterminated() && !output.is_nil())
+      last_word_ = {line_.place(word_start_), {}, output, "empty"};
+    return builder_.complete({.process = thread, .output = output});
+  }
+
+  LineScanner line_;
   HistoryBuilder builder_;
+  const CalledObject* object_ = nullptr;
+  std::size_t word_start_ = 0;
   std::optional<LastWord> last_word_;
-  std::string_view object_;
-  std::string_view line_;
-  std::size_t at_ = 0;
 };
 
 }  // namespace
 
-HistoryFile read_call_return(ByteSource& bytes) {
-  CallReturnReader reader(bytes);
-  HistoryFile file = history_file_of(reader);
-  refuse_cut_line(file, reader.last_word());
-  return file;
-}
+HistoryFile read_call_return(ByteSource& bytes) { return CallReturnReader(bytes).read(); }
 
 }  // namespace ordeal::checkers

@@ -8,172 +8,128 @@
 // and behind its events whether the transaction succeeded. Every variable holds 0 at first. Nothing
 // says when anything happened.
 
+#include <algorithm>
 #include <string>
-#include <string_view>
 #include <vector>
 
-#include "checkers/formats/binary_source.hpp"
-#include "checkers/formats/read_history.hpp"
 #include "checkers/formats/register_transactions.hpp"
 
 namespace ordeal::checkers {
 namespace {
 
-using Problem = std::optional<ReadError>;
+constexpr std::size_t kParameterBytes = 5 * sizeof(std::uint64_t);
 
-constexpr std::size_t kParameters = 5;
-constexpr std::uint64_t kCountMax = std::uint64_t{1} << 56;  // more bytes than any file has
-constexpr std::uint64_t kTypicalTransactionBytes = 64;
+std::uint64_t little_endian(std::string_view bytes) {
+  std::uint64_t number = 0;
+  for (std::size_t i = 8; i > 0; --i)
+    number = number << 8 | static_cast<unsigned char>(bytes[i - 1]);
+  return number;
+}
 
 class DbcopReader {
  public:
-  explicit DbcopReader(ByteSource& bytes) : source_(bytes) {
-    transactions_.reserve(bytes.size_hint() / kTypicalTransactionBytes);
-  }
+  explicit DbcopReader(ByteSource& bytes) : bytes_(bytes), transactions_(bytes.size_hint()) {}
 
-  Problem read() {
-    if (!source_.skip(kParameters * 8)) return cut("the five parameters of the run");
-    for (const char* what : {"the info text", "the time of the start", "the time of the end"}) {
-      const auto skip_text = [&](std::uint64_t length) {
-        return source_.skip(length) ? Problem() : cut(what);
-      };
-      if (Problem problem = counted("bytes", what, skip_text)) return problem;
+  HistoryFile read() {
+    take(kParameterBytes, "the five parameters of the run");
+    for (const char* text : {"the info text", "the time of the start", "the time of the end"}) {
+      for (begin_count("bytes", text); goes_on();) take(1, text);
     }
-    if (Problem problem = each("sessions", "the history", [&] { return read_session(); })) {
-      return problem;
+    std::int64_t session = 0;
+    for (begin_count("sessions", "the history"); goes_on(); ++session) {
+      for (begin_count("transactions", "a session"); goes_on();) {
+        for (begin_count("events", "a transaction"); goes_on();) read_event();
+        transactions_.end(Value::integer(session), truth("whether the transaction succeeded"));
+      }
     }
-    if (source_.at_end()) return std::nullopt;
-    return BinarySource::error(source_.offset(),
-                               "expected the end of the file behind its last session");
+    if (!bytes_.ahead(1).empty()) {
+      refuse_byte(bytes_.offset(), {"expected the end of the file behind its last session"});
+    }
+    return transactions_.finish(Value::integer(0));
   }
-
-  History finish() { return transactions_.finish(); }
 
  private:
-  // How many follow, as the file has it at this byte.
-  struct Promise {
-    std::uint64_t count;
-    const char* what;
+  // A number that says how many things follow, at this byte of the file.
+  struct Count {
+    std::uint64_t told, left;
+    const char* things;
     std::uint64_t byte;
   };
 
-  Problem read_session() {
-    Problem problem = each("transactions", "a session", [&] { return read_transaction(); });
-    ++session_;
-    return problem;
+  void read_event() {
+    const bool is_write = truth("whether the event is a write");
+    const std::string_view numbers = take(16, "an event");
+    const Value variable = transactions_.number(little_endian(numbers));
+    const Value value = transactions_.number(little_endian(numbers.substr(8)));
+    if (truth("whether the event succeeded")) return transactions_.add(!is_write, variable, value);
+    if (is_write) transactions_.add_failed_write(variable, value);
   }
 
-  Problem read_transaction() {
-    const std::uint64_t start = source_.offset();
-    if (Problem problem = each("events", "a transaction", [&] { return read_event(); })) {
-      return problem;
+  // It takes no memory to believe a count: a stream does not tell how much is left, and the end of
+  // the file comes soon enough.
+  void begin_count(const char* things, const char* whole) {
+    constexpr std::uint64_t kCountMax = std::uint64_t{1} << 56;  // more bytes than any file has
+    const std::uint64_t start = bytes_.offset();
+    if (bytes_.ahead(8).size() < 8) refuse_cut(joined({"the number of ", things, " of ", whole}));
+    const std::uint64_t count = little_endian(take(8, whole));
+    if (count > kCountMax) {
+      refuse_byte(start, {whole, " cannot have ", std::to_string(count), " ", things,
+                          ": no file has so many bytes"});
     }
-    bool succeeded = false;
-    if (Problem problem = truth("whether the transaction succeeded", &succeeded)) return problem;
-    const Value process = Value::integer(session_);
-    const auto wrong = succeeded ? transactions_.commit(process) : transactions_.abort(process);
-    if (wrong) return BinarySource::error(start, wrong->message);
-    return std::nullopt;
+    counts_.push_back({count, count, things, start});
   }
 
-  Problem read_event() {
-    bool is_write = false;
-    if (Problem problem = truth("whether the event is a write", &is_write)) return problem;
-    const auto variable = source_.little_endian();
-    const auto value = variable ? source_.little_endian() : std::nullopt;
-    if (!value) return cut("an event");
-    bool succeeded = false;
-    if (Problem problem = truth("whether the event succeeded", &succeeded)) return problem;
-    if (is_write && succeeded) {
-      transactions_.write(transactions_.number(*variable), transactions_.number(*value));
-    } else if (is_write) {
-      transactions_.write_in_vain(transactions_.number(*variable), transactions_.number(*value));
-    } else if (succeeded) {
-      transactions_.read(transactions_.number(*variable), transactions_.number(*value));
+  // Whether another thing of the latest count follows.
+  bool goes_on() {
+    if (counts_.back().left-- > 0) return true;
+    counts_.pop_back();
+    return false;
+  }
+
+  bool truth(std::string_view what) {
+    const auto byte = static_cast<unsigned char>(take(1, "a transaction")[0]);
+    if (byte <= 1) return byte == 1;
+    refuse_byte(bytes_.offset() - 1, {"expected 0 or 1, ", what, ", found ", std::to_string(byte)});
+  }
+
+  std::string_view take(std::size_t count, std::string_view whole) {
+    const std::string_view taken = bytes_.ahead(count);
+    if (taken.size() < count) refuse_cut(whole);
+    bytes_.skip(count);
+    return taken;
+  }
+
+  // A file that ends early was cut off, or one of the counts is not what was written.
+  [[noreturn]] void refuse_cut(std::string_view whole) const {
+    std::string suspects;
+    for (const Count& count : counts_) {
+      suspects +=
+          joined({suspects.empty() ? ", or a number is wrong: " : ", ", std::to_string(count.told),
+                  " ", count.things, " (byte ", std::to_string(count.byte), ")"});
     }
-    return std::nullopt;
+    refuse_byte(bytes_.offset() + bytes_.window().size(),
+                {"the file ends inside of ", whole, ": it was cut off", suspects});
   }
 
-  // A number that says how many follow, and those, which `read` reads. It takes no memory to
-  // believe it: a stream does not tell how much is left, and the end of the file comes soon enough.
-  template <class Read>
-  Problem counted(const char* what, std::string_view of, Read read) {
-    const std::uint64_t start = source_.offset();
-    const auto count = source_.little_endian();
-    if (!count) return cut("the number of " + std::string(what) + " of " + std::string(of));
-    if (*count > kCountMax) {
-      return BinarySource::error(start, std::string(of) + " cannot have " + std::to_string(*count) +
-                                            ' ' + what + ": no file has so many bytes");
-    }
-    promises_.push_back({*count, what, start});
-    Problem problem = read(*count);
-    promises_.pop_back();
-    return problem;
-  }
-
-  template <class ReadOne>
-  Problem each(const char* what, std::string_view of, ReadOne read_one) {
-    return counted(what, of, [&](std::uint64_t count) {
-      for (; count > 0; --count) {
-        if (Problem problem = read_one()) return problem;
-      }
-      return Problem();
-    });
-  }
-
-  // A file that ends early was cut off, or one of these numbers is not what was written.
-  Problem cut(std::string_view what) const {
-    ReadError error = source_.cut(what);
-    for (const Promise& promise : promises_) {
-      const bool is_first = &promise == &promises_.front();
-      error.message += is_first ? ", or a number is wrong: " : ", ";
-      error.message += std::to_string(promise.count) + ' ' + promise.what + " (byte " +
-                       std::to_string(promise.byte) + ')';
-    }
-    return error;
-  }
-
-  Problem truth(std::string_view what, bool* is_true) {
-    const std::uint64_t start = source_.offset();
-    const auto byte = source_.byte();
-    if (!byte) return cut("a transaction");
-    if (*byte > 1) {
-      return BinarySource::error(
-          start, "expected 0 or 1, " + std::string(what) + ", found " + std::to_string(*byte));
-    }
-    *is_true = *byte == 1;
-    return std::nullopt;
-  }
-
-  BinarySource source_;
+  ByteSource& bytes_;
   RegisterTransactions transactions_;
-  std::vector<Promise> promises_;  // still to be kept, the widest first
-  std::int64_t session_ = 0;
+  std::vector<Count> counts_;  // that are not reached yet, the outermost first
 };
 
 }  // namespace
 
+// The time of the start tells: 2024-05-01T10:00:00Z, behind a text of any length.
 bool looks_like_dbcop(std::string_view beginning) {
-  // The time of the start tells: 2024-05-01T10:00:00Z, behind a text of any length.
-  constexpr std::size_t kNumber = 8;
-  std::size_t at = kParameters * kNumber;
-  for (int text = 0; text < 2; ++text) {
-    if (beginning.size() < at + kNumber) return false;
-    std::uint64_t length = 0;
-    for (std::size_t i = kNumber; i > 0; --i) {
-      length = length << 8 | static_cast<unsigned char>(beginning[at + i - 1]);
-    }
-    at += kNumber;
-    if (length > beginning.size() - at) return false;
-    const std::string_view said = beginning.substr(at, static_cast<std::size_t>(length));
-    if (text == 1) return said.size() > 10 && said[4] == '-' && said[7] == '-' && said[10] == 'T';
-    at += said.size();
+  std::string_view text;
+  beginning.remove_prefix(std::min(kParameterBytes, beginning.size()));
+  for (int texts = 0; texts < 2; ++texts) {
+    if (beginning.size() < 8 || little_endian(beginning) > beginning.size() - 8) return false;
+    text = beginning.substr(8, little_endian(beginning));
+    beginning.remove_prefix(8 + text.size());
   }
-  return false;
+  return text.size() > 10 && text[4] == '-' && text[7] == '-' && text[10] == 'T';
 }
 
-HistoryFile read_dbcop(ByteSource& bytes) {
-  return history_file_of(DbcopReader(bytes), where_all_begins_at_0());
-}
+HistoryFile read_dbcop(ByteSource& bytes) { return DbcopReader(bytes).read(); }
 
 }  // namespace ordeal::checkers

@@ -4,6 +4,7 @@
 #include <array>
 
 #include "checkers/formats/initial_values.hpp"
+#include "checkers/formats/reading.hpp"
 #include "checkers/formats/text.hpp"
 
 namespace ordeal::checkers {
@@ -88,24 +89,18 @@ bool looks_like_polysi(std::string_view beginning) {
   return beginning.starts_with("r(") || beginning.starts_with("w(");
 }
 
-// What to do about a file that often contains a history, such as an archive; empty for others.
-std::string_view what_it_is(std::string_view beginning) {
-  if (beginning.starts_with("\x1F\x8B")) {
-    return "the file is compressed by gzip: gunzip -c FILE | sim check -";
-  }
-  if (beginning.starts_with("\x28\xB5\x2F\xFD")) {
-    return "the file is compressed by zstd: zstd -dc FILE | sim check -";
-  }
-  if (beginning.starts_with("PK\x03\x04")) return "the file is a zip archive: unpack it first";
-  if (beginning.starts_with("JEPSEN")) {
-    return "this is the binary store of a Jepsen test: take the history.edn or history.txt that "
-           "Jepsen writes beside it";
-  }
-  if (beginning.starts_with("\xFF\xFE") || beginning.starts_with("\xFE\xFF")) {
-    return "the file is UTF-16, not UTF-8: iconv -f UTF-16 -t UTF-8 FILE | sim check -";
-  }
-  return {};
-}
+// Files that often contain a history, by their first bytes, and what to do about them.
+constexpr std::string_view kUtf16 =
+    "the file is UTF-16, not UTF-8: iconv -f UTF-16 -t UTF-8 FILE | sim check -";
+constexpr std::pair<std::string_view, std::string_view> kContainers[] = {
+    {"\x1F\x8B", "the file is compressed by gzip: gunzip -c FILE | sim check -"},
+    {"\x28\xB5\x2F\xFD", "the file is compressed by zstd: zstd -dc FILE | sim check -"},
+    {"PK\x03\x04", "the file is a zip archive: unpack it first"},
+    {"JEPSEN",
+     "this is the binary store of a Jepsen test: take the history.edn or history.txt that Jepsen "
+     "writes beside it"},
+    {"\xFF\xFE", kUtf16},
+    {"\xFE\xFF", kUtf16}};
 
 // In the order in which they are tried: the formats that are easiest to tell come first.
 constexpr std::array kFormats = {
@@ -150,26 +145,29 @@ constexpr std::array kFormats = {
                   &looks_like_schedule, &read_schedule},
 };
 
-// The row that is meant: AWDIT calls `plume` what Plume and PolySI write, and `test` our plume.
 constexpr std::string_view kAwditsOwn = "test";
-std::string_view format_meant(std::string_view told, std::string_view beginning) {
-  if (told == kAwditsOwn) return "plume";
-  return told == "plume" && looks_like_polysi(beginning) ? "polysi" : told;
-}
 
-std::string names_of_formats() {
-  std::string names;
-  for (const HistoryFormat& format : kFormats) {
-    if (!names.empty()) names += ", ";
-    names += format.name;
+// The row with this name; without a name, the first row that recognises the input.
+const HistoryFormat& format_of(const ByteSource& bytes, std::string_view name) {
+  const std::string_view beginning = without_comments(bytes.window()).substr(0, kBytesThatTell);
+  // A binary file of dbcop may look like any text.
+  if (name.empty() && looks_like_dbcop(bytes.window())) name = "dbcop";
+  if (name != "dbcop") {
+    if (beginning.empty() && bytes.is_whole()) Place{}.refuse("the file is empty");
+    for (const auto& [first_bytes, advice] : kContainers) {
+      if (bytes.window().starts_with(first_bytes)) Place{}.refuse(advice);
+    }
   }
-  return names;
-}
-
-HistoryFile refused(std::string message) {
-  HistoryFile file;
-  file.error.message = std::move(message);
-  return file;
+  // AWDIT calls `plume` what Plume and PolySI write, and `test` our plume.
+  if (name == "plume" && looks_like_polysi(beginning)) name = "polysi";
+  if (name == kAwditsOwn) name = "plume";
+  std::string names;
+  for (const HistoryFormat& row : kFormats) {
+    if (name.empty() ? row.looks_like(beginning) : row.name == name) return row;
+    names.append(names.empty() ? "; formats: " : ", ").append(row.name);
+  }
+  if (name.empty()) Place{}.refuse("the beginning of the file is of no format we know", names);
+  Place{}.refuse("no history format is called \"", name, "\"", names);
 }
 
 }  // namespace
@@ -189,27 +187,16 @@ bool is_history_format(std::string_view name) {
 
 HistoryFile read_history(std::istream& input, std::string_view format) {
   ByteSource bytes(input);
-  // A binary file of dbcop may look like any text.
-  const bool is_dbcop = format.empty() ? looks_like_dbcop(bytes.beginning()) : format == "dbcop";
-  const std::string_view beginning = without_comments(bytes.beginning()).substr(0, kBytesThatTell);
-  if (!is_dbcop) {
-    if (beginning.empty() && bytes.is_whole()) return refused("the file is empty");
-    const std::string_view known = what_it_is(bytes.beginning());
-    if (!known.empty()) return refused(std::string(known));
+  HistoryFile file;
+  std::string_view name;
+  try {
+    const HistoryFormat& row = format_of(bytes, format);
+    name = row.name;
+    file = row.read(bytes);
+  } catch (const ReadError& error) {
+    file.error = error;
   }
-  const auto wanted = [&](const HistoryFormat& row) {
-    if (!format.empty()) return row.name == format_meant(format, beginning);
-    return is_dbcop ? row.read == &read_dbcop : row.looks_like(beginning);
-  };
-  const auto row = std::find_if(kFormats.begin(), kFormats.end(), wanted);
-  if (row == kFormats.end()) {
-    return refused((format.empty()
-                        ? std::string("the beginning of the file is of no format we know")
-                        : "no history format is called \"" + std::string(format) + '"') +
-                   "; formats: " + names_of_formats());
-  }
-  HistoryFile file = row->read(bytes);
-  file.format = row->name;
+  file.format = name;
   if (file.history && !file.semantics.is_initial_told &&
       find_initial_values(*file.history, FirstReads::kBeforeAnyWrite) > 0) {
     file.semantics.initial_of_keys = &file.history->initial_values();

@@ -54,7 +54,7 @@ struct HistoryFormat {
   std::string_view about;
   // Whether a file with this beginning is (very likely) of the format.
   bool (*looks_like)(std::string_view beginning);
-  HistoryFile (*read)(ByteSource& bytes);
+  HistoryFile (*read)(ByteSource& bytes);  // for read_history() alone: it may throw
 };
 
 std::span<const HistoryFormat> history_formats();
@@ -67,20 +67,7 @@ bool is_history_format(std::string_view name);
 // apart). Memory: the history, and a window of 256 KiB, or the longest line or token.
 HistoryFile read_history(std::istream& input, std::string_view format = {});
 
-// Runs a reader that has read() for the whole input and finish() for the history.
-template <class Reader>
-HistoryFile history_file_of(Reader&& reader, const Semantics& semantics = {}) {
-  HistoryFile file;
-  file.semantics = semantics;
-  if (auto problem = reader.read()) {
-    file.error = std::move(*problem);
-  } else {
-    file.history = reader.finish();
-  }
-  return file;
-}
-
-// The rows of the table, one function per format.
+// The rows of the table, one function per format. They throw the ReadError of bad input.
 HistoryFile read_jsonl(ByteSource& bytes);
 HistoryFile read_jepsen_edn(ByteSource& bytes);
 HistoryFile read_jepsen_json(ByteSource& bytes);

@@ -7,222 +7,136 @@
 // run at once.
 
 #include <algorithm>
-#include <array>
-#include <charconv>
-#include <string>
-#include <string_view>
-#include <utility>
+#include <tuple>
 #include <vector>
 
-#include "checkers/formats/cut_line.hpp"
-#include "checkers/formats/json_line.hpp"
-#include "checkers/formats/line_source.hpp"
-#include "checkers/formats/micro_words.hpp"
-#include "checkers/formats/read_history.hpp"
-#include "checkers/formats/register_transactions.hpp"
-#include "checkers/formats/text.hpp"
-#include "checkers/formats/utf8.hpp"
+#include "checkers/formats/line_scanner.hpp"
+#include "checkers/formats/micro_operations.hpp"
 
 namespace ordeal::checkers {
 namespace {
 
-using Problem = std::optional<ReadError>;
-
-struct LaneStep {
-  bool is_read = false;
-  Value key;
-  Value value;
-};
-
-using LaneOperation = std::vector<LaneStep>;  // more than one in a transaction alone
-using Lane = std::vector<LaneOperation>;
-
-constexpr bool is_letter(char c) { return c >= 'a' && c <= 'z'; }
-
-// The register's name ends where its value begins.
-std::size_t end_of_letters(std::string_view line, std::size_t at) {
-  while (at < line.size() && is_letter(line[at])) ++at;
-  return at;
+// Takes the r or w and the register of a step, and returns the register; empty if there is none.
+std::string_view take_register(TextCursor& text) {
+  if (!text.take('r') && !text.take('w')) return {};
+  return text.take_while([](char c) { return c >= 'a' && c <= 'z'; });
 }
 
 class LanesReader {
  public:
-  explicit LanesReader(ByteSource& bytes) : lines_(bytes), words_(builder_.values()) {}
+  explicit LanesReader(ByteSource& bytes) : line_(bytes) {}
 
-  Problem read() {
-    while (lines_.next()) {
-      if (Problem problem = read_line()) return problem;
-      if (Problem problem = error_of_cut_line(lines_)) return problem;
+  HistoryFile read() {
+    while (line_.next_line()) {
+      for (line_.skip_blanks(); !line_.at_end(); line_.skip_blanks()) read_item();
+      line_.expect_newline();
       end_lane();
     }
-    end_moment();
-    if (has_moments_ && !knows_time_) {
-      return ReadError{0, 0, "with a ; every lane beside another holds one operation: [wx1 ry0]"};
+    // Between two `;` all first operations of the lanes run at once, then all second ones.
+    std::ranges::sort(events_, {}, [](const Event& event) {
+      return std::tuple(event.moment, event.turn, event.is_end, event.lane);
+    });
+    for (const Event& event : events_) {
+      if (event.turn == 0 || !is_crowded_[event.moment]) continue;
+      if (is_crowded_.size() > 1)
+        Place{}.refuse("with a ; every lane beside another holds one operation: [wx1 ry0]");
+      builder_.forget_real_time();
     }
-    if (!knows_time_) builder_.forget_real_time();
-    build();
-    return std::nullopt;
+    for (const Event& event : events_) build(event);
+    HistoryFile file = file_of(builder_.finish());
+    file.semantics.initial = Value::integer(0);
+    file.semantics.sessions = Sessions::kBindCausalAndSessions;
+    return file;
   }
-
-  History finish() { return builder_.finish(); }
 
  private:
-  ReadError error(std::size_t at, std::string message) const {
-    return {lines_.number(), column_of_byte(lines_.line(), at), std::move(message)};
-  }
+  // The beginning or the end of an operation, which is the turn-th of its lane.
+  struct Event {
+    std::size_t moment, turn;
+    bool is_end;
+    std::int64_t lane;
+    Value steps;
+  };
 
-  Problem read_line() {
-    const std::string_view line = lines_.line();
-    std::size_t at = skip_blanks(line, 0);
-    while (at < line.size()) {
-      const char c = line[at];
-      if (c == '|') {
-        end_lane();
-        ++at;
-      } else if (c == ';') {
-        end_moment();
-        has_moments_ = true;
-        ++at;
-      } else if (Problem problem = c == '[' ? read_transaction(at) : read_alone(at)) {
-        return problem;
+  void read_item() {
+    if (line_.take('|')) return end_lane();
+    if (line_.take(';')) {
+      end_lane();
+      return is_crowded_.push_back(false);
+    }
+    const std::size_t start = line_.at();
+    std::vector<Value> steps;
+    if (line_.take('[')) {
+      are_transactions_ = true;
+      for (line_.skip_blanks(); !line_.take(']'); line_.skip_blanks()) {
+        line_.expect(!line_.at_end(), "expected ], which ends the transaction");
+        steps.push_back(read_step());
       }
-      at = skip_blanks(line, at);
+      if (steps.empty()) line_.refuse_at(start, "expected a read or a write behind the [");
+    } else {
+      steps.push_back(read_step());
     }
-    return std::nullopt;
+    const std::size_t moment = is_crowded_.size() - 1;
+    if (turn_ == 0 && !events_.empty() && events_.back().moment == moment)
+      is_crowded_[moment] = true;
+    const Value list = micro_.pool.unindexed_list(steps);
+    for (const bool is_end : {false, true}) events_.push_back({moment, turn_, is_end, lane_, list});
+    ++turn_;
   }
 
-  Problem read_alone(std::size_t& at) {
-    lane_.emplace_back();
-    return read_step(at);
-  }
-
-  Problem read_transaction(std::size_t& at) {
-    const std::string_view line = lines_.line();
-    const std::size_t start = at;
-    are_transactions_ = true;
-    lane_.emplace_back();
-    at = skip_blanks(line, at + 1);
-    while (at < line.size() && line[at] != ']') {
-      if (Problem problem = read_step(at)) return problem;
-      at = skip_blanks(line, at);
-    }
-    if (at == line.size()) return error(at, "expected ], which ends the transaction");
-    if (lane_.back().empty()) return error(start, "expected a read or a write behind the [");
-    ++at;
-    return std::nullopt;
-  }
-
-  Problem read_step(std::size_t& at) {
-    const std::string_view line = lines_.line();
-    const std::size_t digits = end_of_letters(line, at);
-    if ((line[at] != 'r' && line[at] != 'w') || digits < at + 2) {
-      return error(at, "expected a write or a read of a register, such as wx1 or ry0");
-    }
-    std::int64_t value = 0;
-    const char* const begin = line.data() + digits;
-    const auto [end, failure] = std::from_chars(begin, line.data() + line.size(), value);
-    if (failure == std::errc::result_out_of_range) return error(digits, "beyond 64 bits");
-    if (failure != std::errc() || !is_digit(*begin)) {
-      return error(digits, "expected the value, a whole number, right behind the register");
-    }
-    const Value key = builder_.values().string(line.substr(at + 1, digits - at - 1));
-    lane_.back().push_back({line[at] == 'r', key, Value::integer(value)});
-    at = digits + static_cast<std::size_t>(end - begin);
-    return std::nullopt;
+  Value read_step() {
+    const std::size_t start = line_.at();
+    const std::string_view name = take_register(line_);
+    if (name.empty())
+      line_.refuse_at(start, "expected a write or a read of a register, such as wx1 or ry0");
+    line_.expect(is_digit(line_.peek()),
+                 "expected the value, a whole number, right behind the register");
+    const auto value = line_.take_number<std::int64_t>();
+    line_.expect(value.has_value(), "beyond 64 bits");
+    return micro_.read_or_write(line_.text()[start] == 'r', micro_.pool.string(name),
+                                Value::integer(*value));
   }
 
   void end_lane() {
-    if (lane_.empty()) return;
-    moments_.back().push_back(std::move(lane_));
-    lane_.clear();
+    if (turn_ > 0) ++lane_;
+    turn_ = 0;
   }
 
-  void end_moment() {
-    end_lane();
-    const std::vector<Lane>& lanes = moments_.back();
-    knows_time_ &= lanes.size() < 2 ||
-                   std::ranges::all_of(lanes, [](const Lane& lane) { return lane.size() == 1; });
-    moments_.emplace_back();
-  }
-
-  // Between two `;` all first operations of the lanes run at once, then all second ones, and so on.
-  void build() {
-    std::int64_t process = 0;
-    for (const std::vector<Lane>& lanes : moments_) {
-      std::size_t longest = 0;
-      for (const Lane& lane : lanes) longest = std::max(longest, lane.size());
-      for (std::size_t turn = 0; turn < longest; ++turn) {
-        for (const bool ends : {false, true}) {
-          for (std::size_t i = 0; i < lanes.size(); ++i) {
-            if (turn >= lanes[i].size()) continue;
-            const Value who = Value::integer(process + static_cast<std::int64_t>(i));
-            ends ? complete(who, lanes[i][turn]) : invoke(who, lanes[i][turn]);
-          }
-        }
-      }
-      process += static_cast<std::int64_t>(lanes.size());
-    }
-  }
-
-  void invoke(Value process, const LaneOperation& operation) {
-    Invocation invocation{.process = process};
-    if (are_transactions_) {
-      invocation.function = Function::kTxn;
-      invocation.input = micro_operations(operation, false);
+  void build(const Event& event) {
+    const Value process = Value::integer(event.lane);
+    const auto step = micro_.parts(micro_.parts(event.steps)[0]);
+    if (event.is_end) {
+      builder_.complete({.process = process, .output = are_transactions_ ? event.steps : step[2]});
+    } else if (are_transactions_) {
+      builder_.invoke({0, process, Function::kTxn, {}, micro_.filled_in(event.steps, true)});
+    } else if (step[0] == micro_.read) {
+      builder_.invoke({0, process, Function::kRead, step[1]});
     } else {
-      const LaneStep& step = operation.front();
-      invocation.function = step.is_read ? Function::kRead : Function::kWrite;
-      invocation.key = step.key;
-      if (!step.is_read) invocation.input = step.value;
+      builder_.invoke({0, process, Function::kWrite, step[1], step[2]});
     }
-    builder_.invoke(invocation);
   }
 
-  void complete(Value process, const LaneOperation& operation) {
-    const Value output =
-        are_transactions_ ? micro_operations(operation, true) : operation.front().value;
-    builder_.complete({.process = process, .output = output});
-  }
-
-  Value micro_operations(const LaneOperation& operation, bool is_done) {
-    ValuePool& pool = builder_.values();
-    std::vector<Value> list;
-    for (const LaneStep& step : operation) {
-      const Value value = step.is_read && !is_done ? Value::nil() : step.value;
-      const Value word = step.is_read ? words_.read : words_.write;
-      list.push_back(pool.unindexed_list(std::array{word, step.key, value}));
-    }
-    return pool.unindexed_list(list);
-  }
-
-  LineSource lines_;
+  LineScanner line_;
   HistoryBuilder builder_;
-  MicroWords words_;
-  std::vector<std::vector<Lane>> moments_ = {{}};
-  Lane lane_;  // that is being read
+  MicroOperations micro_{builder_.values()};
+  std::vector<Event> events_;
+  std::vector<bool> is_crowded_ = {false};  // by moment between two `;`: it has several lanes
+  std::int64_t lane_ = 0;
+  std::size_t turn_ = 0;
   bool are_transactions_ = false;
-  bool has_moments_ = false;
-  bool knows_time_ = true;
 };
 
 }  // namespace
 
-// A first step, whole: no other format begins so.
+// No other format begins with a whole step.
 bool looks_like_lanes(std::string_view beginning) {
-  if (beginning.starts_with('[')) beginning.remove_prefix(1);
-  beginning.remove_prefix(skip_blanks(beginning, 0));
-  if (!beginning.starts_with('r') && !beginning.starts_with('w')) return false;
-  const std::size_t digits = end_of_letters(beginning, 0);
-  std::size_t end = digits;
-  while (end < beginning.size() && is_digit(beginning[end])) ++end;
-  return digits > 1 && end > digits &&
-         (end == beginning.size() || contains(" \t\r\n|;]", beginning.substr(end, 1)));
+  TextCursor text(beginning);
+  text.take('[');
+  text.skip_blanks();
+  if (take_register(text).empty() || text.take_while(is_digit).empty()) return false;
+  return contains(" \t\r\n|;]", text.rest().substr(0, 1));
 }
 
-HistoryFile read_lanes(ByteSource& bytes) {
-  Semantics semantics = where_all_begins_at_0();
-  semantics.sessions = Sessions::kBindCausalAndSessions;
-  return history_file_of(LanesReader(bytes), semantics);
-}
+HistoryFile read_lanes(ByteSource& bytes) { return LanesReader(bytes).read(); }
 
 }  // namespace ordeal::checkers

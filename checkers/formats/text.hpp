@@ -1,24 +1,105 @@
 #pragma once
-// What readers of text need again and again. Nothing here depends on the locale.
 
 #include <algorithm>
+#include <charconv>
 #include <cstddef>
+#include <cstdint>
+#include <optional>
 #include <string_view>
 
 namespace ordeal::checkers {
 
-/// So many digits always fit an int64.
-constexpr std::ptrdiff_t kSafeDigits = 18;
+// What readers of text need again and again. Nothing here depends on the locale.
 
 constexpr bool is_digit(char c) { return c >= '0' && c <= '9'; }
-
-/// Where the next character is that is neither a space nor a tab; the end if there is none.
-constexpr std::size_t skip_blanks(std::string_view line, std::size_t at) {
-  return std::min(line.find_first_not_of(" \t", at), line.size());
-}
+constexpr bool is_blank(char c) { return c == ' ' || c == '\t'; }
+constexpr bool is_space(char c) { return is_blank(c) || c == '\r' || c == '\n'; }
 
 constexpr bool contains(std::string_view text, std::string_view part) {
   return text.find(part) != std::string_view::npos;
+}
+
+// The digits at the beginning of a text, read fast: most of a history consists of such numbers.
+// Requires: something that is no digit follows them in memory.
+struct ShortNumber {
+  explicit ShortNumber(const char* first) : end(first) {
+    std::uint64_t sum = 0;
+    while (is_digit(*end)) sum = sum * 10 + static_cast<std::uint64_t>(*end++ - '0');
+    number = static_cast<std::int64_t>(sum);
+    is_plain = end - first == 1 || (end != first && end - first <= 18 && *first != '0');
+  }
+
+  const char* end;
+  std::int64_t number;  // if it is plain
+  bool is_plain;        // it has 1 to 18 digits, which always fit, and no leading 0
+};
+
+// Moves over a text from left to right. A take...() that does not find what it asks for does not
+// move.
+class TextCursor {
+ public:
+  explicit TextCursor(std::string_view text = {}) : text_(text) {}
+
+  std::string_view text() const { return text_; }
+  std::string_view rest() const { return {text_.data() + at_, text_.size() - at_}; }
+  std::size_t at() const { return at_; }
+  bool at_end() const { return at_ == text_.size(); }
+  // The next byte; '\0' at the end.
+  char peek() const { return at_end() ? '\0' : text_[at_]; }
+  // Requires: at <= text().size().
+  void move_to(std::size_t at) { at_ = at; }
+
+  bool take(char c) { return !at_end() && text_[at_] == c && !advance(1).empty(); }
+  bool take(std::string_view word) {
+    return rest().starts_with(word) && !advance(word.size()).empty();
+  }
+  // Takes the bytes before the first of `stops`, or all the rest.
+  std::string_view take_until(std::string_view stops) {
+    return advance(std::min(text_.find_first_of(stops, at_), text_.size()) - at_);
+  }
+  template <class Fits>
+  std::string_view take_while(Fits fits) {
+    std::size_t end = at_;
+    while (end != text_.size() && fits(text_[end])) ++end;
+    return advance(end - at_);
+  }
+  // Takes any number of this byte. Returns whether there was one.
+  bool take_all(char c) {
+    return !take_while([c](char next) { return next == c; }).empty();
+  }
+  // Skips spaces and tabs. Returns whether there were any.
+  bool skip_blanks() {
+    return !take_while([](char c) { return is_blank(c); }).empty();
+  }
+
+  // Takes a number as std::from_chars() reads it, if it fits the type.
+  template <class Number, class... Radix>
+  std::optional<Number> take_number(Radix... radix) {
+    Number number{};
+    const char* first = text_.data() + at_;
+    const auto [end, failure] =
+        std::from_chars(first, text_.data() + text_.size(), number, radix...);
+    if (failure != std::errc()) return std::nullopt;
+    at_ += static_cast<std::size_t>(end - first);
+    return number;
+  }
+
+ private:
+  std::string_view advance(std::size_t count) {
+    at_ += count;
+    return {text_.data() + at_ - count, count};
+  }
+
+  std::string_view text_;
+  std::size_t at_ = 0;
+};
+
+// The number that the whole text is.
+template <class Number, class... Radix>
+std::optional<Number> number_in(std::string_view text, Radix... radix) {
+  TextCursor cursor(text);
+  const auto number = cursor.take_number<Number>(radix...);
+  return cursor.at_end() ? number : std::nullopt;
 }
 
 }  // namespace ordeal::checkers

@@ -1,39 +1,27 @@
 #include "checkers/formats/told_operation.hpp"
 
 #include <algorithm>
-#include <array>
-#include <iterator>
 
-#include "checkers/formats/jepsen_events.hpp"
+#include "checkers/history/usual_words.hpp"
 
 namespace ordeal::checkers {
 namespace {
 
-struct FunctionRow {
-  std::string_view name;
-  std::size_t arguments;  // besides a key
-};
-
-// The functions that people write down. Any other has one argument.
-constexpr FunctionRow kFunctions[] = {
-    {"read", 0}, {"write", 1},     {"cas", 2},       {"append", 1},
-    {"add", 1},  {"remove", 1},    {"enqueue", 1},   {"dequeue", 0},
-    {"push", 1}, {"pop", 0},       {"acquire", 0},   {"release", 0},
-    {"txn", 1},  {"increment", 1}, {"decrement", 1}, {"fetch-and-add", 1}};
-
-const FunctionRow* row_of(std::string_view function) {
-  const auto row = std::ranges::find(kFunctions, function, &FunctionRow::name);
-  return row == std::end(kFunctions) ? nullptr : row;
+// How many arguments a function that people write down has, besides a key.
+std::optional<std::size_t> arguments_of(std::string_view function) {
+  if (is_one_of(" read dequeue pop acquire release ", function)) return 0;
+  if (function == "cas") return 2;
+  constexpr std::string_view kOfOne =
+      " write append add remove enqueue push txn increment decrement fetch-and-add ";
+  return is_one_of(kOfOne, function) ? std::optional<std::size_t>(1) : std::nullopt;
 }
 
 // Our name for a function that is called SET, Put, compareAndSwap or ReadRequest elsewhere.
-std::string function_called(std::string_view written) {
+std::string our_name_for(std::string_view written) {
   const std::string plain = plain_name(written);
-  const std::string_view usual = plain == "transaction" ? "txn"
-                                 : plain == "del"       ? "delete"
-                                                        : usual_function_name(plain);
-  const bool is_known = row_of(usual) != nullptr || usual == "delete";
-  return std::string(is_known ? usual : written);
+  if (plain == "del" || plain == "delete") return "delete";
+  const std::string_view usual = plain == "transaction" ? "txn" : usual_function_name(plain);
+  return std::string(arguments_of(usual) ? usual : written);
 }
 
 // What a status of HTTP says about the outcome.
@@ -44,19 +32,16 @@ Completion completion_by_status(std::int64_t status) {
   return is_refusal ? Completion::kFail : Completion::kInfo;
 }
 
+// The words here and below are spelled as by plain_name().
 std::optional<Completion> completion_by_word(std::string_view word) {
-  struct WordsRow {
-    Completion completion;
-    std::string_view words;  // as plain_name() has them
-  };
-  constexpr WordsRow kWords[] = {
-      {Completion::kOk, " ok okay true success succeeded successful done completed committed "},
-      {Completion::kFail, " fail failed failure false refused rejected aborted "},
-      {Completion::kInfo,
-       " info unknown indeterminate indefinite maybe timeout timedout pending error crashed "}};
-  const auto row = std::ranges::find_if(
-      kWords, [&](const WordsRow& words) { return is_one_of(words.words, word); });
-  return row == std::end(kWords) ? std::nullopt : std::optional(row->completion);
+  constexpr std::string_view kOk =
+      " ok okay true success succeeded successful done completed committed ";
+  constexpr std::string_view kFail = " fail failed failure false refused rejected aborted ";
+  constexpr std::string_view kInfo =
+      " info unknown indeterminate indefinite maybe timeout timedout pending error crashed ";
+  if (is_one_of(kOk, word)) return Completion::kOk;
+  if (is_one_of(kFail, word)) return Completion::kFail;
+  return is_one_of(kInfo, word) ? std::optional(Completion::kInfo) : std::nullopt;
 }
 
 std::optional<Phase> phase_by_word(std::string_view word) {
@@ -71,213 +56,176 @@ std::optional<Phase> phase_by_word(std::string_view word) {
 
 }  // namespace
 
-void ToldOperation::begin(Place place) {
-  members_ = {};
-  place_ = place;
+void ToldOperation::begin(Place start) {
+  place = start;
+  members_.fill({.place = start});
 }
 
 std::string ToldOperation::word_of(Value value) const {
-  return value.is_string() ? plain_name(pool_.text_of(value)) : pool_.text(value);
+  return value.is_string() ? plain_name(forms_.text(value)) : forms_.pool.text(value);
 }
 
-void ToldOperation::tell(ToldName name, Value value, Place place, bool is_object) {
+void ToldOperation::tell(ToldName name, Value value, Place at, bool is_object) {
   if (name.told == Told::kNothing) return;
   const bool is_request = name.told == Told::kFunction || name.told == Told::kInput;
-  if (is_object && is_request && tell_members(value, Side::kInput, place)) return;
-  if (is_object && name.told == Told::kOutput && tell_members(value, Side::kOutput, place)) return;
-  if (!has(name.told)) at(name.told) = {true, value, place, name.unit};
+  if (is_object && is_request && tell_members(value, Side::kInput, at)) return;
+  if (is_object && name.told == Told::kOutput && tell_members(value, Side::kOutput, at)) return;
+  if (!has(name.told)) set(name.told) = {true, value, at, name.unit};
 }
 
-// Adds the members of a request or of an answer, such as {"op":"put","key":"x","value":3}. False if
-// none of them is known: then the object is a value itself.
-bool ToldOperation::tell_members(Value object, Side side, Place place) {
+// Adds the members of a request or of an answer, such as {"op":"put","key":"x","value":3}. Returns
+// false if none of them is known: then the object is a value itself.
+bool ToldOperation::tell_members(Value object, Side side, Place at) {
   bool is_known = false;
-  const auto members = pool_.elements_of(object);
-  for (const Value member : members) {
-    const auto pair = pool_.elements_of(member);
-    if (!pair[0].is_string()) continue;
-    ToldName name = told_by(pool_.text_of(pair[0]), side);
-    if (name.told == Told::kNothing && side == Side::kInput && members.size() == 1) {
-      if (row_of(function_called(pool_.text_of(pair[0]))) == nullptr) return false;
-      tell_request(pair[0], pair[1], place);
+  for (const Value entry : forms_.parts(object)) {
+    const auto pair = forms_.parts(entry);
+    ToldName name = told_by(forms_.text(pair[0]), side);
+    if (name.told == Told::kNothing && side == Side::kInput && forms_.parts(object).size() == 1) {
+      if (!arguments_of(our_name_for(forms_.text(pair[0])))) return false;
+      tell_request(pair[0], pair[1], at);
       return true;
     }
     // Go's ok says whether there was anything, Rust's Ok is what there was.
     if (side == Side::kOutput && name.told == Told::kOutcome) {
-      const std::string word = word_of(pair[1]);
-      name.told = word == "true" || word == "false" ? Told::kFound : Told::kOutput;
+      name.told = is_one_of(" true false ", word_of(pair[1])) ? Told::kFound : Told::kOutput;
     }
     is_known = is_known || name.told != Told::kNothing;
-    tell(name, pair[1], place);
+    tell(name, pair[1], at);
   }
   return is_known;
 }
 
 // Adds a request as Rust writes it: {"Write":{"key":"x","value":3}}, {"Write":["x",3]},
 // {"Write":3}.
-void ToldOperation::tell_request(Value name, Value arguments, Place place) {
-  tell({Told::kFunction}, name, place);
-  const auto parts = arguments.is_list() ? pool_.elements_of(arguments) : std::span<const Value>();
-  const bool has_names = !parts.empty() && std::ranges::all_of(parts, [&](Value part) {
-    const auto pair = part.is_list() ? pool_.elements_of(part) : std::span<const Value>();
-    return pair.size() == 2 && pair[0].is_string() &&
-           told_by(pool_.text_of(pair[0]), Side::kInput).told != Told::kNothing;
-  });
-  if (has_names) {
-    tell_members(arguments, Side::kInput, place);
-  } else {
-    tell({parts.empty() ? Told::kInput : Told::kArguments}, arguments, place);
+void ToldOperation::tell_request(Value name, Value arguments, Place at) {
+  const auto is_known = [&](Value part) {
+    return forms_.is_pair(part) &&
+           told_by(forms_.text(forms_.parts(part)[0]), Side::kInput).told != Told::kNothing;
+  };
+  const auto parts = forms_.parts(arguments);
+  tell({Told::kFunction}, name, at);
+  if (parts.empty() || !std::ranges::all_of(parts, is_known) ||
+      !tell_members(arguments, Side::kInput, at)) {
+    tell({parts.empty() ? Told::kInput : Told::kArguments}, arguments, at);
   }
 }
 
-ToldOperation::Problem ToldOperation::settle() {
+void ToldOperation::settle() {
   settle_type();
-  if (auto problem = settle_function()) return problem;
+  settle_function();
   settle_arguments();
   has_keys_ = has_keys_ || has(Told::kKey);
-  if (phase_ != Phase::kReturn) {
-    if (auto problem = settle_input()) return problem;
-  }
-  if (auto problem = settle_completion()) return problem;
+  if (phase != Phase::kReturn) settle_input();
+  settle_completion();
   settle_output();
-  return std::nullopt;
 }
 
 // `type` tells which half of an operation this is, how it ended, or what it did. The outcome may
 // also stand where others say that it ended: {"event":"ok"}.
 void ToldOperation::settle_type() {
-  phase_.reset();
+  phase.reset();
   for (const Told told : {Told::kPhase, Told::kType}) {
-    const Member& type = member(told);
+    const Field& type = member(told);
     if (!has(told)) continue;
     const std::string word = word_of(type.value);
-    const auto phase = phase_by_word(word);
     const bool ends = completion_by_word(word).has_value();
-    if (phase && !phase_) phase_ = phase;
-    if (ends) phase_ = Phase::kReturn;
-    if (ends) tell({Told::kOutcome}, type.value, type.place);
-    if (!phase && !ends) tell({Told::kFunction}, type.value, type.place);
+    if (ends || !phase) phase = ends ? Phase::kReturn : phase_by_word(word);
+    if (ends || !phase_by_word(word))
+      tell({ends ? Told::kOutcome : Told::kFunction}, type.value, type.place);
   }
-  const bool has_end = member(Told::kReturn).is_told || member(Told::kDuration).is_told;
-  if (has(Told::kCall) && has_end) phase_.reset();
+  const bool has_end = member(Told::kReturn).present || member(Told::kDuration).present;
+  if (has(Told::kCall) && has_end) phase.reset();
 }
 
-ToldOperation::Problem ToldOperation::settle_function() {
-  function_.clear();
-  if (phase_ == Phase::kReturn && !has(Told::kFunction)) return std::nullopt;
-  const Member& told = member(Told::kFunction);
-  const Place place = told.is_told ? told.place : place_;
-  if (told.value.is_string()) {
-    function_ = function_called(pool_.text_of(told.value));
-    return std::nullopt;
-  }
-  // Porcupine's example of a key-value store, and what was made after it, number what they do.
-  constexpr std::array<const char*, 3> kNumbered = {"read", "write", "append"};
+// Porcupine's example of a key-value store, and what was made after it, number what they do.
+void ToldOperation::settle_function() {
+  constexpr std::string_view kNumbered[] = {"read", "write", "append"};
+  const Field& told = member(Told::kFunction);
   const std::int64_t number = told.value.is_integer() ? told.value.as_integer() : -1;
-  if (number < 0 || number >= std::ssize(kNumbered)) {
-    return place.error("expected what the operation does, such as \"op\":\"write\"");
+  if (number >= 0 && number < std::ssize(kNumbered)) {
+    function = kNumbered[number];
+  } else if (told.value.is_string() || (phase == Phase::kReturn && told.value.is_nil())) {
+    function = our_name_for(forms_.text(told.value));
+  } else {
+    told.place.refuse(R"(expected what the operation does, such as "op":"write")");
   }
-  function_ = kNumbered[static_cast<std::size_t>(number)];
-  return std::nullopt;
 }
 
 // Reads arguments such as ["x", 3] of a write and ["x"] of a read, if no other member is the key.
 void ToldOperation::settle_arguments() {
-  const Member told = member(Told::kArguments);
-  if (!told.is_told) return;
-  const FunctionRow* row = row_of(function_);
-  auto arguments =
-      told.value.is_list() ? pool_.elements_of(told.value) : std::span<const Value>(&told.value, 1);
-  const std::size_t wanted = row == nullptr ? 1 : row->arguments;
+  const Field& told = member(Told::kArguments);
+  if (!told.present) return;
+  auto arguments = told.value.is_list() ? forms_.parts(told.value) : std::span(&told.value, 1);
+  const std::size_t wanted = arguments_of(function).value_or(1);
   if (!has(Told::kKey) && arguments.size() == wanted + 1 && !arguments[0].is_nil()) {
-    at(Told::kKey) = {true, arguments[0], told.place};
+    set(Told::kKey) = {true, arguments[0], told.place};
     arguments = arguments.subspan(1);
   }
-  if (wanted == 2 && arguments.size() == 2) {
-    tell({Told::kExpected}, arguments[0], told.place);
-    tell({Told::kInput}, arguments[1], told.place);
-  } else if (arguments.size() == 1) {
-    tell({Told::kInput}, arguments[0], told.place);
-  } else {
-    tell({Told::kInput}, told.value, told.place);
-  }
+  const bool is_from_to = wanted == 2 && arguments.size() == 2;
+  if (is_from_to) tell({Told::kExpected}, arguments[0], told.place);
+  tell({Told::kInput}, is_from_to || arguments.size() == 1 ? arguments.back() : told.value,
+       told.place);
 }
 
-ToldOperation::Problem ToldOperation::settle_input() {
-  const bool asks_only = row_of(function_) != nullptr && row_of(function_)->arguments == 0;
-  const bool is_value = !member(Told::kInput).is_told && !asks_only;
-  const Member& told = member(is_value ? Told::kValue : Told::kInput);
-  input_ = told.value;
-  if (function_ == "delete" && !has(Told::kKey) && has_keys_) at(Told::kKey) = told;
-  const bool is_of_element = told.is_told && !has(Told::kKey);
-  if (function_ == "delete" && is_of_element) function_ = "remove";
-  const bool deletes =
-      function_ == "delete" || (function_ == "remove" && has(Told::kKey) && !told.is_told);
-  if (deletes) {
-    function_ = "write";
-    input_ = Value::nil();
-    return std::nullopt;
-  }
-  if (asks_only) {
+void ToldOperation::settle_input() {
+  const bool only_asks = arguments_of(function) == 0U;
+  const Field& told =
+      member(member(Told::kInput).present || only_asks ? Told::kInput : Told::kValue);
+  input = told.value;
+  if (function == "delete" && !has(Told::kKey) && has_keys_) set(Told::kKey) = told;
+  if (function == "delete" && told.present && !has(Told::kKey)) function = "remove";
+  if (function == "delete" || (function == "remove" && has(Told::kKey) && !told.present)) {
+    function = "write";
+    input = Value::nil();
+  } else if (only_asks) {
     // The only input that a read can have is its key.
-    if (!has(Told::kKey) && !input_.is_list()) at(Told::kKey) = told;
-    input_ = Value::nil();
-    return std::nullopt;
+    if (!has(Told::kKey) && !input.is_list()) set(Told::kKey) = told;
+    input = Value::nil();
+  } else if (function == "write" && !told.present) {
+    place.refuse("a write needs its input: what it writes");
+  } else if (function == "cas" && member(Told::kExpected).present) {
+    input = forms_.pool.list(std::array{member(Told::kExpected).value, input});
+  } else if (function == "cas" && !forms_.is_pair(input)) {
+    told.place.refuse(R"(a cas needs its input [from, to], or an "expected" and a "new")");
   }
-  if (function_ == "write" && !told.is_told) {
-    return place_.error("a write needs its input: what it writes");
-  }
-  if (function_ != "cas") return std::nullopt;
-  if (member(Told::kExpected).is_told) {
-    input_ = pool_.list(std::array{member(Told::kExpected).value, input_});
-  }
-  if (input_.is_list() && pool_.elements_of(input_).size() == 2) return std::nullopt;
-  return (told.is_told ? told.place : place_)
-      .error("a cas needs its input [from, to], or an \"expected\" and a \"new\"");
 }
 
-ToldOperation::Problem ToldOperation::settle_completion() {
-  completion_.reset();
-  const Member& told = member(Told::kOutcome);
-  const Member& error = member(Told::kError);
-  const std::string word = word_of(has(Told::kOutcome) ? told.value : error.value);
-  // A read with this answer found nothing; anything else was refused and did nothing.
+void ToldOperation::settle_completion() {
+  const Field& told = member(Told::kOutcome);
+  const std::string word = word_of(has(Told::kOutcome) ? told.value : member(Told::kError).value);
   if (is_one_of(" notfound keynotfound errnokey nosuchkey keyerror missing errversion ", word)) {
-    completion_ = function_ == "read" ? Completion::kOk : Completion::kFail;
-    at(Told::kFound) = {true, pool_.string("false"), place_};
-    return std::nullopt;
+    // A read with this answer found nothing; anything else was refused and did nothing.
+    completion = function == "read" ? Completion::kOk : Completion::kFail;
+    set(Told::kFound) = {true, forms_.pool.string("false"), place};
+  } else if (has(Told::kOutcome)) {
+    completion = told.value.is_integer() ? completion_by_status(told.value.as_integer())
+                                         : completion_by_word(word);
+    if (!completion)
+      told.place.refuse("expected how it ended, ok, fail or unknown, found ",
+                        forms_.pool.text(told.value));
+  } else {
+    const bool has_error =
+        has(Told::kError) && !word.empty() && !is_one_of(" false ok none 0 ", word);
+    completion = has_error || told.present ? std::optional(Completion::kInfo) : std::nullopt;
   }
-  if (has(Told::kOutcome)) {
-    completion_ = told.value.is_integer() ? completion_by_status(told.value.as_integer())
-                                          : completion_by_word(word);
-    if (completion_) return std::nullopt;
-    return told.place.error("expected how it ended, ok, fail or unknown, found " +
-                            pool_.text(told.value));
-  }
-  const bool has_error =
-      has(Told::kError) && !word.empty() && !is_one_of(" false ok none 0 ", word);
-  if (has_error || told.is_told) completion_ = Completion::kInfo;
-  return std::nullopt;
 }
 
 void ToldOperation::settle_output() {
-  const FunctionRow* row = row_of(function_);
-  const bool is_answer = row == nullptr ? phase_ == Phase::kReturn : row->arguments == 0;
-  output_ = member(Told::kOutput).value;
-  if (!member(Told::kOutput).is_told && is_answer) output_ = member(Told::kValue).value;
-  if (function_ == "txn" && output_.is_nil()) output_ = input_;
-  const std::string found = word_of(member(Told::kFound).value);
-  const bool is_zero = function_ == "cas" && output_ == Value::integer(0);
-  const bool has_not = found == "false" || word_of(output_) == "false" || is_zero;
-  if (function_ == "read" && found == "false") output_ = Value::nil();
-  is_refused_ = function_ == "cas" && has_not && completion_ != Completion::kInfo;
-  const bool is_in_vain =
-      is_refused_ || (has_not && (function_ == "acquire" || function_ == "write"));
-  if (is_in_vain && completion_ != Completion::kInfo) completion_ = Completion::kFail;
-  if (function_ == "write" || function_ == "cas") output_ = Value::nil();
+  const auto arguments = arguments_of(function);
+  const bool is_answer = arguments ? *arguments == 0 : phase == Phase::kReturn;
+  output = member(is_answer && !member(Told::kOutput).present ? Told::kValue : Told::kOutput).value;
+  if (function == "txn" && output.is_nil()) output = input;
+  const bool is_absent = word_of(member(Told::kFound).value) == "false";
+  const bool is_zero = function == "cas" && output == Value::integer(0);
+  const bool is_denied =
+      (is_absent || is_zero || word_of(output) == "false") && completion != Completion::kInfo;
+  is_refused = is_denied && function == "cas";
+  if (is_denied && is_one_of(" cas acquire write ", function)) completion = Completion::kFail;
+  if (function == "write" || function == "cas" || (function == "read" && is_absent))
+    output = Value::nil();
   // The result has a member of its own, so it is no echo of the input.
-  const bool counts = function_ == "increment" || function_ == "decrement";
-  if (!phase_ && counts && output_.is_integer()) function_ += "-and-get";
+  const bool counts = function == "increment" || function == "decrement";
+  if (!phase && counts && output.is_integer()) function += "-and-get";
 }
 
 }  // namespace ordeal::checkers

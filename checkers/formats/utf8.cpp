@@ -8,31 +8,29 @@ namespace {
 
 std::uint8_t byte_of(char c) { return static_cast<std::uint8_t>(c); }
 
-bool is_between(char c, std::uint8_t low, std::uint8_t high) {
-  return byte_of(c) >= low && byte_of(c) <= high;
-}
-
-// How many bytes follow one that is no ASCII; 0 if it begins no code point.
-std::size_t bytes_behind(std::uint8_t lead) {
-  if (lead >= 0xC2 && lead <= 0xDF) return 1;
-  if (lead >= 0xE0 && lead <= 0xEF) return 2;
-  return lead >= 0xF0 && lead <= 0xF4 ? 3 : 0;
+// The size of a code point that begins with this byte; 0 if none does.
+std::size_t size_by_lead(std::uint8_t lead) {
+  if (lead < 0xC2) return lead < 0x80 ? 1 : 0;
+  return lead < 0xE0 ? 2 : lead < 0xF0 ? 3 : lead < 0xF5 ? 4 : 0;
 }
 
 }  // namespace
 
-std::size_t code_point_size(std::string_view text) {
+std::size_t broken_code_point_size(std::string_view text) {
   const std::uint8_t lead = byte_of(text[0]);
-  if (lead < 0x80) return 1;
-  const std::size_t behind = bytes_behind(lead);
-  if (behind == 0 || text.size() <= behind) return 0;
   // The second byte shows what is written too long, is a surrogate or lies beyond all planes.
-  const std::uint8_t low = lead == 0xE0 ? 0xA0 : lead == 0xF0 ? 0x90 : 0x80;
-  const std::uint8_t high = lead == 0xED ? 0x9F : lead == 0xF4 ? 0x8F : 0xBF;
-  if (!is_between(text[1], low, high)) return 0;
-  const std::string_view rest = text.substr(2, behind - 1);
-  const bool goes_on = std::ranges::all_of(rest, [](char c) { return is_between(c, 0x80, 0xBF); });
-  return goes_on ? behind + 1 : 0;
+  std::uint8_t low = lead == 0xE0 ? 0xA0 : lead == 0xF0 ? 0x90 : 0x80;
+  std::uint8_t high = lead == 0xED ? 0x9F : lead == 0xF4 ? 0x8F : 0xBF;
+  std::size_t size = 1;
+  for (; size < std::min(size_by_lead(lead), text.size()); ++size, low = 0x80, high = 0xBF) {
+    if (byte_of(text[size]) < low || byte_of(text[size]) > high) break;
+  }
+  return size;
+}
+
+std::size_t code_point_size(std::string_view text) {
+  const std::size_t size = size_by_lead(byte_of(text[0]));
+  return size <= 1 || size == broken_code_point_size(text) ? size : 0;
 }
 
 bool is_utf8(std::string_view text) {
@@ -40,11 +38,7 @@ bool is_utf8(std::string_view text) {
   while (!text.empty()) {
     std::uint64_t word = kBeyondAscii;
     if (text.size() >= sizeof word) std::memcpy(&word, text.data(), sizeof word);
-    if ((word & kBeyondAscii) == 0) {
-      text.remove_prefix(sizeof word);
-      continue;
-    }
-    const std::size_t size = code_point_size(text);
+    const std::size_t size = (word & kBeyondAscii) == 0 ? sizeof word : code_point_size(text);
     if (size == 0) return false;
     text.remove_prefix(size);
   }
@@ -57,23 +51,18 @@ std::uint64_t code_points_of(std::string_view text) {
 }
 
 void append_utf8(std::string& text, std::uint32_t code) {
-  const auto add = [&](std::uint32_t byte) { text += static_cast<char>(byte); };
-  const auto add_behind = [&](int shift) { add(0x80 | ((code >> shift) & 0x3F)); };
-  if (code < 0x80) {
-    add(code);
-  } else if (code < 0x800) {
-    add(0xC0 | (code >> 6));
-    add_behind(0);
-  } else if (code < 0x10000) {
-    add(0xE0 | (code >> 12));
-    add_behind(6);
-    add_behind(0);
-  } else {
-    add(0xF0 | (code >> 18));
-    add_behind(12);
-    add_behind(6);
-    add_behind(0);
+  constexpr std::uint32_t kLeads[] = {0, 0xC0, 0xE0, 0xF0};
+  int behind = code < 0x80 ? 0 : code < 0x800 ? 1 : code < 0x10000 ? 2 : 3;
+  text += static_cast<char>(kLeads[behind] | code >> 6 * behind);
+  while (behind-- > 0) text += static_cast<char>(0x80 | (code >> 6 * behind & 0x3F));
+}
+
+std::string excerpt_of(std::string_view bytes) {
+  std::string shown = "'";
+  for (const char c : bytes.substr(0, std::min(bytes.find('\n'), kExcerptBytes))) {
+    shown += byte_of(c) < 0x20 || byte_of(c) >= 0x7f ? '?' : c;
   }
+  return shown + '\'';
 }
 
 }  // namespace ordeal::checkers

@@ -23,16 +23,8 @@ double nanoseconds_in_unit_of(double fraction) {
 }
 
 double nanoseconds_in(TimeUnit unit) {
-  switch (unit) {
-    case TimeUnit::kSeconds:
-      return 1e9;
-    case TimeUnit::kMilliseconds:
-      return 1e6;
-    case TimeUnit::kMicroseconds:
-      return 1e3;
-    default:
-      return 1;
-  }
+  constexpr double kByUnit[] = {1, 1, 1e3, 1e6, 1e9};
+  return kByUnit[static_cast<std::size_t>(unit)];
 }
 
 // Rounding down keeps the order of times.

@@ -87,7 +87,11 @@ std::string plain_name(std::string_view name) {
 }
 
 bool is_one_of(std::string_view words, std::string_view word) {
-  return words.find(' ' + std::string(word) + ' ') != std::string_view::npos;
+  if (word.empty()) return false;
+  for (std::size_t at = words.find(word, 1); at != words.npos; at = words.find(word, at + 1)) {
+    if (words[at - 1] == ' ' && words.substr(at + word.size()).starts_with(' ')) return true;
+  }
+  return false;
 }
 
 ToldName told_by(std::string_view name, Side side) {

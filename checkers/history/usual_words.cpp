@@ -11,40 +11,23 @@
 namespace ordeal::checkers {
 namespace {
 
-struct Spelling {
-  std::string_view theirs;  // spelled as by plain_name()
-  std::string_view ours;
-};
+// A list of words is a text like " a b c ", spelled as by plain_name().
+using Words = std::string_view;
 
-constexpr Spelling kSpellings[] = {
-    {"compareandset", "cas"},
-    {"compareandswap", "cas"},
-    {"cas", "cas"},
-    {"get", "read"},
-    {"r", "read"},
-    {"put", "write"},
-    {"set", "write"},
-    {"w", "write"},
-    {"enq", "enqueue"},
-    {"deq", "dequeue"},
-    {"lock", "acquire"},
-    {"trylock", "acquire"},
-    {"unlock", "release"},
-    {"inc", "increment"},
-    {"incr", "increment"},
-    {"incrby", "increment"},
-    {"dec", "decrement"},
-    {"decr", "decrement"},
-    {"decrby", "decrement"},
-    {"fetchadd", "fetch-and-add"},
-    {"fetchandadd", "fetch-and-add"},
-    {"getandadd", "fetch-and-add"},
-    {"fetchandincrement", "fetch-and-add"},
-    {"getandincrement", "fetch-and-add"},
-    {"sadd", "add"},
-    {"srem", "remove"},
-    {"smembers", "read"},
-    {"broadcast", "add"}};  // Maelstrom: adds to a set that all nodes learn
+// The other names of our functions. A broadcast of Maelstrom adds to a set that all nodes learn.
+constexpr std::pair<std::string_view, Words> kSpellings[] = {
+    {"cas", " compareandset compareandswap cas "},
+    {"read", " get r smembers "},
+    {"write", " put set w "},
+    {"enqueue", " enq "},
+    {"dequeue", " deq "},
+    {"acquire", " lock trylock "},
+    {"release", " unlock "},
+    {"increment", " inc incr incrby "},
+    {"decrement", " dec decr decrby "},
+    {"fetch-and-add", " fetchadd fetchandadd getandadd fetchandincrement getandincrement "},
+    {"add", " sadd broadcast "},
+    {"remove", " srem "}};
 
 // Functions whose names say that they return the new sum, even if it equals their input.
 constexpr std::pair<std::string_view, Function> kSums[] = {
@@ -52,28 +35,20 @@ constexpr std::pair<std::string_view, Function> kSums[] = {
     {"incrementandget", Function::kIncrement},
     {"decrementandget", Function::kDecrement}};
 
-using Words = std::span<const std::string_view>;
-bool has(Words words, std::string_view name) {
-  return std::ranges::find(words, name) != words.end();
-}
-
 // Queues: words that show one, and words that mean enqueue or dequeue only beside those.
-constexpr std::string_view kQueueTakes[] = {"dequeue", "poll",    "take",      "receive",
-                                            "recv",    "consume", "pollfirst", "popleft"};
-constexpr std::string_view kQueuePuts[] = {"enqueue", "offer", "send", "produce", "publish"};
-constexpr std::string_view kMayPut[] = {"add", "insert", "push", "append", "write", "submit"};
-constexpr std::string_view kMayTake[] = {"pop", "remove"};
+constexpr Words kQueueTakes = " dequeue poll take receive recv consume pollfirst popleft ";
+constexpr Words kQueuePuts = " enqueue offer send produce publish ";
+constexpr Words kMayPut = " add insert push append write submit ";
+constexpr Words kMayTake = " pop remove ";
+constexpr Words kDrain = " drain ";
 // Sets.
-constexpr std::string_view kAsks[] = {"contains", "member", "ismember", "includes", "sismember"};
-constexpr std::string_view kSetAdds[] = {"add", "insert"};
-constexpr std::string_view kSetRemoves[] = {"remove", "delete", "erase", "discard"};
+constexpr Words kAsks = " contains member ismember includes sismember ";
+constexpr Words kSetAdds = " add insert ";
+constexpr Words kSetRemoves = " remove delete erase discard ";
 // Registers.
-constexpr std::string_view kRegister[] = {"read", "write", "cas"};
-constexpr std::string_view kDeletes[] = {"delete", "del", "remove", "erase"};
-constexpr std::string_view kPutsIfAbsent[] = {"putifabsent", "setifabsent", "writeifabsent",
-                                              "createifabsent", "setnx"};
-
-constexpr std::string_view kDone[] = {"ok", "OK", ":ok"};
+constexpr Words kRegister = " read write cas ";
+constexpr Words kDeletes = " delete del remove erase ";
+constexpr Words kPutsIfAbsent = " putifabsent setifabsent writeifabsent createifabsent setnx ";
 
 // The answer, if the value is true or false.
 std::optional<bool> truth_of(const ValuePool& pool, Value value) {
@@ -141,11 +116,8 @@ class SettledWords {
 
   // Replaces the functions with these names by `function`.
   void call(Words words, Function function) {
-    const auto is_one = [&](std::size_t i) {
-      return is_used_[i] && i != number(function) && has(words, names_[i]);
-    };
     for (std::size_t i = 0; i < names_.size(); ++i) {
-      if (!is_one(i)) continue;
+      if (!is_used_[i] || i == number(function) || !is_one_of(words, names_[i])) continue;
       for (Operation& operation : operations_) {
         if (number(operation.function) != i) continue;
         operation.function = function;
@@ -164,9 +136,9 @@ class SettledWords {
     bool tells = false;
     for (std::size_t i = 0; i < names_.size(); ++i) {
       if (!is_used_[i]) continue;
-      const bool is_telling = has(telling, names_[i]);
+      const bool is_telling = is_one_of(telling, names_[i]);
       tells = tells || is_telling;
-      const auto is_there = [&](Words words) { return has(words, names_[i]); };
+      const auto is_there = [&](Words words) { return is_one_of(words, names_[i]); };
       if (!is_telling && !std::ranges::any_of(others, is_there)) return false;
     }
     return tells;
@@ -174,14 +146,12 @@ class SettledWords {
 
   // Enqueues take single elements, not lists of messages as a log does; dequeues take no input.
   bool is_queue() const {
-    constexpr std::string_view kDrain[] = {"drain"};
-    constexpr std::string_view kRemove[] = {"remove"};
     const bool has_words = is_all_of(kQueueTakes, {kQueuePuts, kMayPut, kMayTake, kDrain}) ||
                            is_all_of(kQueuePuts, {kQueueTakes, kMayTake, kDrain}) ||
-                           is_all_of(kRemove, {kSetAdds});
+                           is_all_of(" remove ", {kSetAdds});
     std::vector<bool> takes;  // by function
     for (const std::string& name : names_) {
-      takes.push_back(has(kQueueTakes, name) || has(kMayTake, name) || has(kDrain, name));
+      takes.push_back(is_one_of(kQueueTakes, name) || is_one_of(kMayTake, name) || name == "drain");
     }
     return has_words && std::ranges::all_of(operations_, [&](const Operation& operation) {
              const bool puts = !takes[number(operation.function)];
@@ -191,9 +161,8 @@ class SettledWords {
   }
 
   bool is_set() const {
-    constexpr std::string_view kRead[] = {"read"};
-    const bool has_words = is_all_of(kAsks, {kSetAdds, kSetRemoves, kRead}) ||
-                           is_all_of(kSetRemoves, {kSetAdds, kRead});
+    const bool has_words = is_all_of(kAsks, {kSetAdds, kSetRemoves, " read "}) ||
+                           is_all_of(kSetRemoves, {kSetAdds, " read "});
     return has_words && std::ranges::all_of(operations_, [](const Operation& operation) {
              return operation.function == Function::kRead || !operation.input.is_nil();
            });
@@ -278,12 +247,16 @@ class SettledWords {
 }  // namespace
 
 std::string_view usual_function_name(std::string_view name) {
-  const auto spelling = std::ranges::find(kSpellings, plain_name(name), &Spelling::theirs);
-  return spelling == std::end(kSpellings) ? name : spelling->ours;
+  const std::string plain = plain_name(name);
+  for (const auto& [ours, theirs] : kSpellings) {
+    if (is_one_of(theirs, plain)) return ours;
+  }
+  return name;
 }
 
 bool is_answer(const ValuePool& pool, Value value) {
-  return truth_of(pool, value) || (value.is_string() && has(kDone, pool.text_of(value)));
+  const std::string_view text = value.is_string() ? pool.text_of(value) : std::string_view();
+  return text == "ok" || text == "OK" || text == ":ok" || truth_of(pool, value);
 }
 
 void settle_words(std::span<Operation> operations, const ValuePool& pool,

@@ -81,8 +81,8 @@ TEST_CASE("lines that are not JSON, or not an event") {
   CHECK(error_in("{\"index\":0,@}\n") == "this is not JSON, near '}'");
   CHECK(error_in("{\"index\":0@\n") == "the line ends in the middle of a JSON object");
   CHECK(error_in("{\"index\":0,\"time\":0,\"pro@") ==
-        "the line ends in the middle of a JSON object (the last line has no newline: the file was "
-        "probably cut off)");
+        "the line ends in the middle of a JSON object (in the last line: the file was perhaps cut "
+        "off)");
   CHECK(error_in("@[1,2]\n") == "an event is a JSON object: {\"index\":...}");
   CHECK(error_in("@7\n") == "an event is a JSON object: {\"index\":...}");
   CHECK(error_in("{} @{}\n") == "this is not JSON, near '{}'");

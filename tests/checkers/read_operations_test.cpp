@@ -6,7 +6,7 @@
 #include <sstream>
 #include <string>
 
-#include "checkers/formats/operation_files.hpp"
+#include "checkers/formats/log_files.hpp"
 #include "tests/checkers/read_text.hpp"
 
 namespace ordeal::checkers::testing {
@@ -212,15 +212,15 @@ TEST_CASE("etcd's robustness tests: what a request did to each key is an operati
 }
 
 TEST_CASE("the files of several clients are one history") {
-  OperationFiles files;
+  const auto files = LogFiles::of_format("operations");
   for (const auto& [client, text] :
        {std::pair{"a", "op,value,call,return\nwrite,1,10,20\n"},
         {"b", "{\"op\":\"read\",\"value\":null,\"call\":5,\"return\":15}"}}) {
     std::istringstream input(text);
     ByteSource bytes(input);
-    REQUIRE_FALSE(files.add(bytes, client));
+    REQUIRE_FALSE(files->add(bytes, client));
   }
-  const HistoryFile file = files.finish();
+  const HistoryFile file = files->finish();
   REQUIRE(file.history);
   CHECK(file.history->process_text(file.history->operation(0).process) == "b");
   CHECK(file.history->operation(1).invoke_event == 1);

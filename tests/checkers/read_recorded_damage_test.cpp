@@ -156,6 +156,8 @@ TEST_CASE("what is wrong with JSON or text of dbcop is told with its line and co
   const auto json = [](const std::string& text) { return error_read(text, "dbcop-json"); };
   CHECK(json("{\"params\": {},\n \"data\": @7}") ==
         "expected '[' that begins the sessions, found '7}'");
+  CHECK(json("{\"data\": @{\"a\":1}}") ==
+        "expected '[' that begins the sessions, found '{\"a\":1}}'");
   CHECK(json("@{\"params\": {}}") == "the history has no \"data\", its sessions");
   CHECK(json("[[@{\"events\": []}]]") == "a transaction has \"events\" and \"committed\"");
   CHECK(json("[[{\"events\": [], \"committed\": @1}]]") == "expected true or false");
@@ -180,7 +182,9 @@ TEST_CASE("what is wrong with JSON or text of dbcop is told with its line and co
   CHECK(text("[x:=1 x:=@?]\n") == "expected a version, a number of 64 bits without a sign");
   CHECK(text("[x:=1@y:=2]\n") == "expected a blank or ], which ends the transaction");
   CHECK(text("[x:=1 @:=2]\n") == "expected a variable, such as in x:=1, x==1 or x==?");
-  CHECK(text("[x:=1]\n[x:=2]@") == "the last line has no newline: the file was perhaps cut off");
+  CHECK(text("[x:=1]\n[x:=2]@") ==
+        "the last line has no newline: the file was perhaps cut off (if the line is whole, end "
+        "it)");
 }
 
 TEST_CASE("what is wrong with a log of Cobra is told with its byte and the layout it was read in") {

@@ -4,8 +4,7 @@
 #include <sstream>
 #include <utility>
 
-#include "checkers/formats/cobra_logs.hpp"
-#include "checkers/formats/viper_logs.hpp"
+#include "checkers/formats/log_files.hpp"
 
 namespace ordeal::checkers::testing {
 namespace {
@@ -253,24 +252,24 @@ std::vector<std::string> viper_logs(const Recorded& recorded, ViperNotation nota
   return logs;
 }
 
-template <class Logs>
-HistoryFile read_all(Logs all, const std::vector<std::string>& logs) {
+HistoryFile read_all(std::string_view format, const std::vector<std::string>& logs) {
+  const auto all = LogFiles::of_format(format);
   HistoryFile file;
   for (std::size_t i = 0; i < logs.size(); ++i) {
     std::istringstream input(logs[i]);
     ByteSource bytes(input);
-    if (auto problem = all.add(bytes, "T" + std::to_string(i))) {
+    if (auto problem = all->add(bytes, "T" + std::to_string(i))) {
       file.error = *problem;
       return file;
     }
   }
-  return all.finish();
+  return all->finish();
 }
 
-HistoryFile read_logs(const std::vector<std::string>& logs) { return read_all(CobraLogs(), logs); }
+HistoryFile read_logs(const std::vector<std::string>& logs) { return read_all("cobra", logs); }
 
 HistoryFile read_viper_logs(const std::vector<std::string>& logs) {
-  return read_all(ViperLogs(), logs);
+  return read_all("viper", logs);
 }
 
 HistoryFile read_pipe(const std::string& text, std::string_view format) {

@@ -7,10 +7,8 @@
 #include <tuple>
 #include <utility>
 
-#include "checkers/formats/cobra_logs.hpp"
-#include "checkers/formats/operation_files.hpp"
+#include "checkers/formats/log_files.hpp"
 #include "checkers/formats/utf8.hpp"
-#include "checkers/formats/viper_logs.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -126,36 +124,6 @@ std::vector<CheckInput> inputs_below(const std::string& folder, const std::strin
   return inputs;
 }
 
-template <class Logs>
-checkers::HistoryFile read_all(Logs all, const CheckInput& folder, std::string& blamed) {
-  checkers::HistoryFile file;
-  file.format = folder.logger;
-  for (std::size_t i = 0; i < folder.logs.size(); ++i) {
-    const std::string& log = folder.logs[i];
-    const fs::path place = fs::path(log).parent_path();
-    const std::string stem = (is_folder_of_client(place) ? place : fs::path(log)).stem().string();
-    const std::string session = checkers::is_utf8(stem) ? stem : "log " + std::to_string(i);
-    std::ifstream stream(log, std::ios::binary);
-    if (stream) {
-      checkers::ByteSource bytes(stream);
-      const auto problem = all.add(bytes, session);
-      if (!problem) continue;
-      file.error = *problem;
-    } else {
-      file.error.message = "cannot be read";
-    }
-    blamed = log;
-    if (!is_logger(folder.logger)) return file;
-    if (file.error.byte == 0 || (file.error.line == 1 && file.error.column == 1)) {
-      file.error.message +=
-          "; the *.log files of a folder with a log of Cobra or Viper are one history: name files "
-          "that are not";
-    }
-    return file;
-  }
-  return all.finish();
-}
-
 }  // namespace
 
 std::vector<CheckInput> check_inputs(const std::vector<std::string>& words,
@@ -173,9 +141,33 @@ std::vector<CheckInput> check_inputs(const std::vector<std::string>& words,
 }
 
 checkers::HistoryFile read_logs(const CheckInput& folder, std::string& blamed) {
-  if (folder.logger == "viper") return read_all(checkers::ViperLogs(), folder, blamed);
-  if (folder.logger == "cobra") return read_all(checkers::CobraLogs(), folder, blamed);
-  return read_all(checkers::OperationFiles(), folder, blamed);
+  const auto all = checkers::LogFiles::of_format(folder.logger);
+  checkers::HistoryFile file;
+  file.format = folder.logger;
+  for (std::size_t i = 0; i < folder.logs.size(); ++i) {
+    const std::string& log = folder.logs[i];
+    const fs::path place = fs::path(log).parent_path();
+    const std::string stem = (is_folder_of_client(place) ? place : fs::path(log)).stem().string();
+    const std::string session = checkers::is_utf8(stem) ? stem : "log " + std::to_string(i);
+    std::ifstream stream(log, std::ios::binary);
+    if (stream) {
+      checkers::ByteSource bytes(stream);
+      const auto problem = all->add(bytes, session);
+      if (!problem) continue;
+      file.error = *problem;
+    } else {
+      file.error.message = "cannot be read";
+    }
+    blamed = log;
+    if (!is_logger(folder.logger)) return file;
+    if (file.error.byte == 0 || (file.error.line == 1 && file.error.column == 1)) {
+      file.error.message +=
+          "; the *.log files of a folder with a log of Cobra or Viper are one history: name files "
+          "that are not";
+    }
+    return file;
+  }
+  return all->finish();
 }
 
 }  // namespace ordeal::tools

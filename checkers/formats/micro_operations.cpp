@@ -1,0 +1,100 @@
+#include "checkers/formats/micro_operations.hpp"
+
+#include <algorithm>
+#include <array>
+#include <vector>
+
+namespace ordeal::checkers {
+namespace {
+
+// Whether the value is a list that is not empty, and the words of each element fit.
+template <class Fits>
+bool is_list_of(const Forms& forms, Value value, Fits fits) {
+  const auto parts = forms.parts(value);
+  return !parts.empty() &&
+         std::ranges::all_of(parts, [&](Value part) { return fits(forms.parts(part)); });
+}
+
+// The word r, w or append, however the micro-operation spells it; nil if this is none.
+Value usual_head(const MicroOperations& micro, std::span<const Value> words) {
+  const std::string_view word = words.size() == 2 || words.size() == 3 ? micro.word(words[0]) : "";
+  if (word == "r" || word == "read") return micro.read;
+  if (word == "w" || word == "write") return micro.write;
+  return word == "append" ? micro.append : Value::nil();
+}
+
+}  // namespace
+
+bool MicroOperations::is_transaction(Value value) const {
+  return is_list_of(*this, value, [&](auto words) { return is_one(words); });
+}
+
+Value MicroOperations::read_or_write(bool is_read, Value key, Value value) const {
+  return pool.unindexed_list(std::array{is_read ? read : write, key, value});
+}
+
+Value MicroOperations::in_usual_notation(Value value) const {
+  const auto has_head = [&](auto words) { return !usual_head(*this, words).is_nil(); };
+  const auto is_spelled_out = [&](auto words) {
+    return has_head(words) && (words[0] == whole_read || words[0] == whole_write);
+  };
+  const bool is_keyed = is_pair(value) && is_list_of(*this, parts(value)[1], has_head);
+  if (!is_keyed && !is_list_of(*this, value, is_spelled_out)) return value;
+  std::vector<Value> rebuilt;
+  for (const Value part : parts(is_keyed ? parts(value)[1] : value)) {
+    std::vector<Value> words(parts(part).begin(), parts(part).end());
+    words[0] = usual_head(*this, words);
+    if (is_keyed) words[1] = pool.list(std::array{parts(value)[0], words[1]});
+    rebuilt.push_back(pool.unindexed_list(words));
+  }
+  return pool.unindexed_list(rebuilt);
+}
+
+Value MicroOperations::filled_in(Value transaction, bool is_request) const {
+  const auto is_filled = [&](auto words) {
+    return words.size() == 3 && (!is_request || words[0] != read || words[2].is_nil());
+  };
+  if (is_list_of(*this, transaction, is_filled)) return transaction;
+  if (!is_list_of(*this, transaction, [](auto words) { return words.size() >= 2; }))
+    return transaction;
+  std::vector<Value> rebuilt;
+  rebuilt.reserve(parts(transaction).size());
+  for (const Value part : parts(transaction)) {
+    const auto words = parts(part);
+    rebuilt.push_back(pool.unindexed_list(
+        std::array{words[0], words[1], is_filled(words) ? words[2] : Value::nil()}));
+  }
+  return pool.unindexed_list(rebuilt);
+}
+
+bool MicroOperations::are_same(Value asked, Value done) const {
+  const auto is_same = [&](Value a, Value b) {
+    if (a == b) return true;
+    const auto was = parts(a);
+    const auto did = parts(b);
+    if (was.size() < 2 || did.size() < 2 || did[0] != was[0] || did[1] != was[1]) return false;
+    return did[0] == read || (did.size() == was.size() && did.back() == was.back());
+  };
+  return asked.is_list() && done.is_list() &&
+         std::ranges::equal(parts(asked), parts(done), is_same);
+}
+
+bool MicroOperations::are_of_logs(Value value) const {
+  return is_list_of(*this, value, [&](auto words) {
+    return !words.empty() && words.size() <= 3 && words[0] == (words.size() == 3 ? send : poll);
+  });
+}
+
+bool MicroOperations::are_same_of_logs(Value asked, Value done) const {
+  const auto is_same = [&](Value a, Value b) {
+    const auto was = parts(a);
+    const auto did = parts(b);
+    if (did[0] == poll || was[0] == poll) return was[0] == did[0];
+    return did[1] == was[1] &&
+           (did[2] == was[2] || (is_pair(did[2]) && parts(did[2])[1] == was[2]));
+  };
+  return are_of_logs(asked) && are_of_logs(done) &&
+         std::ranges::equal(parts(asked), parts(done), is_same);
+}
+
+}  // namespace ordeal::checkers

@@ -1,0 +1,179 @@
+// What a client of Cobra logs, a file for each session. Numbers have 64 bits, the greatest byte
+// first:
+//
+//   S | transaction                                        it begins
+//   W | write | key | value                                it writes; keys and values are hashes
+//   R | transaction | write | key | value                  it reads what that one wrote
+//   C | transaction                                        it commits
+//   A | transaction                                        it aborts
+//
+// No two writes have one number, so that number is the value here; where clients gave none, all
+// have the same, and the value is what was written. Some logs have a timestamp of 64 bits behind S,
+// C and A, and nothing in a log says so: its first 4 KiB are tried without and with. Clocks of
+// clients differ, so that the times tell nothing. Memory: the history, and 16 bytes a transaction.
+
+#include <algorithm>
+#include <array>
+#include <charconv>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "checkers/formats/log_files.hpp"
+#include "checkers/formats/register_transactions.hpp"
+
+namespace ordeal::checkers {
+namespace {
+
+// The number with this index behind the letter of a record.
+std::int64_t number_of(std::string_view record, std::size_t index) {
+  std::uint64_t number = 0;
+  for (const char c : record.substr(1 + 8 * index, 8))
+    number = number << 8 | static_cast<unsigned char>(c);
+  return static_cast<std::int64_t>(number);
+}
+
+// Follows the records of a log, which has timestamps or has none.
+struct CobraLayout {
+  enum Fit : std::uint8_t { kFits, kCut, kWrongLetter, kWrongTransaction };
+
+  std::size_t size_of(char letter) const {
+    if (letter == 'S' || letter == 'C' || letter == 'A') return has_times ? 17 : 9;
+    return letter == 'W' ? 25 : letter == 'R' ? 33 : 0;
+  }
+  // Moves over the record that these bytes begin with, if it fits. Requires: not empty.
+  Fit take(std::string_view bytes) {
+    const char letter = bytes[0];
+    if (size_of(letter) == 0 || (letter == 'S') == is_open) return kWrongLetter;
+    if (bytes.size() < size_of(letter)) return kCut;
+    const bool is_end = letter == 'C' || letter == 'A';
+    if (is_end && number_of(bytes, 0) != transaction) return kWrongTransaction;
+    if (letter == 'S') transaction = number_of(bytes, 0);
+    is_open = !is_end;
+    end += size_of(letter);
+    return kFits;
+  }
+  // Moves over all records that fit. Returns whether nothing contradicts the layout.
+  bool take_all(std::string_view beginning) {
+    Fit fit = kFits;
+    while (end < beginning.size() && fit == kFits) fit = take(beginning.substr(end));
+    return fit <= kCut;
+  }
+
+  bool has_times = false;
+  std::size_t end = 0;           // of the records so far
+  std::int64_t transaction = 0;  // the latest
+  bool is_open = false;
+};
+
+std::string hex(std::int64_t number) {
+  std::array<char, 16> room{};
+  const auto end =
+      std::to_chars(room.data(), room.data() + room.size(), static_cast<std::uint64_t>(number), 16);
+  return joined({"0x", {room.data(), end.ptr}});
+}
+
+class CobraLogs : public LogFiles {
+ public:
+  void read(ByteSource& bytes, std::string_view name) override {
+    CobraLayout without{false};
+    CobraLayout with{true};
+    const std::string_view beginning = bytes.ahead(kBytesThatTell);
+    layout_ = {!without.take_all(beginning) &&
+               (with.take_all(beginning) || with.end > without.end)};
+    sessions_.emplace_back(name);
+    const Value session = transactions_.session_called(name);
+    for (std::string_view record; !(record = bytes.ahead(kRecordMax)).empty() || layout_.is_open;) {
+      const std::size_t start = layout_.end;
+      const CobraLayout::Fit fit = record.empty() ? CobraLayout::kCut : layout_.take(record);
+      if (fit != CobraLayout::kFits) refuse_record(record, fit);
+      add_record(record, start, session);
+      bytes.skip(layout_.end - start);
+    }
+  }
+
+  HistoryFile make_history() override {
+    std::ranges::sort(ids_);
+    const auto twice = std::ranges::adjacent_find(ids_, {}, &TransactionId::first);
+    if (twice == ids_.end()) return transactions_.finish();
+    const std::string& first = sessions_[twice[0].second];
+    const std::string where =
+        joined({", in the logs of ", first, " and ", sessions_[twice[1].second]});
+    Place{}.refuse("transaction ", hex(twice->first), " is there twice",
+                   first.empty() ? "" : where);
+  }
+
+ private:
+  using TransactionId = std::pair<std::int64_t, std::size_t>;  // with its session
+  static constexpr std::size_t kRecordMax = 33;                // bytes
+  // The initial state, as the writer of a value that Cobra's clients did not make, and of none.
+  static constexpr std::int64_t kInitial = 0xbebeebee;
+  static constexpr std::int64_t kNothing = 0xdeadbeef;
+  // The number of all writes that were given none.
+  static constexpr std::int64_t kUnnumbered = 0xabddefee;
+  // Marks that Cobra's verifier leaves in the database when it wants to forget old transactions.
+  static constexpr std::int64_t kMarkTrue = 0x23332333;
+  static constexpr std::int64_t kMarkFalse = 0x66666666;
+
+  void add_record(std::string_view record, std::size_t start, Value session) {
+    const char letter = record[0];
+    const std::int64_t first = number_of(record, 0);
+    if (letter == 'S') return ids_.push_back({first, sessions_.size() - 1});
+    if (letter == 'C' || letter == 'A') return transactions_.end(session, letter == 'C');
+    const bool is_read = letter == 'R';
+    const std::int64_t write = is_read ? number_of(record, 1) : first;
+    const bool is_initial = is_read && (write == kInitial || write == kNothing);
+    if (is_read && first == kInitial && (write == kMarkTrue || write == kMarkFalse)) return;
+    if (is_read && is_initial != (first == kInitial || first == kNothing)) {
+      refuse_byte(start, {"transaction ", hex(first), " and write ", hex(write),
+                          " cannot belong together: one is of the initial state, the other not",
+                          layout_text()});
+    }
+    const std::int64_t value = write == kUnnumbered ? number_of(record, is_read ? 3 : 2) : write;
+    transactions_.add(is_read, Value::integer(number_of(record, is_read ? 2 : 1)),
+                      is_initial ? Value::nil() : Value::integer(value));
+  }
+
+  [[noreturn]] void refuse_record(std::string_view record, CobraLayout::Fit fit) const {
+    const std::string open =
+        layout_.is_open ? "transaction " + hex(layout_.transaction) : "a transaction";
+    if (fit == CobraLayout::kCut) {
+      refuse_byte(layout_.end + record.size(),
+                  {"the file ends inside of ", open, ": it was cut off", layout_text()});
+    }
+    if (fit == CobraLayout::kWrongTransaction) {
+      refuse_byte(layout_.end, {"transaction ", hex(number_of(record, 0)), " ends inside of ", open,
+                                layout_text()});
+    }
+    refuse_byte(layout_.end,
+                {layout_.is_open ? "expected W, R, C or A, of " : "expected S, which begins ", open,
+                 layout_text()});
+  }
+
+  // Every error names the layout that was taken, since that may be what is wrong.
+  std::string_view layout_text() const {
+    return layout_.has_times ? " (read as a log with timestamps; without them it fits less)"
+                             : " (read as a log without timestamps)";
+  }
+
+  RegisterTransactions transactions_;
+  CobraLayout layout_;
+  std::vector<std::string> sessions_;
+  std::vector<TransactionId> ids_;
+};
+
+}  // namespace
+
+// Bytes that are no text, and two whole records, are no coincidence.
+bool looks_like_cobra(std::string_view beginning) {
+  const auto is_text = [](char c) { return (c >= '\t' && c <= '\r') || (c >= ' ' && c <= '~'); };
+  for (CobraLayout layout : {CobraLayout{false}, CobraLayout{true}}) {
+    layout.take_all(beginning);
+    if (layout.end > layout.size_of('S')) return !std::ranges::all_of(beginning, is_text);
+  }
+  return false;
+}
+
+std::unique_ptr<LogFiles> cobra_logs() { return std::make_unique<CobraLogs>(); }
+
+}  // namespace ordeal::checkers

@@ -1,0 +1,234 @@
+// What ViperBench logs for Viper, a file for each session: a line for each transaction that
+// committed, in EDN {:type :ok, :f :txn, :value [[:r 3 7 false] [:w 3 8 true]]} or in JSON
+// {"value": [["r", 3, 7, false], ...]}, where an operation may be an object, too: {"opType": "w",
+// "key": 3, "value": 8}.
+//
+//   [r KEY VALUE DEAD]           a read; DEAD says that the value marks a row as deleted
+//   [w KEY VALUE SUCCEEDED]      a write; one that did not succeed wrote nothing
+//   [i KEY VALUE READ DEAD SUCCEEDED]  and d: an insert and a delete read, and write another value
+//   [range FIRST LAST ROWS DEAD] all rows from FIRST to LAST, {:id KEY :val VALUE}; nil: no limit
+//
+// A value of 0 is nothing. If reads of a key show one value that was not logged as written, and no
+// other, the key held it before: tables are loaded without a log. Memory: that of the history
+// twice, and a read for each key that a range did not find.
+
+#include <algorithm>
+#include <array>
+#include <limits>
+#include <map>
+#include <utility>
+#include <vector>
+
+#include "checkers/formats/edn_scanner.hpp"
+#include "checkers/formats/log_files.hpp"
+#include "checkers/formats/register_transactions.hpp"
+#include "checkers/formats/text.hpp"
+
+namespace ordeal::checkers {
+namespace {
+
+// An operation as a list: its least and greatest size, and the positions of READ and SUCCEEDED (0:
+// it has none). As an object it has so many of kViperMembers.
+struct ViperForm {
+  std::string_view name;
+  std::size_t size_min, size_max, read, succeeded, members;
+};
+constexpr ViperForm kViperForms[] = {{"r", 3, 4, 0, 0, 3},
+                                     {"w", 3, 4, 0, 3, 4},
+                                     {"i", 6, 8, 3, 5, 5},
+                                     {"d", 6, 8, 3, 5, 5},
+                                     {"range", 5, 6, 3, 4, 5}};
+// The parts of an operation, and beside them those of a range.
+constexpr std::string_view kViperMembers[5][2] = {{"opType", "opType"},
+                                                  {"key", "key1"},
+                                                  {"value", "key2"},
+                                                  {"readValue", "liveKVs"},
+                                                  {"succ", "deadKVs"}};
+
+class ViperLogs : public LogFiles {
+ public:
+  void read(ByteSource& bytes, std::string_view name) override {
+    TextCursor beginning(bytes.ahead(kBytesThatTell));
+    beginning.take_while([](char c) { return is_space(c) || c == '{'; });
+    const Value session = transactions_.session_called(name);
+    EdnScanner scanner(&bytes, forms_.pool,
+                       beginning.peek() == '"' ? Notation::kJson : Notation::kEdn);
+    while (!scanner.at_end()) {
+      read_transaction(scanner);
+      steps_.push_back({Kind::kCommit, session, {}});
+    }
+  }
+
+  HistoryFile make_history() override {
+    find_loaded_values();
+    for (const Step& step : steps_) {
+      const auto& [kind, key, value, found] = step;
+      if (kind == Kind::kCommit) transactions_.end(key);
+      if (kind == Kind::kWrite) transactions_.add(false, key, value);
+      if (kind == Kind::kFailedWrite) transactions_.add_failed_write(key, value);
+      if (kind == Kind::kRead)
+        transactions_.add(true, key, keys_[key].loaded == value ? Value::nil() : value);
+      for (const Value missing : missing_in(step)) transactions_.add(true, missing, Value::nil());
+    }
+    return transactions_.finish();
+  }
+
+ private:
+  enum class Kind : std::uint8_t { kRead, kWrite, kFailedWrite, kRange, kCommit };
+  // A range has its first and last key in `key` and `value`; the next `found` steps are its rows. A
+  // commit has its session in `key`.
+  struct Step {
+    Kind kind;
+    Value key, value;
+    std::size_t found = 0;
+  };
+  struct Key {
+    std::map<Value, bool> values;  // that were read or written: whether written
+    bool is_written = false;
+    Value loaded;  // its value before the first log began
+  };
+  using Parts = std::array<Value, std::size(kViperMembers)>;
+
+  void read_transaction(EdnScanner& scanner) {
+    const Place start = scanner.place();
+    bool has_value = false;
+    for (scanner.expect('{', "a transaction"); scanner.goes_on('}');) {
+      const Place place = scanner.place();
+      std::string_view name = scanner.name("the name of a member of the transaction");
+      if (name.ends_with(':')) name.remove_suffix(1);  // :value: [...], as one version wrote it
+      if (name == "value") {
+        if (std::exchange(has_value, true)) place.refuse("the value is given twice");
+        for (scanner.expect('[', "the operations"); scanner.goes_on(']', "the operations");)
+          read_operation(scanner.field());
+      } else if (const bool is_type = name == "type";
+                 forms_.word(scanner.value()) != "ok" && is_type) {
+        place.refuse("transactions are logged that are ok, and no others");
+      }
+    }
+    if (!has_value) start.refuse("the transaction has no value, its operations");
+  }
+
+  void read_operation(const Field& operation) {
+    const std::optional<Parts> parts = parts_of(forms_.parts(operation.value));
+    if (parts && (forms_.word((*parts)[0]) == "range" ? add_range(*parts) : add_steps(*parts)))
+      return;
+    operation.place.refuse(
+        "expected [:r key value dead], [:w key value succeeded], [:i key value read dead "
+        "succeeded], the same with :d, or [:range first last rows dead], whose rows are {:id key "
+        ":val value}");
+  }
+
+  // Returns nullopt unless the list or the object has the form of an operation.
+  std::optional<Parts> parts_of(std::span<const Value> all) const {
+    if (all.empty()) return std::nullopt;
+    const bool is_object = all[0].is_list();
+    Parts parts = {all[0]};
+    std::size_t members = 0;
+    for (const Value pair : all.first(is_object ? all.size() : 0)) {
+      if (!forms_.is_pair(pair)) return std::nullopt;
+      const std::string_view name = forms_.word(forms_.parts(pair)[0]);
+      for (std::size_t i = 0; i < parts.size(); ++i) {
+        if (name != kViperMembers[i][0] && name != kViperMembers[i][1]) continue;
+        parts[i] = forms_.parts(pair)[1];
+        ++members;
+      }
+    }
+    const auto form = std::ranges::find(kViperForms, forms_.word(parts[0]), &ViperForm::name);
+    if (form == std::end(kViperForms)) return std::nullopt;
+    if (is_object) return members == form->members ? std::optional(parts) : std::nullopt;
+    if (all.size() < form->size_min || all.size() > form->size_max) return std::nullopt;
+    const auto at = [&](std::size_t i) { return i > 0 && i < all.size() ? all[i] : Value::nil(); };
+    return Parts{all[0], all[1], all[2], at(form->read), at(form->succeeded)};
+  }
+
+  static bool is_scalar(Value value) { return value.is_integer() || value.is_string(); }
+  // JSON that was written by hand has the word "nil".
+  bool is_nil(Value value) const { return value.is_nil() || forms_.word(value) == "nil"; }
+
+  void add(Kind kind, Value key, Value value) {
+    if (kind == Kind::kRead && (value == Value::integer(0) || is_nil(value))) value = Value::nil();
+    steps_.push_back({kind, key, value});
+    Key& known = keys_[key];
+    known.values[value] |= kind != Kind::kRead;
+    known.is_written |= kind != Kind::kRead;
+  }
+
+  // This function and the next return false if a part does not fit.
+  bool add_steps(const Parts& parts) {
+    const auto& [name, key, value, read, outcome] = parts;
+    const std::string_view succeeded = forms_.word(outcome);
+    if (!is_scalar(key) || value.is_list() || read.is_list()) return false;
+    if (succeeded != "true" && succeeded != "false" && !outcome.is_nil()) return false;
+    const bool only_reads = forms_.word(name) == "r";
+    if (forms_.word(name) != "w") add(Kind::kRead, key, only_reads ? value : read);
+    if (!only_reads) add(succeeded == "false" ? Kind::kFailedWrite : Kind::kWrite, key, value);
+    return only_reads || is_scalar(value);
+  }
+
+  bool add_range(const Parts& parts) {
+    using Limits = std::numeric_limits<std::int64_t>;
+    const Value first = is_nil(parts[1]) ? Value::integer(Limits::min()) : parts[1];
+    const Value last = is_nil(parts[2]) ? Value::integer(Limits::max()) : parts[2];
+    if (!first.is_integer() || !last.is_integer() || !parts[3].is_list() || !parts[4].is_list())
+      return false;
+    steps_.push_back(
+        {Kind::kRange, first, last, forms_.parts(parts[3]).size() + forms_.parts(parts[4]).size()});
+    for (const Value rows : {parts[3], parts[4]}) {
+      for (const Value row : forms_.parts(rows)) {
+        const Value key = forms_.member(row, "id");
+        const Value value = forms_.member(row, "val");
+        if (key < first || last < key || !is_scalar(value)) return false;
+        add(Kind::kRead, key, value);
+      }
+    }
+    return true;
+  }
+
+  // The keys of a range that were written at some time, and that it did not find. Other steps miss
+  // no keys. Requires: the step is in steps_.
+  std::vector<Value> missing_in(const Step& range) const {
+    if (range.kind != Kind::kRange) return {};
+    ValueIndex found;
+    for (const Step& row : std::span(&range + 1, range.found)) found.id_of(row.key);
+    std::vector<Value> missing;
+    for (auto key = keys_.lower_bound(range.key); key != keys_.end() && key->first <= range.value;
+         ++key) {
+      const std::size_t known = found.size();
+      if (key->second.is_written && found.id_of(key->first) == known) missing.push_back(key->first);
+    }
+    return missing;
+  }
+
+  // A key that a range did not find was empty.
+  void find_loaded_values() {
+    for (const Step& step : steps_) {
+      for (const Value key : missing_in(step)) keys_[key].values.emplace(Value::nil(), false);
+    }
+    for (auto& [name, key] : keys_) {
+      int unwritten = 0;
+      for (const auto& [value, is_written] : key.values) {
+        if (!is_written) key.loaded = ++unwritten == 1 ? value : Value::nil();
+      }
+    }
+  }
+
+  RegisterTransactions transactions_;
+  Forms forms_{transactions_.values()};
+  std::vector<Step> steps_;
+  std::map<Value, Key> keys_;
+};
+
+}  // namespace
+
+bool looks_like_viper(std::string_view beginning) {
+  const std::string_view line = beginning.substr(0, beginning.find('\n'));
+  const auto has = [&](std::string_view part) { return contains(line, part); };
+  if (!line.starts_with('{') || has("process") || has("index") || has("\"events\"")) return false;
+  const bool ends_in_truth = has(" true]") || has(" false]") || has(",true]") || has(",false]");
+  return (has(":value") || has("\"value\"")) &&
+         (ends_in_truth || has("\"opType\"") || has("[:range ") || has("[\"range\""));
+}
+
+std::unique_ptr<LogFiles> viper_logs() { return std::make_unique<ViperLogs>(); }
+
+}  // namespace ordeal::checkers
