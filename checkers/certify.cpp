@@ -95,18 +95,6 @@ Certification of_objects(const History& history, const Report& report, const Cla
   return judged(verify, history, claim, std::move(certificate));
 }
 
-Certification of_sessions(const History& history, const Report& report, const Claim& claim) {
-  Certificate certificate;
-  if (report.verdict == Verdict::kValid) {
-    if (!report.proof) return none("no orders of the operations were found");
-    certificate = *report.proof;
-  }
-  for (const OperationId id : report.witness) {
-    if (!history.operation(id).is_fail()) certificate.part.push_back(id);
-  }
-  return judged(&verify_sessions, history, claim, std::move(certificate));
-}
-
 }  // namespace
 
 Certification certify(const History& history, const CheckOptions& options, const Report& report) {
@@ -122,8 +110,7 @@ Certification certify(Judge& judge, const Report& report) {
       model != nullptr &&
       (report.checker == "linearizable" ||
        (report.checker == "sequential-consistency" && report.keys.front().method == "search"));
-  const bool needs_proof =
-      !is_plain_workload(report.checker) && (!is_of_objects || report.verdict == Verdict::kValid);
+  const bool needs_proof = !report.proof && (!is_of_objects || report.verdict == Verdict::kValid);
   if (needs_proof && !judge.options().keep_order) {
     const CheckOptions keeping = keeping_order(judge.options(), report);
     return certify(history, keeping, judge.ask(*find_checker(report.checker), keeping));
@@ -135,16 +122,8 @@ Certification certify(Judge& judge, const Report& report) {
     return certify_by_model(history, judge.options(), report, *model);
   }
   if (is_of_objects) return of_objects(history, report, claim, *model);
-  if (is_about_sessions(report.checker) && report.model == "register") {
-    return of_sessions(history, report, claim);
-  }
-  if (is_plain_workload(report.checker)) {
-    Certificate certificate;
-    if (report.verdict == Verdict::kInvalid) certificate.part = report.witness;
-    return judged(&verify_workload, history, claim, std::move(certificate));
-  }
   if (!report.proof) return none("no proof of it was found");
-  return judged(&verify_isolation, history, claim, *report.proof);
+  return judged(&verify_proof, history, claim, *report.proof);
 }
 
 Certification certify_by_model(const History& history, const CheckOptions& options,

@@ -6,27 +6,10 @@
 namespace ordeal::checkers {
 namespace {
 
+#define ORDEAL_CODE_ROW(constant, code, name, meaning) CodeRow{code, name ": " meaning, name},
+
 constexpr std::array kCodes = {
-    CodeRow{kNotLinearizable,
-            "not linearizable: no order of the operations explains what they returned"},
-    CodeRow{kStaleRead, "stale read: a read returned a value that had already been overwritten"},
-    CodeRow{kUnwrittenValue, "unwritten value: a read returned a value that nobody had written"},
-    CodeRow{kValueCameBack,
-            "value came back: a value was seen again after it had been overwritten "
-            "(a write was lost, or applied twice)"},
-    CodeRow{kImpossibleCas,
-            "impossible cas: a cas succeeded against a value that cannot have been current"},
-    CodeRow{kElementFromNowhere,
-            "element from nowhere: something came out that nobody had put there"},
-    CodeRow{kElementTwice, "element twice: something came out more often than it was put there"},
-    CodeRow{kEmptyWithSomething,
-            "empty with something inside: nothing was returned although something was there"},
-    CodeRow{kOutOfTurn, "out of turn: what came out, or stands first, was not what was next"},
-    CodeRow{kElementMissing, "element missing: a read lacks what was certainly there"},
-    CodeRow{kReadsDisagree, "reads disagree: of two reads, neither can be the earlier one"},
-    CodeRow{kImpossibleSum,
-            "impossible sum: a counter was read below or above what can have been added"},
-    CodeRow{kHeldTwice, "held twice: a lock was given to two holders at a time"},
+    ORDEAL_CODES_OF_OBJECTS(ORDEAL_CODE_ROW)  //
     CodeRow{"TXN001", "write cycle (G0): transactions overwrote each other in a circle"},
     CodeRow{
         "TXN002",
@@ -83,101 +66,18 @@ constexpr std::array kCodes = {
         "stale read (G-single) against real time: it missed a write that was over before it began"},
     CodeRow{"TXN204", "long fork (G-nonadjacent) against real time"},
     CodeRow{"TXN205", "anti-dependency cycle (G2) against real time"},
-    CodeRow{kUnwrittenRegister, "unwritten value: a read saw a value that nobody wrote"},
-    CodeRow{kFailedRegister, "failed write seen: a read saw a value whose write failed"},
-    CodeRow{kMissedOwnWrite,
-            "own write missed: a process read something older than what it had written"},
-    CodeRow{kReadWentBack, "read went back: a process read something older than what it had read"},
-    CodeRow{kWritesReordered,
-            "writes reordered: a process saw a later write of another, and missed an earlier one"},
-    CodeRow{kCauseMissed,
-            "cause missed: a process saw a write, and missed what its writer had read"},
-    CodeRow{kCausalityCircle, "causality circle: something was read before it was written"},
-    CodeRow{kOverwrittenRead,
-            "overwritten value: a read saw a value that it depends on the overwriting of"},
-    CodeRow{kInitialAfterWrite,
-            "initial value: a read saw nothing although it depends on a write of that key"},
-    CodeRow{kCausalMemoryViolation,
-            "no causal order: no order of all that a process knows explains what it read"},
-    CodeRow{kConvergenceViolation,
-            "no common order: no one order of concurrent writes explains what all read"},
-    CodeRow{kPramViolation,
-            "no order for a process: no merging of the processes' writes explains what it read"},
-    CodeRow{kNotSequential,
-            "not sequential: no order that keeps that of every process explains what was read"},
-    CodeRow{kDiverged, "diverged: after the last update, reads of one key differ"},
-    CodeRow{kBankWrongTotal,
-            "wrong total: the balances of one read do not add up to what there is (a transfer was "
-            "seen by half, money was made or lost)"},
-    CodeRow{kBankNegativeBalance, "negative balance: an account holds less than nothing"},
-    CodeRow{kBankNilBalance, "nil balance: a read found no balance in an account"},
-    CodeRow{kBankUnexpectedAccount, "unexpected account: a read shows one that there is not"},
-    CodeRow{kSetLostElement,
-            "lost element: it was in the set, and no read that began after some moment saw it"},
-    CodeRow{kSetUnexpectedElement, "unexpected element: nobody had added it when it was read"},
-    CodeRow{kSetFailedElement, "failed element: its add failed, and it was read all the same"},
-    CodeRow{kSetDuplicateElement, "duplicate element: one read returned it more than once"},
-    CodeRow{kSetStaleElement,
-            "stale element: it was in the set, and a read that began later did not see it"},
-    CodeRow{kSetNeverRead, "never read: an add succeeded, and no later read could tell"},
-    CodeRow{kCounterTooLow, "counter too low: less than what had been added for certain"},
-    CodeRow{kCounterTooHigh, "counter too high: more than what can have been added"},
-    CodeRow{kCounterNotANumber, "no number: a counter returned something else"},
-    CodeRow{kCounterNoSum, "no sum: a final read returned what no choice of the adds makes"},
-    CodeRow{kQueueLostElement, "lost element: it was enqueued and never came out"},
-    CodeRow{kQueueUnexpectedElement, "unexpected element: it came out, and nobody had enqueued it"},
-    CodeRow{kQueueFailedElement, "failed enqueue seen: it came out, and its enqueue had failed"},
-    CodeRow{kQueueDuplicateElement,
-            "duplicate element: it came out more often than it was enqueued"},
-    CodeRow{kQueueFutureElement, "element from the future: it came out before it was enqueued"},
-    CodeRow{kDuplicateId, "duplicate id: one id was given to two"},
-    CodeRow{kMutexHeldTwice, "held twice: two processes had the lock at one time"},
-    CodeRow{kMutexStaleHolder,
-            "stale holder: a write was let in although one with a greater token was"},
-    CodeRow{kMutexStaleToken, "stale token: a fencing token is no greater than one given before"},
-    CodeRow{kMutexTokenTwice, "token given twice: two acquires got one fencing token"},
-    CodeRow{kMutexReleasedUnheld,
-            "released unheld: a process released a lock that it did not hold"},
-    CodeRow{kLongFork, "long fork: two reads saw two writes in opposite orders"},
-    CodeRow{kCausalReverse,
-            "causal reverse: a write was seen, and not one that was over before it began"},
-    CodeRow{kSequentialInserts,
-            "rows out of order: one was seen, and not one that its process inserted before"},
-    CodeRow{kWriteSkew, "write skew: of two inserts that exclude each other both succeeded"},
-    CodeRow{kSplitDecision, "split decision: one transaction was committed and aborted"},
-    CodeRow{kCommitDespiteNo, "commit despite a no: a participant had voted against"},
-    CodeRow{kCommitBeforeVote, "commit before a vote: a participant had not been asked"},
-    CodeRow{kKafkaLostWrite,
-            "lost write: a message was acknowledged, polls got beyond it, and nobody polled it"},
-    CodeRow{kKafkaInconsistentOffset, "inconsistent offset: one offset held two messages"},
-    CodeRow{kKafkaDuplicate, "duplicate: one message is at two offsets"},
-    CodeRow{kKafkaUnsent, "unsent message: it was polled, and nobody had sent it"},
-    CodeRow{kKafkaFailedSend, "failed send seen: a message was polled whose send had failed"},
-    CodeRow{kKafkaPollBack, "nonmonotonic poll: a consumer went back, or stood still"},
-    CodeRow{kKafkaInternalPollBack, "internal nonmonotonic poll: one poll went back"},
-    CodeRow{kKafkaPollSkip, "poll skip: a consumer passed over messages"},
-    CodeRow{kKafkaInternalPollSkip, "internal poll skip: one poll passed over messages"},
-    CodeRow{kKafkaSendBack,
-            "nonmonotonic send: a later message of a producer got a smaller offset"},
-    CodeRow{kKafkaInternalSendBack,
-            "internal nonmonotonic send: of one transaction a later message got a smaller offset"},
-    CodeRow{kKafkaUnseen,
-            "unseen: an acknowledged message that nobody polled, at the end of the log"},
-    CodeRow{kKafkaPrecommittedRead,
-            "precommitted read: a transaction polled what it had sent itself"},
-    CodeRow{kKafkaCycle,
-            "circular information flow: operations polled from each other in a circle"},
-    CodeRow{kTooLittleEvidence, "too little evidence: the history says nothing about an operation"},
-};
+    ORDEAL_CODES_OF_SESSIONS_AND_WORKLOADS(ORDEAL_CODE_ROW)};
+
+#undef ORDEAL_CODE_ROW
 
 }  // namespace
 
 std::span<const CodeRow> violation_codes() { return kCodes; }
 
-std::string_view title_of(std::string_view code) {
-  return std::find_if(kCodes.begin(), kCodes.end(),
-                      [&](const CodeRow& row) { return row.code == code; })
-      ->title;
+const CodeRow& row_of_code(std::string_view code) {
+  return *std::ranges::find(kCodes, code, &CodeRow::code);
 }
+
+std::string_view title_of(std::string_view code) { return row_of_code(code).title; }
 
 }  // namespace ordeal::checkers

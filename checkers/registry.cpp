@@ -68,7 +68,7 @@ Report check_causal(const History& history, const CheckOptions& options) {
   const bool registers =
       options.model.empty() ? !is_transactional(history)
                             : options.model.ends_with("register") && options.model != "rw-register";
-  return registers ? check_causal_registers(history, options)
+  return registers ? check_sessions(history, options, SessionModel::kCausal)
                    : check_level(history, options, Level::kCausal);
 }
 
@@ -76,7 +76,7 @@ Report check_causal(const History& history, const CheckOptions& options) {
 Report check_sequential(const History& history, const CheckOptions& options) {
   return options.model.empty() && fits_sequential_inserts(history)
              ? check_sequential_inserts(history, options)
-             : check_sequential_consistency(history, options);
+             : check_sessions(history, options, SessionModel::kSequential);
 }
 
 constexpr std::array kCheckers = {
@@ -138,21 +138,21 @@ constexpr std::array kCheckers = {
     CheckerRow{"sequential-consistency", "one order of all, keeping that of every process",
                &names_of_linearizability_models, &fits_sequential_consistency, &check_sequential},
     CheckerRow{"causal-convergence", "causal, and all see concurrent writes in one order",
-               &register_model, &fits_registers, &check_causal_convergence},
+               &register_model, &fits_registers, &check_sessions<SessionModel::kCausalConvergence>},
     CheckerRow{"causal", "what is seen includes all that it depends on", &causal_models,
                &fits_registers, &check_causal, Level::kCausal},
     CheckerRow{"causal-memory", "each process can order all it knows so that its reads fit",
-               &register_model, &fits_registers, &check_causal_memory},
+               &register_model, &fits_registers, &check_sessions<SessionModel::kCausalMemory>},
     CheckerRow{"pram", "each process sees the writes of every other in their order",
-               &register_model, &fits_registers, &check_pram},
+               &register_model, &fits_registers, &check_sessions<SessionModel::kPram>},
     CheckerRow{"writes-follow-reads", "who sees a write sees what its writer had read",
-               &register_model, &fits_registers, &check_guarantee<Guarantee::kWritesFollowReads>},
+               &register_model, &fits_registers, &check_sessions<SessionModel::kWritesFollowReads>},
     CheckerRow{"monotonic-writes", "who sees a write sees what its writer wrote before",
-               &register_model, &fits_registers, &check_guarantee<Guarantee::kMonotonicWrites>},
+               &register_model, &fits_registers, &check_sessions<SessionModel::kMonotonicWrites>},
     CheckerRow{"monotonic-reads", "what a process has read does not become older", &register_model,
-               &fits_registers, &check_guarantee<Guarantee::kMonotonicReads>},
+               &fits_registers, &check_sessions<SessionModel::kMonotonicReads>},
     CheckerRow{"read-your-writes", "a process sees what it wrote", &register_model, &fits_registers,
-               &check_guarantee<Guarantee::kReadYourWrites>},
+               &check_sessions<SessionModel::kReadYourWrites>},
     CheckerRow{"mutex", "one holder at a time; with fencing, no stale holder is let in",
                &lock_models, &fits_mutex, &check_mutex},
     CheckerRow{"total-queue", "all that was enqueued comes out, once", &no_models, &fits_queue,

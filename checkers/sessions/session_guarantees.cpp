@@ -1,24 +1,24 @@
+// The four session guarantees, in one pass over each session.
+//   c0: write x=1, write y=2     c1: read y -> 2, read x -> 0
+//   By reading y, c1 learns of the write of x, and must not read anything older: monotonic writes.
+
 #include <algorithm>
 
-#include "checkers/anomaly_log.hpp"
-#include "checkers/codes.hpp"
-#include "checkers/sessions/session_finders.hpp"
+#include "checkers/sessions/deciders.hpp"
 
 namespace ordeal::checkers {
 namespace {
 
-constexpr std::string_view kCodeOf[] = {kMissedOwnWrite, kReadWentBack, kWritesReordered,
-                                        kCauseMissed};
-
 class GuaranteeScan {
  public:
-  GuaranteeScan(const SessionTable& table, Guarantee guarantee)
+  GuaranteeScan(const SessionTable& table, const SessionQuestion& question)
       : table_(table),
-        guarantee_(guarantee),
+        model_(question.model),
+        code_(question.code),
         followed_(table.session_count()),
         by_key_(table.writes_by_key().size()),
         last_read_(table.writes_by_key().size()),
-        row_of_(table.nodes().size(), kNoNode) {
+        row_of_(table.size(), kNoNode) {
     // The writes of one session to one key share a row.
     for (const std::vector<NodeId>& writes : table.writes_by_key()) {
       for (std::size_t i = 0; i < writes.size(); ++i) {
@@ -30,9 +30,9 @@ class GuaranteeScan {
     }
   }
 
-  SessionOutcome run() {
+  std::optional<Occurrence> run() {
     for (reader_ = 0; reader_ < table_.session_count() && !violation_; ++reader_) scan();
-    return {std::move(violation_), false};
+    return std::move(violation_);
   }
 
  private:
@@ -50,15 +50,15 @@ class GuaranteeScan {
     for (NodeId id = table_.begin(reader_); id < table_.begin(reader_ + 1) && !violation_; ++id) {
       const SessionNode& node = table_.node(id);
       if (node.is_write) {
-        if (guarantee_ == Guarantee::kReadYourWrites) learn(id, id, id);
+        if (model_ == SessionModel::kReadYourWrites) learn(id, id, id);
         continue;
       }
       judge(id);
       if (node.writer == kNoNode) continue;
-      if (guarantee_ == Guarantee::kMonotonicReads) {
+      if (model_ == SessionModel::kMonotonicReads) {
         learn(node.writer, id, id);
         last_read_[node.key] = {reader_, node.writer, id, id};
-      } else if (guarantee_ != Guarantee::kReadYourWrites) {
+      } else if (model_ != SessionModel::kReadYourWrites) {
         follow(id);
       }
     }
@@ -80,7 +80,7 @@ class GuaranteeScan {
     for (std::uint32_t& place = followed_[write.session]; place < write.place; ++place) {
       const NodeId before = table_.begin(write.session) + place;
       const SessionNode& node = table_.node(before);
-      const bool wanted = node.is_write == (guarantee_ == Guarantee::kMonotonicWrites);
+      const bool wanted = node.is_write == (model_ == SessionModel::kMonotonicWrites);
       const NodeId known = node.is_write ? before : node.writer;
       if (wanted && known != kNoNode) learn(known, before, read);
     }
@@ -99,74 +99,62 @@ class GuaranteeScan {
       return report(mark, read);
     }
     const Mark& last = last_read_[node.key];
-    const bool comes_back = guarantee_ == Guarantee::kMonotonicReads && last.reader == reader_ &&
+    const bool comes_back = model_ == SessionModel::kMonotonicReads && last.reader == reader_ &&
                             last.write != node.writer && mark.reader == reader_ &&
                             mark.write == node.writer;
     if (!comes_back) return;
-    violation_ = violation_with(read, {mark.seen, last.seen});
-    violation_->reasons = {sentence(table_.text(mark.seen) + " came first"),
-                           sentence(table_.text(last.seen) + " came after that: the process had "
-                                                             "left the former value behind"),
-                           sentence(table_.text(read) + " came back to it")};
-  }
-
-  SessionViolation violation_with(NodeId culprit, std::vector<NodeId> others) const {
-    SessionViolation violation;
-    violation.code = kCodeOf[static_cast<std::size_t>(guarantee_)];
-    others.insert(others.begin(), culprit);
-    for (const NodeId node : others) {
-      violation.operations.push_back(table_.node(node).id);
-      const NodeId writer = table_.node(node).writer;
-      if (writer != kNoNode) violation.operations.push_back(table_.node(writer).id);
-    }
-    return violation;
+    found({read, mark.seen, last.seen},
+          {table_.opening(mark.seen) + " came first.",
+           table_.opening(last.seen) +
+               " came after that: the process had left the former value behind.",
+           table_.opening(read) + " came back to it."});
   }
 
   void report(const Mark& mark, NodeId read) {
-    violation_ = violation_with(read, {mark.write, mark.because, mark.seen});
-    auto& reasons = violation_->reasons;
-    if (guarantee_ == Guarantee::kReadYourWrites || guarantee_ == Guarantee::kMonotonicReads) {
-      reasons.push_back(sentence(table_.text(mark.because) + " came first"));
-    } else {
-      const NodeId seen = table_.node(mark.seen).writer;
-      reasons.push_back(sentence(table_.text(mark.because) + " came first, in the process of " +
-                                 table_.text(seen)));
-      reasons.push_back(sentence(table_.text(mark.seen) + " saw that"));
+    const std::string first = table_.opening(mark.because) + " came first";
+    std::vector<std::string> reasons = {first + '.'};
+    if (mark.because != mark.seen) {
+      reasons = {first + ", in the process of " + table_.ending(table_.node(mark.seen).writer),
+                 table_.opening(mark.seen) + " saw that."};
     }
     const NodeId writer = table_.node(read).writer;
-    reasons.push_back(
-        sentence(table_.text(read) + " came after that in its process, and saw " +
-                 (writer == kNoNode ? "the initial value, older than " + table_.text(mark.write)
-                                    : table_.text(writer) + ", which its process wrote before " +
-                                          table_.text(mark.write))));
+    reasons.push_back(table_.opening(read) + " came after that in its process, and saw " +
+                      (writer == kNoNode
+                           ? "the initial value, older than "
+                           : table_.inside(writer) + ", which its process wrote before ") +
+                      table_.ending(mark.write));
+    found({read, mark.write, mark.because, mark.seen}, std::move(reasons));
+  }
+
+  // The violation is shown by these nodes and their sources.
+  void found(std::initializer_list<NodeId> nodes, std::vector<std::string> reasons) {
+    violation_ = {code_, {}, std::move(reasons)};
+    for (const NodeId node : nodes) {
+      violation_->operations.push_back(table_.node(node).id);
+      const NodeId writer = table_.node(node).writer;
+      if (writer != kNoNode) violation_->operations.push_back(table_.node(writer).id);
+    }
   }
 
   const SessionTable& table_;
-  Guarantee guarantee_;
+  SessionModel model_;
+  std::string_view code_;
   std::uint32_t reader_ = 0;
   std::vector<std::uint32_t> followed_;  // by session: how many of its nodes were followed
   std::vector<Mark> by_key_;
   std::vector<Mark> last_read_;  // by key
   std::vector<Mark> by_row_;
   std::vector<std::uint32_t> row_of_;  // by write
-  std::optional<SessionViolation> violation_;
+  std::optional<Occurrence> violation_;
 };
 
 }  // namespace
 
-SessionOutcome find_guarantee_violation(const SessionTable& table, Guarantee guarantee) {
-  return GuaranteeScan(table, guarantee).run();
-}
-
-bool fits_sessions(const History& history) {
-  bool writes = false;
-  for (const Operation& operation : history.operations()) {
-    if (operation.function == Function::kRead) continue;
-    if (operation.function != Function::kWrite && operation.function != Function::kCas)
-      return false;
-    writes = true;
-  }
-  return writes;
+SessionAnswer decide_guarantee(const SessionTable& table, const SessionQuestion& question) {
+  SessionAnswer answer{GuaranteeScan(table, question).run()};
+  const bool proves = !answer.violation && question.options.keep_order;
+  if (proves) answer.proof.emplace().is_by_definition = true;
+  return answer;
 }
 
 }  // namespace ordeal::checkers

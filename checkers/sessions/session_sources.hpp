@@ -1,11 +1,10 @@
 #pragma once
 
-#include <cstdint>
 #include <span>
 #include <string>
 #include <vector>
 
-#include "checkers/graphs/session_clocks.hpp"
+#include "checkers/graphs/digraph.hpp"
 #include "checkers/history/history.hpp"
 #include "checkers/models/semantics.hpp"
 
@@ -13,44 +12,45 @@ namespace ordeal::checkers {
 
 // The source of a read, if it is not an operation of the history.
 inline constexpr OperationId kInitialSource = kNoNode;
-inline constexpr OperationId kUntoldSource = kNoNode - 1;   // unknown, or left out of the history
+inline constexpr OperationId kUntoldSource = kNoNode - 1;   // the read says nothing, or is a write
 inline constexpr OperationId kMissingSource = kNoNode - 2;  // no operation can have written it
 
-// Whether an operation reads; whether it writes. A cas does both.
-inline bool reads_register(const Operation& operation) {
-  return operation.function != Function::kWrite;
-}
-inline bool writes_register(const Operation& operation) {
-  return operation.function != Function::kRead;
-}
+// An operation of a history or of a part of it, with the write that it is taken to have read.
+struct SessionMember {
+  OperationId id = 0;
+  OperationId source = kUntoldSource;
+};
 
-// The possible sources of the reads in a register history: all writes of that value to that key,
-// whenever they happened, as sessions know no real time, and the initial value. A later write of
-// the reader itself counts only if there is no other. There are several if a value was written more
-// than once.
+// The position of an operation among members with ascending ids; kNoNode if it is not there.
+std::uint32_t position_of(std::span<const SessionMember> members, OperationId id);
+
+// The possible sources of the reads in a register history: the initial value, and all writes of
+// that value to that key, whenever they happened, as sessions know no real time. A later write of
+// the reader itself counts only if there is no other source. A cas reads, too.
 class SessionSources {
  public:
   // Requires: the history outlives it.
   SessionSources(const History& history, const Semantics& semantics);
-  // The same for a part of a history, by the part's own numbers. A read counts only if all its
-  // possible sources are in the part: so whatever explains the whole explains the part. Requires:
-  // `part` is `whole.history().select(ids)`, ids ascending.
-  SessionSources(const History& part, const SessionSources& whole,
-                 std::span<const OperationId> ids);
 
   // If not empty: there are operations other than read, write and cas, or a failed write that may
   // have happened was observed, and it is unknown when. Nothing else may be used then.
   const std::string& refusal() const { return refusal_; }
-  const History& history() const { return *history_; }
+  const History& history() const { return history_; }
 
-  // The operations that may have happened and have several possible sources, by process and in
-  // process order.
-  const std::vector<OperationId>& ambiguous() const { return ambiguous_; }
-  // All possible sources of a read, the most plausible first: writes that began before it was over,
-  // the latest first; the initial value; later writes. Empty if the value is unknown.
-  std::vector<OperationId> candidates(OperationId read) const;
-  // The first of these, or kUntoldSource or kMissingSource.
-  OperationId most_plausible(OperationId read) const;
+  // All operations, each with its most plausible source.
+  const std::vector<SessionMember>& whole() const { return whole_; }
+  // The same for ascending ids. A read counts only if all its possible sources are among them, so
+  // whatever explains the whole explains the part.
+  std::vector<SessionMember> part(std::span<const OperationId> ids) const;
+
+  // Whether some read has several possible sources; whether this member has, and counts.
+  bool are_ambiguous() const { return are_ambiguous_; }
+  bool is_ambiguous(const SessionMember& member) const {
+    return member.source != kUntoldSource && is_ambiguous_[member.id];
+  }
+  // The possible sources of a read, the most plausible first: writes that began before it was over,
+  // the latest first; the initial value; later writes.
+  std::vector<OperationId> candidates(OperationId read, std::size_t count_max = kNoNode) const;
   // The first failed write of the value that was read; kNoNode if there is none.
   OperationId failed_write(OperationId read) const;
 
@@ -58,37 +58,22 @@ class SessionSources {
   struct Written {
     KeyId key{};
     Value value;
-    ProcessId process{};  // only where writes are sorted by it, else 0
     OperationId id = 0;
+    friend auto operator<=>(const Written&, const Written&) = default;
   };
-  using Writes = std::vector<Written>;
 
   void refuse(OperationId id, const std::string& why);
-  bool is_about_registers();
-  void collect_writes();
-  void find_ambiguous();
-  std::span<const Written> writes_of_value(OperationId read) const;
-  bool says_something(OperationId read) const;
-  // Visits the possible sources until `visit` returns false.
-  template <class Visit>
-  void visit_candidates(OperationId read, const Visit& visit) const;
-  Value value_seen(OperationId read) const;
-  bool is_initial_value(OperationId read) const;
-  std::size_t own_afterwards(OperationId read) const;
-  std::size_t count(OperationId read) const;
+  void find_sources();
+  std::span<const Written> writes_of_value(const std::vector<Written>& all, OperationId read) const;
 
-  const History* history_;
+  const History& history_;
   Semantics semantics_;
   std::string refusal_;
-  Writes written_;                // by key, value, id
-  Writes by_process_;             // by key, value, process, id
-  Writes failed_;                 // by key, value, id
-  bool may_miss_writes_ = false;  // the history is a part of an unknown one
-  std::vector<bool> untold_;
-  std::vector<OperationId> ambiguous_;
+  std::vector<Written> written_;  // ascending; they may have happened
+  std::vector<Written> failed_;   // ascending
+  std::vector<SessionMember> whole_;
+  std::vector<bool> is_ambiguous_;  // by operation
+  bool are_ambiguous_ = false;
 };
-
-// By operation: its most plausible source, or kUntoldSource or kMissingSource.
-std::vector<OperationId> most_plausible_sources(const SessionSources& sources);
 
 }  // namespace ordeal::checkers

@@ -1,12 +1,11 @@
 #pragma once
 
 #include <cstdint>
+#include <span>
 #include <string>
 #include <vector>
 
-#include "checkers/graphs/session_clocks.hpp"
-#include "checkers/history/history.hpp"
-#include "checkers/models/semantics.hpp"
+#include "checkers/graphs/digraph.hpp"
 #include "checkers/sessions/session_sources.hpp"
 
 namespace ordeal::checkers {
@@ -21,58 +20,48 @@ struct SessionNode {
   NodeId writer = kNoNode;  // of a read: its source; kNoNode for the initial value
 };
 
-// A register history by process, with the source of every read. It holds ok writes, ok reads with a
-// known result, and those operations in doubt that were observed (each is the last of its process).
-// A write that was not observed explains nothing and may be left out. Reads of values that nobody
-// wrote are kept apart. In a part of a larger history, reads of what was left out are left out,
-// too.
+// A register history, or a part of it, by process and with one source for every read. It holds ok
+// writes, ok reads with a known source, and the operations in doubt that were observed (each is the
+// last of its process). A write that was not observed explains nothing and may be left out.
 class SessionTable {
  public:
-  SessionTable(const History& history, const Semantics& semantics);
-  // With the most plausible sources, or with given ones: for each operation that reads, the write
-  // that it observed, kInitialSource, kUntoldSource or kMissingSource.
-  explicit SessionTable(const SessionSources& sources);
-  SessionTable(const History& history, std::vector<OperationId> sources, bool is_one_of_many);
+  // Requires: the ids ascend, every source is a member, and both arguments outlive the table.
+  SessionTable(const History& history, std::span<const SessionMember> members);
 
-  // If not empty: a read has several possible sources, or there are operations other than read,
-  // write and cas. Nothing else may be used then. Always empty if sources were given.
-  const std::string& refusal() const { return refusal_; }
-  // Whether other sources are possible.
-  bool is_one_of_many() const { return is_one_of_many_; }
+  const History& history() const { return history_; }
+  std::span<const SessionMember> members() const { return members_; }
+  // Whether the member at this position is ok or was observed.
+  bool has_happened(std::uint32_t position) const { return observer_[position] != kNoNode; }
+  // The first operation that happened and read what nobody wrote; kNoNode if there is none.
+  OperationId unwritten() const { return unwritten_; }
+  // Adds, for each operation in doubt, the chain of reads that proves that it happened.
+  void add_observers(std::vector<OperationId>& operations) const;
 
-  const History& history() const { return *history_; }
-  // By session, each in process order.
-  const std::vector<SessionNode>& nodes() const { return nodes_; }
+  // The nodes are numbered by session, each in process order.
+  NodeId size() const { return begins_.back(); }
   const SessionNode& node(NodeId id) const { return nodes_[id]; }
   NodeId begin(std::uint32_t session) const { return begins_[session]; }
   std::uint32_t session_count() const { return static_cast<std::uint32_t>(begins_.size() - 1); }
-  const std::vector<OperationId>& unwritten() const { return unwritten_; }
-  bool counts(OperationId id) const { return counts_[id]; }
-  // Whether the operation read a value and its source is known.
-  bool reads_known(OperationId id) const;
-  OperationId source(OperationId id) const { return source_[id]; }  // of an operation that reads
-
-  // The writes of each key, by session and in process order.
+  // The writes of each key, ascending.
   const std::vector<std::vector<NodeId>>& writes_by_key() const { return writes_by_key_; }
-  Chains chains() const;
-  // The edges of process order; add_read_edge() adds the one from a read's source to the read.
-  std::vector<Edge> process_edges() const;
-  void add_read_edge(NodeId read, std::vector<Edge>& edges) const;
+  // The edges of process order, and from sources to the reads of all sessions, or of only one.
+  std::vector<Edge> edges(std::uint32_t only_reader = kNoNode) const;
 
-  // "write x = 1 by c0", "the read of x by c1, which returned 1".
-  std::string text(NodeId id) const;
+  // A node in a sentence: "The read by c1, which returned 1," where it begins, "the read by c1,
+  // which returned 1," inside of it, and "the read by c1, which returned 1." where it ends.
+  std::string opening(NodeId id) const;
+  std::string inside(NodeId id) const;
+  std::string ending(NodeId id) const;
 
  private:
-  void find_what_counts();
-  void settle_source(OperationId id, std::vector<OperationId>& to_settle);
+  void find_what_happened();
   void build_nodes();
+  std::string result(NodeId id, const char* comma) const;
 
-  const History* history_;
-  std::string refusal_;
-  bool is_one_of_many_ = false;
-  std::vector<OperationId> source_;
-  std::vector<bool> counts_;
-  std::vector<OperationId> unwritten_;  // reads of values that nobody can have written
+  const History& history_;
+  std::span<const SessionMember> members_;
+  std::vector<std::uint32_t> observer_;  // by position: a reader of it, or itself if it is ok
+  OperationId unwritten_ = kNoNode;
   std::vector<SessionNode> nodes_;
   std::vector<NodeId> begins_ = {0};  // of each session; one more at the end
   std::vector<std::vector<NodeId>> writes_by_key_;

@@ -1,11 +1,11 @@
 #include "checkers/sessions/source_search.hpp"
 
 #include <algorithm>
+#include <map>
 #include <numeric>
-#include <utility>
 
-#include "checkers/anomaly_log.hpp"
 #include "checkers/codes.hpp"
+#include "checkers/graphs/order_solver.hpp"
 #include "checkers/history/describe.hpp"
 #include "checkers/leave_out.hpp"
 #include "checkers/stop.hpp"
@@ -13,285 +13,279 @@
 namespace ordeal::checkers {
 namespace {
 
-// A read with several possible sources, by its index among these.
-using Variable = std::uint32_t;
+constexpr std::uint64_t kStepsOfLook = 8;  // for one look at an operation
+constexpr std::size_t kShrunkMax = 64;     // the largest violation that is shrunk for its clause
+constexpr std::size_t kCasesTold = 8;
 
-constexpr std::uint64_t kStepsOfLook = 4;  // for one look at an operation
-constexpr std::size_t kShrunkMax = 64;     // the largest conflict that is shrunk
-
-// Reads whose present sources exclude each other, and the operations that show it.
-struct Conflict {
-  std::vector<Variable> reads;  // ascending
-  std::vector<OperationId> shown_by;
-};
-
-template <class T>
-void merge(std::vector<T>& into, const std::vector<T>& more) {
-  std::vector<T> all;
-  std::ranges::set_union(into, more, std::back_inserter(all));
-  into = std::move(all);
-}
-
-// Why an operation in doubt has happened: a chain of reads, from the one that observed it to one
-// that is ok.
-std::vector<OperationId> readers_of(const SessionTable& table, OperationId in_doubt) {
-  const History& history = table.history();
-  std::vector<OperationId> chain = {in_doubt};
-  for (std::size_t at = 0; at < chain.size(); ++at) {
-    if (history.operation(chain[at]).is_ok()) break;
-    for (OperationId id = 0; id < history.operations().size(); ++id) {
-      const bool saw_it =
-          table.counts(id) && table.reads_known(id) && table.source(id) == chain[at];
-      if (saw_it && std::ranges::find(chain, id) == chain.end()) chain.push_back(id);
-    }
+// The violation that all models share: a read of a value that nobody can have written.
+Occurrence tell_unwritten(const SessionSources& sources, OperationId id) {
+  const History& history = sources.history();
+  const Operation& read = history.operation(id);
+  const std::string seen =
+      opening_text(history, read) + (read.function == Function::kCas
+                                         ? " succeeded."
+                                         : " returned " + history.value_text(read.output) + '.');
+  const OperationId failed = sources.failed_write(id);
+  if (failed == kNoNode) {
+    return {kUnwrittenRegister,
+            {id},
+            {seen, "Nobody ever wrote that value, and it is not the initial one."}};
   }
-  return chain;
+  return {kFailedRegister,
+          {id, failed},
+          {seen, "The only one who wrote that value failed: " +
+                     subject_text(history, history.operation(failed)) + '.'}};
 }
 
-void add_readers(const SessionTable& table, std::vector<OperationId>& operations) {
-  for (std::size_t i = 0, count = operations.size(); i < count; ++i) {
-    const OperationId id = operations[i];
-    if (table.history().operation(id).is_ok() || !table.counts(id)) continue;
-    const auto readers = readers_of(table, id);
-    operations.insert(operations.end(), readers.begin(), readers.end());
+SessionAnswer answer_of(const SessionSources& sources, const SessionTable& table,
+                        const SessionQuestion& question) {
+  SessionAnswer answer = table.unwritten() == kNoNode
+                             ? question.decide(table, question)
+                             : SessionAnswer{tell_unwritten(sources, table.unwritten())};
+  if (answer.violation) table.add_observers(answer.violation->operations);
+  answer.steps += (table.members().size() + 1) * kStepsOfLook;
+  return answer;
+}
+
+// The positions of the members with several possible sources.
+std::vector<std::uint32_t> ambiguous_among(const SessionSources& sources,
+                                           const std::vector<SessionMember>& members) {
+  std::vector<std::uint32_t> positions;
+  for (std::uint32_t at = 0; at < members.size(); ++at) {
+    if (sources.is_ambiguous(members[at])) positions.push_back(at);
   }
+  return positions;
 }
 
+// The nodes of the solver are the positions of the members.
 class SourceSearch {
  public:
-  SourceSearch(const SessionSources& sources, const FindViolation& find, const SourceLimits& limits)
+  SourceSearch(const SessionSources& sources, std::vector<SessionMember> members,
+               const SessionQuestion& question)
       : sources_(sources),
-        find_(find),
-        limits_(limits),
-        chosen_(most_plausible_sources(sources)),
-        variable_of_(chosen_.size(), kNoNode),
-        ruled_out_(sources.ambiguous().size()) {
-    for (Variable i = 0; i < ruled_out_.size(); ++i) variable_of_[sources.ambiguous()[i]] = i;
-  }
+        members_(std::move(members)),
+        question_(question),
+        ambiguous_(ambiguous_among(sources, members_)) {}
 
   SourceOutcome run() {
-    SourceOutcome outcome;
-    if (!is_settled(outcome)) outcome = search();
+    // The reads with one possible source may be wrong by themselves.
+    std::vector<SessionMember> certain = members_;
+    for (const std::uint32_t at : ambiguous_) certain[at].source = kUntoldSource;
+    SessionAnswer first = ask(certain);
+    if (first.violation) return {.answer = first, .core = ascending(first.violation->operations)};
+    if (first.is_undecided) return {BudgetKind::kSteps};
+    if (ambiguous_.empty()) return {.answer = std::move(first)};
+    std::vector<NodeId> line(members_.size());
+    std::iota(line.begin(), line.end(), NodeId{0});
+    OrderSolver solver(line);
+    solver.begin();
+    SourceOutcome outcome = search(solver);
     outcome.steps = steps_;
     return outcome;
   }
 
  private:
-  // Whether the reads with one possible source are wrong by themselves.
-  bool is_settled(SourceOutcome& outcome) {
-    if (ruled_out_.empty()) return false;
-    std::vector<OperationId> certain = chosen_;
-    for (const OperationId read : sources_.ambiguous()) certain[read] = kUntoldSource;
-    outcome.violation = judge(SessionTable(sources_.history(), std::move(certain), true)).violation;
-    if (!outcome.violation) return false;
-    outcome.core = outcome.violation->operations;
-    std::ranges::sort(outcome.core);
-    return true;
-  }
-
-  SourceOutcome search() {
-    SourceOutcome outcome;
-    while (true) {
-      if (outcome.exhausted = exhausted(); outcome.exhausted != BudgetKind::kNothing) break;
-      const SessionTable table(sources_.history(), chosen_, !ruled_out_.empty());
-      SessionOutcome found = judge(table);
-      if (found.is_undecided) outcome.exhausted = BudgetKind::kSteps;
-      if (found.is_undecided) break;
-      if (!found.violation) {
-        outcome.violation.reset();
-        outcome.sources = std::move(chosen_);
-        outcome.order = std::move(found.order);
-        return outcome;
-      }
-      Conflict conflict = conflict_of(table, *found.violation);
-      if (!outcome.violation) outcome.violation = std::move(found.violation);
-      if (!resolve(conflict)) {
-        outcome.core = std::move(conflict.shown_by);
-        return outcome;
-      }
-    }
-    outcome.violation.reset();
-    return outcome;
-  }
-
-  // An excluded source of a read, and the other reads whose sources exclude it.
-  struct RuledOut {
-    OperationId source = 0;
-    Conflict because;
+  struct Choice {
+    OperationId source;
+    OrderSolver::Statement is_taken;
   };
 
-  BudgetKind exhausted() const {
-    if (is_stopped()) return BudgetKind::kTime;
-    if (steps_ > limits_.steps_max) return BudgetKind::kSteps;
-    return memory_ > limits_.memory_max ? BudgetKind::kMemory : BudgetKind::kNothing;
+  SessionAnswer ask(const std::vector<SessionMember>& members) {
+    SessionAnswer answer = answer_of(sources_, {sources_.history(), members}, question_);
+    steps_ += answer.steps;
+    return answer;
   }
 
-  std::uint64_t steps_left() const {
-    return limits_.steps_max - std::min(limits_.steps_max, steps_);
-  }
-
-  SessionOutcome judge(const SessionTable& table) {
-    const std::uint64_t left = steps_left();
-    const bool is_choice = !ruled_out_.empty();
-    if (is_choice) steps_ += table.nodes().size() * kStepsOfLook;
-    if (auto violation = unwritten_value(table, sources_)) return {std::move(violation), false};
-    SessionOutcome outcome = find_(table, left);
-    if (is_choice) steps_ += outcome.steps;
-    if (outcome.violation) add_readers(table, outcome.violation->operations);
+  SourceOutcome search(OrderSolver& solver) {
+    SourceOutcome outcome;
+    for (steps_ = 0; choose(solver);) {
+      if (is_stopped()) return {BudgetKind::kTime};
+      if (steps_ + solver.steps() > question_.options.steps_max) return {BudgetKind::kSteps};
+      if (solver.bytes() > question_.options.memory_max) return {BudgetKind::kMemory};
+      SessionAnswer answer = ask(members_);
+      if (answer.is_undecided) return {BudgetKind::kSteps};
+      if (!answer.violation) {
+        for (const std::uint32_t at : ambiguous_) {
+          if (answer.proof)
+            answer.proof->sources.emplace_back(members_[at].id, members_[at].source);
+        }
+        return {.answer = std::move(answer)};
+      }
+      exclude(shrunk(ascending(answer.violation->operations)), solver);
+      if (!outcome.answer.violation) outcome.answer = std::move(answer);
+    }
+    for (const NodeId at : solver.core()) outcome.core.push_back(members_[at].id);
     return outcome;
   }
 
-  // The reads that the violation rests on: those among its operations, if these show it by
-  // themselves, or else all reads.
-  Conflict conflict_of(const SessionTable& table, const SessionViolation& violation) {
-    Conflict conflict;
-    if (ruled_out_.empty()) return {{}, violation.operations};
-    std::vector<OperationId> ids = violation.operations;
-    std::ranges::sort(ids);
-    ids.erase(std::unique(ids.begin(), ids.end()), ids.end());
-    if (is_shown_by(ids)) {
-      const auto may_try = [&] { return ids.size() <= kShrunkMax && !is_stopped(); };
-      ids = leave_out(
-          ids, [&](const auto& fewer) { return is_shown_by(fewer); }, may_try);
-    } else {
-      ids.clear();
-      for (OperationId id = 0; id < chosen_.size(); ++id) {
-        if (table.counts(id)) ids.push_back(id);
+  // The fewer reads a violation rests on, the more choices its clause excludes.
+  std::vector<OperationId> shrunk(std::vector<OperationId> ids) {
+    const auto shows_it = [&](const std::vector<OperationId>& fewer) {
+      std::vector<SessionMember> part;
+      for (const OperationId id : fewer) {
+        const OperationId source = members_[position_of(members_, id)].source;
+        const bool is_there = source >= kMissingSource || std::ranges::binary_search(fewer, source);
+        part.push_back({id, is_there ? source : kUntoldSource});
+      }
+      return ask(part).violation.has_value();
+    };
+    std::erase_if(ids, [&](OperationId id) { return sources_.history().operation(id).is_fail(); });
+    const bool is_small = ids.size() <= kShrunkMax;
+    return leave_out(std::move(ids), shows_it, [&] { return is_small; });
+  }
+
+  // Requires another source for one of the reads that a violation rests on.
+  void exclude(const std::vector<OperationId>& shown_by, OrderSolver& solver) {
+    std::vector<OrderSolver::Statement> clause;
+    std::vector<NodeId> positions;
+    for (const OperationId id : shown_by) {
+      const std::uint32_t at = positions.emplace_back(position_of(members_, id));
+      const OperationId source = members_[at].source;
+      const bool matters = source == kInitialSource || std::ranges::binary_search(shown_by, source);
+      if (!matters || !sources_.is_ambiguous(members_[at])) continue;
+      const std::vector<Choice>& choices = choices_of(at, solver);
+      clause.push_back(
+          OrderSolver::negation(std::ranges::find(choices, source, &Choice::source)->is_taken));
+    }
+    solver.require(std::move(clause), std::move(positions));
+  }
+
+  // The solver learns of a read when the read first takes part in a violation.
+  const std::vector<Choice>& choices_of(std::uint32_t at, OrderSolver& solver) {
+    std::vector<Choice>& choices = choices_[at];
+    if (!choices.empty()) return choices;
+    std::vector<OrderSolver::Statement> clause;
+    for (const OperationId source : sources_.candidates(members_[at].id)) {
+      const NodeId writer = source == kInitialSource ? at : position_of(members_, source);
+      choices.push_back({source, clause.emplace_back(solver.choice(at, writer))});
+    }
+    solver.require(std::move(clause));
+    return choices;
+  }
+
+  // Gives each read the most plausible source that the clauses allow. A conflict undoes earlier
+  // choices, so this goes on until a pass changes nothing. Keeping the present source instead
+  // (phase saving) took four times as long on histories of replicas.
+  bool choose(OrderSolver& solver) {
+    for (bool is_settled = false; !is_settled && !solver.is_contradictory();) {
+      is_settled = true;
+      for (const auto& [at, choices] : choices_) {
+        const Choice& best = *std::ranges::min_element(choices, {}, [&](const Choice& choice) {
+          return solver.holds(choice.is_taken) ? 0 : solver.is_open(choice.is_taken) ? 1 : 2;
+        });
+        steps_ += choices.size() / kStepsOfLook + 1;
+        members_[at].source = best.source;
+        if (solver.holds(best.is_taken)) continue;
+        is_settled = false;
+        solver.suppose(best.is_taken);
       }
     }
-    for (const OperationId id : ids) {
-      const Variable read = variable_of_[id];
-      if (read == kNoNode || !table.reads_known(id)) continue;
-      const bool is_there =
-          chosen_[id] == kInitialSource || std::ranges::binary_search(ids, chosen_[id]);
-      if (is_there) conflict.reads.push_back(read);
-    }
-    std::ranges::sort(conflict.reads);
-    conflict.shown_by = std::move(ids);
-    return conflict;
-  }
-
-  bool is_shown_by(const std::vector<OperationId>& ids) {
-    steps_ += ids.size() * kStepsOfLook;
-    std::vector<OperationId> there;
-    for (const OperationId id : ids) {
-      OperationId source = chosen_[id];
-      const auto at = std::ranges::lower_bound(ids, source);
-      const bool is_member = at != ids.end() && *at == source;
-      if (is_member) source = static_cast<OperationId>(at - ids.begin());
-      const bool is_none = source == kInitialSource || source == kMissingSource;
-      there.push_back(is_member || is_none ? source : kUntoldSource);
-    }
-    const History part = sources_.history().select(ids);
-    const SessionTable table(part, std::move(there), true);
-    return !table.unwritten().empty() || find_(table, steps_left()).violation;
-  }
-
-  // Gives the last read of the conflict another source. If it has none left, goes on with the
-  // conflict of all the reasons for that. False if no read is left: the conflict then tells which
-  // operations show it.
-  bool resolve(Conflict& conflict) {
-    std::vector<Variable> open;
-    while (!conflict.reads.empty()) {
-      const Variable last = conflict.reads.back();
-      conflict.reads.pop_back();
-      forget_reasons_with(last);
-      open.push_back(last);
-      memory_ += bytes_of(conflict);
-      ruled_out_[last].push_back({chosen_[sources_.ambiguous()[last]], std::move(conflict)});
-      if (choose(last)) {
-        while (!open.empty()) {
-          choose(open.back());
-          open.pop_back();
-        }
-        return true;
-      }
-      conflict = all_reasons(last);
-    }
-    return false;
-  }
-
-  // Readmits the sources that the present source of this read excluded.
-  void forget_reasons_with(Variable read) {
-    for (Variable later = read + 1; later < ruled_out_.size(); ++later) {
-      std::erase_if(ruled_out_[later], [&](const RuledOut& one) {
-        const bool rests_on_it = std::ranges::binary_search(one.because.reads, read);
-        if (rests_on_it) memory_ -= bytes_of(one.because);
-        return rests_on_it;
-      });
-    }
-  }
-
-  bool choose(Variable read) {
-    const OperationId id = sources_.ambiguous()[read];
-    for (const OperationId source : sources_.candidates(id)) {
-      ++steps_;
-      const bool is_out = std::ranges::any_of(
-          ruled_out_[read], [&](const RuledOut& one) { return one.source == source; });
-      if (is_out) continue;
-      chosen_[id] = source;
-      return true;
-    }
-    return false;
-  }
-
-  Conflict all_reasons(Variable read) {
-    Conflict all;
-    for (const RuledOut& one : ruled_out_[read]) {
-      merge(all.reads, one.because.reads);
-      merge(all.shown_by, one.because.shown_by);
-    }
-    std::vector<OperationId> writers = sources_.candidates(sources_.ambiguous()[read]);
-    std::erase(writers, kInitialSource);
-    std::ranges::sort(writers);
-    merge(all.shown_by, writers);
-    return all;
-  }
-
-  static std::uint64_t bytes_of(const Conflict& conflict) {
-    return sizeof(RuledOut) +
-           sizeof(OperationId) * (conflict.reads.size() + conflict.shown_by.size());
+    return !solver.is_contradictory();
   }
 
   const SessionSources& sources_;
-  const FindViolation& find_;
-  SourceLimits limits_;
-  std::vector<OperationId> chosen_;    // by operation
-  std::vector<Variable> variable_of_;  // by operation
-  std::vector<std::vector<RuledOut>> ruled_out_;
+  std::vector<SessionMember> members_;  // with the present sources
+  const SessionQuestion& question_;
+  std::vector<std::uint32_t> ambiguous_;
+  std::map<std::uint32_t, std::vector<Choice>> choices_;  // by position
   std::uint64_t steps_ = 0;
-  std::uint64_t memory_ = 0;
+};
+
+class SourceCases {
+ public:
+  SourceCases(const SessionSources& sources, std::vector<SessionMember> members,
+              const SessionQuestion& question)
+      : sources_(sources),
+        members_(std::move(members)),
+        question_(question),
+        ambiguous_(ambiguous_among(sources, members_)) {
+    for (const std::uint32_t at : ambiguous_) members_[at].source = kUntoldSource;
+  }
+
+  std::optional<Occurrence> run() {
+    if (!fails("")) return std::nullopt;
+    if (introduced_.empty()) return first_;
+    Occurrence told{first_.code, {first_.operations.front()}, std::move(opening_)};
+    for (const SessionMember& member : members_) told.operations.push_back(member.id);
+    told.reasons.insert(told.reasons.end(), reasons_.begin(), reasons_.end());
+    if (cases_ <= kCasesTold) return told;
+    told.reasons.push_back("So it goes in the other " + count_text(cases_ - kCasesTold, "case") +
+                           ", too.");
+    return told;
+  }
+
+ private:
+  // Whether there is a violation whatever those reads observed that have no supposed source yet.
+  bool fails(const std::string& supposed) {
+    if (steps_ > question_.options.steps_max) return false;
+    const SessionTable table(sources_.history(), members_);
+    steps_ += table.size() + 1;
+    if (const auto violation = answer_of(sources_, table, question_).violation) {
+      if (cases_ == 0) first_ = *violation;
+      if (++cases_ > kCasesTold) return true;
+      reasons_.push_back("Suppose that " + supposed + '.');
+      reasons_.insert(reasons_.end(), violation->reasons.begin(), violation->reasons.end());
+      return true;
+    }
+    const auto open = std::ranges::find_if(ambiguous_, [&](std::uint32_t at) {
+      return members_[at].source == kUntoldSource && table.has_happened(at);
+    });
+    if (open == ambiguous_.end()) return false;
+    SessionMember& read = members_[*open];
+    introduce(read.id);
+    const bool all_fail =
+        std::ranges::all_of(sources_.candidates(read.id), [&](OperationId source) {
+          read.source = source;
+          return fails(supposed + (supposed.empty() ? "" : ", and ") + numbered(read.id) + " saw " +
+                       numbered(source));
+        });
+    read.source = kUntoldSource;
+    return all_fail;
+  }
+
+  static std::string numbered(OperationId id) {
+    return id == kInitialSource ? "the initial value" : "operation " + std::to_string(id);
+  }
+
+  std::string named(OperationId id) const {
+    if (id == kInitialSource) return numbered(id);
+    const History& history = sources_.history();
+    return subject_text(history, history.operation(id)) + " (" + numbered(id) + ')';
+  }
+
+  void introduce(OperationId read) {
+    if (std::ranges::find(introduced_, read) != introduced_.end()) return;
+    introduced_.push_back(read);
+    std::string sources;
+    for (const OperationId source : sources_.candidates(read)) {
+      sources += (sources.empty() ? "" : ", or ") + named(source);
+    }
+    opening_.push_back("What " + named(read) + " saw, nobody can tell: " + sources + '.');
+  }
+
+  const SessionSources& sources_;
+  std::vector<SessionMember> members_;  // with the supposed sources
+  const SessionQuestion& question_;
+  std::vector<std::uint32_t> ambiguous_;
+  std::vector<OperationId> introduced_;  // reads
+  std::vector<std::string> opening_;     // a sentence for each of these
+  std::vector<std::string> reasons_;     // of the cases
+  Occurrence first_;                     // the violation of the first case
+  std::size_t cases_ = 0;
+  std::uint64_t steps_ = 0;
 };
 
 }  // namespace
 
-std::optional<SessionViolation> unwritten_value(const SessionTable& table,
-                                                const SessionSources& sources) {
-  if (table.unwritten().empty()) return std::nullopt;
-  const History& history = table.history();
-  const OperationId id = table.unwritten().front();
-  const Operation& read = history.operation(id);
-  const std::string subject = subject_text(history, read);
-  const bool is_cas = read.function == Function::kCas;
-  SessionViolation violation{kUnwrittenRegister, {id}, {}};
-  add_readers(table, violation.operations);
-  violation.reasons.push_back(sentence(
-      is_cas ? subject + " succeeded" : subject + " returned " + history.value_text(read.output)));
-  const OperationId failed = sources.failed_write(id);
-  if (failed == kNoNode) {
-    violation.reasons.emplace_back("Nobody ever wrote that value, and it is not the initial one.");
-  } else {
-    violation.code = kFailedRegister;
-    violation.operations.push_back(failed);
-    violation.reasons.push_back("The only one who wrote that value failed: " +
-                                subject_text(history, history.operation(failed)) + '.');
-  }
-  return violation;
+SourceOutcome search_sources(const SessionSources& sources, std::vector<SessionMember> members,
+                             const SessionQuestion& question) {
+  return SourceSearch(sources, std::move(members), question).run();
 }
 
-SourceOutcome search_sources(const SessionSources& sources, const FindViolation& find,
-                             const SourceLimits& limits) {
-  return SourceSearch(sources, find, limits).run();
+std::optional<Occurrence> tell_source_cases(const SessionSources& sources,
+                                            std::vector<SessionMember> members,
+                                            const SessionQuestion& question) {
+  return SourceCases(sources, std::move(members), question).run();
 }
 
 }  // namespace ordeal::checkers

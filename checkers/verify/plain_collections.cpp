@@ -1,5 +1,4 @@
 #include <map>
-#include <set>
 #include <utility>
 #include <vector>
 
@@ -22,20 +21,22 @@ struct Member {
 };
 
 struct Set {
-  std::map<Value, Member> members;
+  Member& member_of(Value value) {
+    const std::size_t at = index.id_of(value);
+    return at < members.size() ? members[at] : members.emplace_back();
+  }
+
+  ValueIndex index;
+  std::vector<Member> members;
   std::vector<EventNumber> reads;  // when they began
   bool has_twice = false;
 };
 
 void note_read(const History& history, const Operation& read, Set& set) {
   set.reads.push_back(read.invoke_event);
-  std::set<Value> seen;
   for (const Value value : elements_in(history, read.output)) {
-    if (!seen.insert(value).second) {
-      set.has_twice = true;
-      continue;
-    }
-    Member& member = set.members[value];
+    Member& member = set.member_of(value);
+    set.has_twice |= !member.seen_by.empty() && member.seen_by.back() == read.invoke_event;
     member.known = std::min(member.known, read.complete_event);
     member.first_seen = std::min(member.first_seen, read.complete_event);
     member.seen_by.push_back(read.invoke_event);
@@ -121,7 +122,7 @@ Judgement judge_set(const History& history, const Claim& claim) {
       const bool is_looked_at = claim.checker == "set-full" || last_read[operation.key] == id;
       if (is_looked_at) note_read(history, operation, set);
     } else if (operation.function == Function::kAdd && may_have_added(operation, claim.switches)) {
-      Member& member = set.members[operation.input];
+      Member& member = set.member_of(operation.input);
       member.was_added = true;
       member.first_try = std::min(member.first_try, operation.invoke_event);
       if (operation.is_ok()) member.known = std::min(member.known, operation.complete_event);
@@ -130,7 +131,7 @@ Judgement judge_set(const History& history, const Claim& claim) {
   const bool forbids_staleness = claim.model == "no-stale-reads";
   return broken_if(std::ranges::any_of(sets, [&](const auto& row) {
     return row.second.has_twice || std::ranges::any_of(row.second.members, [&](const auto& member) {
-             return is_broken(row.second, member.second, forbids_staleness);
+             return is_broken(row.second, member, forbids_staleness);
            });
   }));
 }

@@ -55,6 +55,7 @@ bool has_diverged(const History& history, const Claim& claim, const Members& mem
     key.has_doubtful |= !overwrites && (!adds || key.has_numbers);
   }
   std::map<KeyId, std::multiset<Value>> first;
+  const bool has_final = std::ranges::any_of(history.operations(), &Operation::is_final);
   for (OperationId id = 0; id < members.size(); ++id) {
     const Operation& read = history.operation(id);
     const Replicas& key = keys[read.key];
@@ -62,6 +63,7 @@ bool has_diverged(const History& history, const Claim& claim, const Members& mem
     const bool says_nothing =
         read.output.is_nil() && claim.switches.nil_read == NilRead::kMatchesAnything;
     if (!is_read || says_nothing || read.invoke_event < key.settled || key.has_doubtful) continue;
+    if (has_final && !read.is_final) continue;
     const auto seen = seen_by(history, read);
     if (differ(first.emplace(read.key, seen).first->second, seen, key.in_doubt)) return true;
   }

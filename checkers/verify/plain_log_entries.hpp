@@ -2,8 +2,6 @@
 
 #include <optional>
 #include <set>
-#include <span>
-#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -13,6 +11,10 @@ namespace ordeal::checkers {
 
 // A message as one operation knows it: sent or polled, with its offset if the operation was told.
 struct PlainEntry {
+  using Name = std::pair<Value, Value>;  // of a message: its key and its value
+
+  Name name() const { return {key, value}; }
+
   Value key;
   Value value;
   std::optional<std::int64_t> offset;
@@ -21,40 +23,16 @@ struct PlainEntry {
 };
 
 // The messages that the operations of a history sent and polled, as far as they got.
-class PlainEntries {
- public:
-  using Name = std::pair<Value, Value>;  // of a message: key and value
-
+struct PlainEntries {
   PlainEntries(const History& history, const Claim& claim, const Members& members);
 
-  // The messages of all operations, in order.
-  const std::vector<PlainEntry>& all() const { return all_; }
-  // Whether an operation sent it that may have happened.
-  bool is_sent(const PlainEntry& one) const { return sent_.contains({one.key, one.value}); }
-  // Whether an ok operation polled it.
-  bool is_polled(const PlainEntry& one) const { return polled_.contains({one.key, one.value}); }
-  // Whether a member's sends took effect: it was ok, or an ok member polled one of them.
-  bool is_committed(OperationId id) const { return committed_.contains(id); }
-  // Whether nobody polled an acknowledged message of a member, and that is forbidden.
-  bool leave_unseen() const;
-  // Whether the consumer was given this log, or lost it, during the operation.
-  bool is_rebalanced(const PlainEntry& one) const {
-    return rebalanced_.contains({one.id, one.key});
-  }
-
- private:
-  bool is_of_logs(const Operation& operation) const;
-  bool is_word(Value value, std::string_view word) const;
-  void read_part(OperationId id, std::span<const Value> words);
-  void add(OperationId id, Value key, std::span<const Value> place, bool is_poll);
-
-  const History& history_;
-  const Members& members_;
-  bool forbids_unseen_;
-  std::vector<PlainEntry> all_;
-  std::set<std::pair<OperationId, Value>> rebalanced_;
-  std::set<Name> sent_, polled_, seen_by_members_;
-  std::set<OperationId> committed_;
+  std::vector<PlainEntry> all;        // in the order of the operations
+  std::set<PlainEntry::Name> sent;    // by an operation that may have happened
+  std::set<PlainEntry::Name> polled;  // by an ok operation
+  // The members whose sends took effect: they were ok, or an ok member polled one of the sends.
+  std::set<OperationId> committed;
+  // The logs that a consumer was given, or lost, during an operation.
+  std::set<std::pair<OperationId, Value>> rebalanced;
 };
 
 }  // namespace ordeal::checkers

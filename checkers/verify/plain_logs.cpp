@@ -2,7 +2,6 @@
 #include <map>
 #include <optional>
 #include <set>
-#include <tuple>
 #include <utility>
 #include <vector>
 
@@ -16,80 +15,72 @@ namespace {
 class PlainLogs {
  public:
   PlainLogs(const History& history, const Claim& claim, const Members& members)
-      : history_(history), members_(members), entries_(history, claim, members) {
+      : history_(history),
+        members_(members),
+        entries_(history, claim, members),
+        forbids_unseen_(claim.switches.unseen_messages == UnseenMessages::kForbidden) {
     for (const Operation& operation : history.operations()) {
       has_subscribe_ |= is_called(history, operation, "subscribe");
     }
-    for (const PlainEntry& one : entries_.all()) {
-      if (counts(one) && is_believed(one)) places_.emplace(Name(one.key, one.value), *one.offset);
+    for (const PlainEntry& one : entries_.all) {
+      if (!one.is_poll) senders_[one.name()].insert(one.id);
+      if (counts(one) && is_believed(one)) places_.emplace(one.name(), *one.offset);
     }
   }
 
   bool are_broken() const {
-    return entries_.leave_unseen() || disagree() || is_made_up() || polls_itself() || loses() ||
-           jump() || is_circular();
+    return disagree() || is_made_up() || loses() || jump() || is_circular();
   }
 
  private:
-  using Name = PlainEntries::Name;
+  using Name = PlainEntry::Name;
 
   bool counts(const PlainEntry& one) const { return members_[one.id]; }
   bool is_believed(const PlainEntry& one) const {
-    return one.offset && (one.is_poll || entries_.is_committed(one.id));
+    return one.offset && (one.is_poll || entries_.committed.contains(one.id));
   }
 
   // Whether an offset has two values, or a value two offsets.
   bool disagree() const {
     std::map<std::pair<Value, std::int64_t>, Value> values;
     std::map<Name, std::int64_t> offsets;
-    return std::ranges::any_of(entries_.all(), [&](const PlainEntry& one) {
+    return std::ranges::any_of(entries_.all, [&](const PlainEntry& one) {
       if (!counts(one) || !is_believed(one)) return false;
       const Value value = values.emplace(std::pair(one.key, *one.offset), one.value).first->second;
-      const std::int64_t offset =
-          offsets.emplace(Name(one.key, one.value), *one.offset).first->second;
+      const std::int64_t offset = offsets.emplace(one.name(), *one.offset).first->second;
       return value != one.value || offset != *one.offset;
     });
   }
 
-  // Whether a member polled what nobody sent or, if it is ok, what only failed operations sent.
+  // Whether a member polled what it sent itself, what nobody sent or, if it is ok, what only failed
+  // operations sent.
   bool is_made_up() const {
-    std::set<Name> tried;
-    for (const PlainEntry& one : entries_.all()) {
-      if (!one.is_poll) tried.emplace(one.key, one.value);
-    }
-    return std::ranges::any_of(entries_.all(), [&](const PlainEntry& one) {
+    return std::ranges::any_of(entries_.all, [&](const PlainEntry& one) {
       if (!counts(one) || !one.is_poll) return false;
-      const bool is_ok = history_.operation(one.id).is_ok();
-      return is_ok ? !entries_.is_sent(one) : !tried.contains({one.key, one.value});
+      const auto senders = senders_.find(one.name());
+      if (senders == senders_.end() || senders->second.contains(one.id)) return true;
+      return history_.operation(one.id).is_ok() && !entries_.sent.contains(one.name());
     });
   }
 
-  bool polls_itself() const {
-    std::set<std::tuple<OperationId, Value, Value>> own;
-    for (const PlainEntry& one : entries_.all()) {
-      if (!one.is_poll) own.emplace(one.id, one.key, one.value);
-    }
-    return std::ranges::any_of(entries_.all(), [&](const PlainEntry& one) {
-      return counts(one) && one.is_poll && own.contains({one.id, one.key, one.value});
-    });
-  }
-
-  // Whether nobody polled a committed message, though some poll got beyond its offset.
+  // Whether nobody polled a committed message, though some poll got beyond its offset; or an
+  // acknowledged one, where that is forbidden.
   bool loses() const {
     std::map<Value, std::int64_t> furthest;
-    for (const PlainEntry& one : entries_.all()) {
+    for (const PlainEntry& one : entries_.all) {
       if (!counts(one) || !one.is_poll || !history_.operation(one.id).is_ok()) continue;
-      const auto place = places_.find({one.key, one.value});
+      const auto place = places_.find(one.name());
       if (place == places_.end()) continue;
       std::int64_t& offset = furthest.emplace(one.key, place->second).first->second;
       offset = std::max(offset, place->second);
     }
-    return std::ranges::any_of(entries_.all(), [&](const PlainEntry& one) {
-      if (!counts(one) || one.is_poll || !entries_.is_committed(one.id)) return false;
-      const auto place = places_.find({one.key, one.value});
+    return std::ranges::any_of(entries_.all, [&](const PlainEntry& one) {
+      if (!counts(one) || one.is_poll || !entries_.committed.contains(one.id)) return false;
+      if (entries_.polled.contains(one.name())) return false;
+      if (forbids_unseen_ && history_.operation(one.id).is_ok()) return true;
+      const auto place = places_.find(one.name());
       const auto at = furthest.find(one.key);
-      return place != places_.end() && at != furthest.end() && place->second < at->second &&
-             !entries_.is_polled(one);
+      return place != places_.end() && at != furthest.end() && place->second < at->second;
     });
   }
 
@@ -97,7 +88,7 @@ class PlainLogs {
   // though its consumer was not moved. After a failed operation it goes on from the old position.
   bool jump() const {
     std::vector<std::map<std::pair<Value, bool>, PlainEntry>> latest(history_.process_count());
-    auto next = entries_.all().begin();
+    auto next = entries_.all.begin();
     for (OperationId id = 0; id < history_.operations().size(); ++id) {
       const Operation& operation = history_.operation(id);
       auto& of_process = latest[static_cast<std::size_t>(operation.process)];
@@ -109,7 +100,7 @@ class PlainLogs {
         });
       }
       auto here = of_process;
-      for (; next != entries_.all().end() && next->id == id; ++next) {
+      for (; next != entries_.all.end() && next->id == id; ++next) {
         const auto then = here.find({next->key, next->is_poll});
         if (then != here.end() && counts(then->second) && counts(*next) &&
             is_jump(then->second, *next)) {
@@ -127,54 +118,54 @@ class PlainLogs {
 
   std::optional<std::int64_t> offset_of(const PlainEntry& one) const {
     if (is_believed(one)) return one.offset;
-    const auto place = places_.find({one.key, one.value});
+    const auto place = places_.find(one.name());
     return place == places_.end() ? std::nullopt : std::optional(place->second);
   }
 
   bool is_jump(const PlainEntry& then, const PlainEntry& now) const {
     if (history_.operation(now.id).is_pending()) return false;
     if (now.is_poll && now.id != then.id && has_subscribe_) return false;
-    if (now.is_poll && now.id == then.id && entries_.is_rebalanced(now)) return false;
+    if (now.is_poll && now.id == then.id && entries_.rebalanced.contains({now.id, now.key}))
+      return false;
     const auto from = offset_of(then);
     const auto to = offset_of(now);
     if (!from || !to || *to <= *from) return from && to;
-    return now.is_poll && std::ranges::any_of(entries_.all(), [&](const PlainEntry& one) {
+    if (*to == *from + 1) return false;
+    return now.is_poll && std::ranges::any_of(entries_.all, [&](const PlainEntry& one) {
              return counts(one) && is_believed(one) && one.key == now.key && *one.offset > *from &&
                     *one.offset < *to;
            });
   }
 
-  // Whether polls and the order of time form a cycle of members.
+  // Whether polls and the order of time form a cycle of members: operations that nothing precedes
+  // are removed, and some are left in the end. Requires: nothing is made up.
   bool is_circular() const {
-    std::map<Name, std::set<OperationId>> senders;
-    std::set<OperationId> left;
-    for (const PlainEntry& one : entries_.all()) {
-      if (!one.is_poll) senders[{one.key, one.value}].insert(one.id);
-      if (counts(one)) left.insert(one.id);
+    std::map<OperationId, std::vector<OperationId>> left;  // each with those that it polled from
+    for (const PlainEntry& one : entries_.all) {
+      if (!counts(one)) continue;
+      left[one.id];
+      if (!one.is_poll || !history_.operation(one.id).is_ok()) continue;
+      const std::set<OperationId>& from = senders_.at(one.name());
+      const bool is_told = from.size() == 1 && !history_.operation(*from.begin()).is_fail();
+      if (is_told) left[one.id].push_back(*from.begin());
     }
-    std::set<std::pair<OperationId, OperationId>> before;
-    for (const PlainEntry& one : entries_.all()) {
-      if (!one.is_poll || !counts(one) || !history_.operation(one.id).is_ok()) continue;
-      const auto from = senders.find({one.key, one.value});
-      const bool is_told = from != senders.end() && from->second.size() == 1 &&
-                           !history_.operation(*from->second.begin()).is_fail();
-      if (is_told) before.emplace(*from->second.begin(), one.id);
+    // Without real time, each process has a clock of its own.
+    std::map<ProcessId, std::set<EventNumber>> ends;
+    const auto ends_beside = [&](OperationId id) -> std::set<EventNumber>& {
+      return ends[history_.has_real_time() ? ProcessId{} : history_.operation(id).process];
+    };
+    for (const auto& [id, from] : left) {
+      if (history_.operation(id).is_ok())
+        ends_beside(id).insert(history_.operation(id).complete_event);
     }
-    const auto comes_first = [&](OperationId a, OperationId b) {
-      const Operation& one = history_.operation(a);
-      const Operation& other = history_.operation(b);
-      const bool in_order = history_.has_real_time()
-                                ? one.is_ok() && one.complete_event < other.invoke_event
-                                : one.process == other.process && a < b;
-      return before.contains({a, b}) || (!one.is_fail() && !other.is_fail() && in_order);
+    const auto is_free = [&](const auto& row) {
+      const Operation& one = history_.operation(row.first);
+      const std::set<EventNumber>& open = ends_beside(row.first);
+      return (one.is_fail() || open.empty() || *open.begin() > one.invoke_event) &&
+             std::ranges::none_of(row.second, [&](OperationId id) { return left.contains(id); });
     };
-    // Removes operations that nothing precedes. If some are left in the end, there is a cycle.
-    const auto is_free = [&](OperationId id) {
-      return std::ranges::none_of(
-          left, [&](OperationId other) { return other != id && comes_first(other, id); });
-    };
-    for (auto free = std::ranges::find_if(left, is_free); free != left.end();
-         free = std::ranges::find_if(left, is_free)) {
+    for (auto free = left.end(); (free = std::ranges::find_if(left, is_free)) != left.end();) {
+      ends_beside(free->first).erase(history_.operation(free->first).complete_event);
       left.erase(free);
     }
     return !left.empty();
@@ -183,8 +174,10 @@ class PlainLogs {
   const History& history_;
   const Members& members_;
   PlainEntries entries_;
+  bool forbids_unseen_;
   bool has_subscribe_ = false;
   std::map<Name, std::int64_t> places_;
+  std::map<Name, std::set<OperationId>> senders_;  // all that tried
 };
 
 }  // namespace

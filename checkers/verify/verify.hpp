@@ -89,17 +89,15 @@ Verification verify_sessions(const History& history, const Claim& claim,
 Verification verify_sequential_consistency(const History& history, const Claim& claim,
                                            const Certificate& certificate);
 
-// Whether verify_sessions() is for this checker.
-bool is_about_sessions(std::string_view checker);
-
 // The same for workloads: unique-ids, write-skew, bank, counter, long-fork, causal-reverse,
 // sequential-inserts, atomic-commit, set, set-full, queue, total-queue, kafka, mutex, convergence.
 // Their definitions need no search. Valid: the history keeps the definition. Invalid: the history
 // breaks it, and so does the part by itself; for the last three, the part beside all the others.
 Verification verify_workload(const History& history, const Claim& claim,
                              const Certificate& certificate);
-// Whether verify_workload() is for this checker.
-bool is_plain_workload(std::string_view checker);
+// Verifies Report::proof by the definition that the claim names: of a workload, of a session model,
+// or of an isolation level.
+Verification verify_proof(const History& history, const Claim& claim, const Certificate& proof);
 
 // Returns what a part lacks before it proves anything: operations that could explain a member.
 // Ascending. Requires: the part is not empty, its ids are valid and of one key.

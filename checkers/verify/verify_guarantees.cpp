@@ -1,165 +1,124 @@
 #include <algorithm>
 #include <map>
-#include <set>
+#include <utility>
+#include <vector>
 
 #include "checkers/verify/verify_sessions.hpp"
 
 namespace ordeal::checkers {
 namespace {
 
-// The session guarantees by their definition, read by read. A value is older than a write if it is
-// the initial one, or if one process wrote both, the value first.
+// The session guarantees by their definition: each tells which writes a process must know, and the
+// process reads nothing older. A value is older than a write if it is the initial one, or if one
+// process wrote both, the value first.
 class PlainGuarantee {
  public:
-  PlainGuarantee(const PlainSteps& steps, std::string_view model)
-      : steps_(steps), model_(model), counts_(steps.size()) {}
+  PlainGuarantee(const PlainSteps& steps, PlainModel model)
+      : steps_(steps),
+        model_(model),
+        done_(steps.size()),
+        sessions_(steps.history().process_count()) {}
 
   Problem problem() {
-    for (OperationId id = 0; id < counts_.size(); ++id) {
-      const bool is_certain = steps_.operation(id).is_ok() || steps_.is_part();
-      if (is_certain && !count(id)) return "nobody can tell who wrote what was read";
+    if (!find_what_happened()) return "nobody can tell who wrote what was read";
+    std::map<std::pair<std::size_t, std::size_t>, std::size_t> series;
+    for (OperationId id = 0; id < steps_.size(); ++id) {
+      Done& one = done_[id];
+      if (!one.has_happened) continue;
+      sessions_[steps_.process_of(id)].push_back(id);
+      one.key = static_cast<std::size_t>(steps_.operation(id).key);
+      one.series =
+          series.try_emplace({steps_.process_of(id), one.key}, series.size()).first->second;
     }
-    for (OperationId id = 0; id < counts_.size(); ++id) note(id);
-    for (OperationId id = 0; id < counts_.size(); ++id) {
-      if (counts_[id] && !keeps(id)) return name(id) + " breaks it";
+    for (const std::vector<OperationId>& session : sessions_) {
+      const std::size_t keys = steps_.history().key_count();
+      Reader reader{std::vector<OperationId>(series.size()), std::vector<bool>(keys),
+                    std::vector<OperationId>(keys), std::vector<std::size_t>(sessions_.size())};
+      for (const OperationId id : session) {
+        if (done_[id].seen && !keeps(id, *done_[id].seen, reader)) return name(id) + " breaks it";
+        if (done_[id].writes && model_ == PlainModel::kReadYourWrites) learn(id, reader);
+      }
     }
     return std::nullopt;
   }
 
  private:
-  OperationId writer_of(OperationId reader, const PlainStep& read) const {
-    return steps_.source(reader, read).value_or(kNoOne);
-  }
-
-  // Marks an operation as happened, with all that it observed. False if the source of a read is
-  // unknown.
-  bool count(OperationId id) {
-    std::vector<OperationId> open = {id};
-    while (!open.empty()) {
-      const OperationId next = open.back();
-      open.pop_back();
-      if (counts_[next]) continue;
-      counts_[next] = true;
-      for (const PlainStep& step : steps_.steps(next)) {
-        if (step.writes) continue;
-        const auto writer = steps_.source(next, step);
-        if (!writer) return false;
-        if (*writer != kNoOne) open.push_back(*writer);
-      }
-    }
-    return true;
-  }
-
-  // Notes what each process wrote, and the latest write of each other one that it had read by then.
-  void note(OperationId id) {
-    for (const PlainStep& step : steps_.steps(id)) {
-      if (!counts_[id]) continue;
-      if (step.writes) {
-        writes_[{steps_.process_of(id), step.key}].push_back(id);
-        continue;
-      }
-      const OperationId seen = writer_of(id, step);
-      if (seen == kNoOne) continue;
-      auto& reads = reads_[{steps_.process_of(id), step.key}][steps_.process_of(seen)];
-      reads.emplace_back(id, reads.empty() ? seen : std::max(seen, reads.back().second));
-    }
-  }
-
-  bool keeps(OperationId id) {
-    const std::size_t process = steps_.process_of(id);
-    for (const PlainStep& step : steps_.steps(id)) {
-      if (step.writes) continue;
-      const OperationId seen = writer_of(id, step);
-      if (model_ == "read-your-writes" && is_older(seen, last_write(process, step.key, id))) {
-        return false;
-      }
-      if (model_ == "monotonic-reads" && goes_back(id, step.key, seen)) return false;
-      auto& known = known_[process];
-      for (const auto& [other, until] : known) {
-        if (model_ == "monotonic-writes" && is_older(seen, last_write(other, step.key, until))) {
-          return false;
-        }
-        if (model_ == "writes-follow-reads" && misses_read(step.key, seen, other, until)) {
-          return false;
-        }
-      }
-      if (seen == kNoOne || steps_.process_of(seen) == process) continue;
-      OperationId& until = known.emplace(steps_.process_of(seen), seen).first->second;
-      until = std::max(until, seen);
-    }
-    return true;
-  }
-
-  bool is_older(OperationId seen, OperationId write) const {
-    if (write == kNoOne) return false;
-    return seen == kNoOne || (steps_.process_of(seen) == steps_.process_of(write) && seen < write);
-  }
-
-  // The last write of the process to the key, ahead of that operation.
-  OperationId last_write(std::size_t process, Value key, OperationId until) const {
-    const auto writes = writes_.find({process, key});
-    if (writes == writes_.end()) return kNoOne;
-    const auto beyond = std::ranges::lower_bound(writes->second, until);
-    return beyond == writes->second.begin() ? kNoOne : *(beyond - 1);
-  }
-
-  // Whether the other process had read, by then, something newer than what was observed.
-  bool misses_read(Value key, OperationId seen, std::size_t other, OperationId until) const {
-    const auto all = reads_.find({other, key});
-    if (all == reads_.end()) return false;
-    // Only a write of the same process is newer than a write; any write is newer than none.
-    const std::size_t writer = seen == kNoOne ? 0 : steps_.process_of(seen);
-    for (auto row = all->second.lower_bound(writer); row != all->second.end(); ++row) {
-      const auto beyond = std::ranges::upper_bound(row->second, until, {}, &Read::first);
-      if (beyond != row->second.begin() && is_older(seen, (beyond - 1)->second)) return true;
-      if (seen != kNoOne) break;
-    }
-    return false;
-  }
-
-  // Whether it reads something older than before, or comes back to a value after another one.
-  bool goes_back(OperationId reader, Value key, OperationId seen) {
-    const std::size_t process = steps_.process_of(reader);
-    const auto all = reads_.find({process, key});
-    if (all != reads_.end()) {
-      for (const auto& [writer, reads] : all->second) {
-        const auto beyond = std::ranges::lower_bound(reads, reader, {}, &Read::first);
-        if (beyond != reads.begin() && is_older(seen, (beyond - 1)->second)) return true;
-      }
-    }
-    Past& past = past_[{process, key}];
-    if (past.left.contains(seen)) return true;
-    if (past.latest != seen && past.latest != kNoOne) past.left.insert(past.latest);
-    past.latest = seen;
-    return false;
-  }
-
-  using Read = std::pair<OperationId, OperationId>;  // who read it, and the latest write read
-  struct Past {
-    OperationId latest = kNoOne;  // what was read last
-    std::set<OperationId> left;   // what was read before something else
+  struct Done {
+    bool has_happened = false;
+    bool writes = false;
+    std::optional<OperationId> seen;  // if it reads: its source
+    std::size_t key = 0;
+    std::size_t series = 0;  // the same for the operations of one process on one key
+  };
+  struct Reader {
+    std::vector<OperationId> known_end;  // by series: one more than the newest write that it knows
+    std::vector<bool> knows_key;
+    std::vector<OperationId> last_seen;  // by key
+    std::vector<std::size_t> followed;   // by process: how many of its operations it knows of
   };
 
+  // What is ok happened, with all that it observed. False if the source of such a read is unknown.
+  bool find_what_happened() {
+    std::vector<OperationId> open;
+    for (OperationId id = 0; id < steps_.size(); ++id) {
+      if (steps_.operation(id).is_ok() || steps_.is_part()) open.push_back(id);
+    }
+    for (std::size_t i = 0; i < open.size(); ++i) {
+      Done& one = done_[open[i]];
+      if (std::exchange(one.has_happened, true)) continue;
+      for (const PlainStep& step : steps_.steps(open[i])) {
+        one.writes = step.writes;
+        if (step.writes) continue;
+        one.seen = steps_.source(open[i], step);
+        if (!one.seen) return false;
+        if (*one.seen != kNoOne) open.push_back(*one.seen);
+      }
+    }
+    return true;
+  }
+
+  void learn(OperationId write, Reader& reader) const {
+    if (write == kNoOne) return;
+    OperationId& end = reader.known_end[done_[write].series];
+    end = std::max(end, write + 1);
+    reader.knows_key[done_[write].key] = true;
+  }
+
+  bool keeps(OperationId read, OperationId seen, Reader& reader) const {
+    const std::size_t key = done_[read].key;
+    if (seen == kNoOne) return !reader.knows_key[key];
+    const OperationId known_end = reader.known_end[done_[seen].series];
+    if (seen + 1 < known_end) return false;
+    if (model_ == PlainModel::kMonotonicReads) {
+      learn(seen, reader);
+      const bool has_left_it = std::exchange(reader.last_seen[key], seen) != seen;
+      return !has_left_it || seen + 1 != known_end;
+    }
+    const std::size_t writer = steps_.process_of(seen);
+    if (model_ == PlainModel::kReadYourWrites || writer == steps_.process_of(read)) return true;
+    const std::vector<OperationId>& other = sessions_[writer];
+    for (std::size_t& at = reader.followed[writer]; at < other.size() && other[at] <= seen; ++at) {
+      const Done& before = done_[other[at]];
+      if (model_ == PlainModel::kWritesFollowReads) {
+        learn(before.seen.value_or(kNoOne), reader);
+      } else if (other[at] == seen) {
+        break;
+      } else if (before.writes) {
+        learn(other[at], reader);
+      }
+    }
+    return true;
+  }
+
   const PlainSteps& steps_;
-  std::string_view model_;
-  std::vector<bool> counts_;
-  std::map<std::pair<std::size_t, Value>, std::vector<OperationId>> writes_;
-  // By process and key, then by the process that wrote it.
-  std::map<std::pair<std::size_t, Value>, std::map<std::size_t, std::vector<Read>>> reads_;
-  // By process: up to which write it knows each other one.
-  std::map<std::size_t, std::map<std::size_t, OperationId>> known_;
-  std::map<std::pair<std::size_t, Value>, Past> past_;
+  PlainModel model_;
+  std::vector<Done> done_;                          // by operation
+  std::vector<std::vector<OperationId>> sessions_;  // by process: what happened
 };
 
 }  // namespace
 
-bool is_guarantee(std::string_view model) {
-  constexpr std::string_view kAll[] = {"read-your-writes", "monotonic-reads", "monotonic-writes",
-                                       "writes-follow-reads"};
-  return std::ranges::find(kAll, model) != std::end(kAll);
-}
-
-Problem problem_with_guarantee(const PlainSteps& steps, std::string_view model) {
+Problem problem_with_guarantee(const PlainSteps& steps, PlainModel model) {
   if (!is_guarantee(model)) return "that model has more to it than what one read shows";
   return PlainGuarantee(steps, model).problem();
 }

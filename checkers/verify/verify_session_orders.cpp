@@ -1,98 +1,156 @@
 #include <algorithm>
 #include <map>
+#include <vector>
 
 #include "checkers/verify/verify_sessions.hpp"
 
 namespace ordeal::checkers {
 namespace {
 
-// Replays an order of all that happened, which keeps process order.
-class PlayedRegisters {
+std::string untold(OperationId id) {
+  return "nobody can tell who wrote what " + name(id) + " read";
+}
+
+// Replays an order of all that happened, which keeps process order. `reader`: the process whose
+// reads must observe the latest write; nullopt for all processes, and then a cas is one step.
+// `keeps_causes`: every read follows its source, which must be known then. Otherwise the order
+// shows the source.
+Problem problem_with_replay(const PlainSteps& steps, const std::vector<OperationId>& order,
+                            std::optional<std::size_t> reader, bool keeps_causes) {
+  std::vector<Turns> turns;
+  for (OperationId id = 0; id < steps.size(); ++id) {
+    const std::size_t count = steps.steps(id).size();
+    turns.push_back(
+        {reader ? count : std::min<std::size_t>(count, 1), steps.operation(id).is_ok()});
+  }
+  if (auto problem = problem_with_places(steps.history(), order, turns, {true})) return problem;
+  std::vector<std::size_t> done(steps.size());                           // steps, by operation
+  std::vector<OperationId> latest(steps.history().key_count(), kNoOne);  // write, by key
+  for (const OperationId id : order) {
+    OperationId& writer = latest[static_cast<std::size_t>(steps.operation(id).key)];
+    const bool is_judged = !reader || *reader == steps.process_of(id);
+    for (const PlainStep& step : reader ? steps.steps(id).subspan(done[id], 1) : steps.steps(id)) {
+      ++done[id];
+      if (step.writes) writer = id;
+      if (step.writes || (!is_judged && !keeps_causes)) continue;
+      const Value held =
+          writer == kNoOne ? steps.initial_of(step.key) : steps.operation(writer).input;
+      if (!keeps_causes && held == step.value) continue;
+      const auto source = steps.source(id, step);
+      if (keeps_causes ? !source : steps.candidates(id, step).empty()) return untold(id);
+      if (keeps_causes && *source != kNoOne && done[*source] != steps.steps(*source).size()) {
+        return name(id) + " comes before what it read";
+      }
+      if (!keeps_causes || (is_judged && writer != *source)) {
+        return name(id) + " cannot have read that there";
+      }
+    }
+  }
+  return std::nullopt;
+}
+
+// An order that keeps process order and has every read behind its source. An operation knows all
+// that its causes know.
+class CausalOrderOfAll {
  public:
-  // `reader`: the process whose reads must observe the latest write; nullopt for all processes, and
-  // then a cas is one step. `keeps_causes`: every read follows its source, which must be known
-  // then. Otherwise the order shows the source.
-  PlayedRegisters(const PlainSteps& steps, std::optional<std::size_t> reader, bool keeps_causes)
-      : steps_(steps), reader_(reader), keeps_causes_(keeps_causes), done_(steps.size()) {}
+  // With `converges`, a read observed the last write in this order that it knows of. Otherwise it
+  // knows of no write that itself knew of the one that was read.
+  CausalOrderOfAll(const PlainSteps& steps, bool converges)
+      : steps_(steps),
+        converges_(converges),
+        place_(steps.size()),
+        of_write_(steps.size()),
+        of_process_(steps.history().process_count(), Known(steps.history().process_count())),
+        writes_(steps.history().key_count()) {}
 
   Problem verify(const std::vector<OperationId>& order) {
-    std::vector<Turns> turns;
-    for (OperationId id = 0; id < steps_.size(); ++id) {
-      const std::size_t count = steps_.steps(id).size();
-      turns.push_back(
-          {reader_ ? count : std::min<std::size_t>(count, 1), steps_.operation(id).is_ok()});
+    std::vector<Turns> turns = steps_.turns(1);
+    for (OperationId id = 0; id < turns.size(); ++id) turns[id].must &= !steps_.steps(id).empty();
+    Problem problem = problem_with_places(steps_.history(), order, turns, {true});
+    for (std::size_t i = 0; i < order.size() && !problem; ++i) {
+      place_[order[i]] = i;
+      for (const PlainStep& step : steps_.steps(order[i])) {
+        if (!problem) problem = take(order[i], step);
+      }
     }
-    if (auto problem = problem_with_places(steps_.history(), order, turns, {true})) return problem;
-    for (const OperationId id : order) {
-      const auto steps = steps_.steps(id);
-      do {
-        if (auto problem = take(id, steps[done_[id]++])) return problem;
-      } while (!reader_ && done_[id] < steps.size());
+    return problem;
+  }
+
+ private:
+  using Known = std::vector<OperationId>;  // by process: its writes before this number are known
+
+  Problem take(OperationId id, const PlainStep& step) {
+    Known& known = of_process_[steps_.process_of(id)];
+    auto& writes = writes_[static_cast<std::size_t>(steps_.operation(id).key)];
+    if (step.writes) {
+      writes[steps_.process_of(id)].push_back(id);
+      known[steps_.process_of(id)] = id + 1;
+      of_write_[id] = known;
+      return std::nullopt;
+    }
+    const auto seen = steps_.source(id, step);
+    if (!seen) return untold(id);
+    if (*seen != kNoOne && of_write_[*seen].empty()) return name(id) + " comes before what it read";
+    for (std::size_t i = 0; *seen != kNoOne && i < known.size(); ++i) {
+      known[i] = std::max(known[i], of_write_[*seen][i]);
+    }
+    for (const auto& [process, ids] : writes) {
+      const auto beyond = std::ranges::lower_bound(ids, known[process]);
+      if (beyond != ids.begin() && hides(beyond[-1], *seen))
+        return name(id) + " missed what it knew of";
     }
     return std::nullopt;
   }
 
-  const std::vector<std::size_t>& done() const { return done_; }
-
- private:
-  Problem take(OperationId id, const PlainStep& step) {
-    if (step.writes) {
-      current_.insert_or_assign(step.key, Held{step.value, id});
-      return std::nullopt;
-    }
-    const auto at = current_.find(step.key);
-    const Held current =
-        at == current_.end() ? Held{steps_.initial_of(step.key), kNoOne} : at->second;
-    const bool is_judged = !reader_ || *reader_ == steps_.process_of(id);
-    const std::string unfit = name(id) + " cannot have read that there";
-    const std::string untold = "nobody can tell who wrote what " + name(id) + " read";
-    if (!keeps_causes_) {
-      if (!is_judged || current.value == step.value) return std::nullopt;
-      return steps_.candidates(id, step).empty() ? untold : unfit;
-    }
-    const auto source = steps_.source(id, step);
-    if (!source) return untold;
-    const bool is_early = *source != kNoOne && done_[*source] != steps_.steps(*source).size();
-    if (is_early) return name(id) + " comes before what it read";
-    if (is_judged && current.writer != *source) return unfit;
-    return std::nullopt;
+  bool hides(OperationId write, OperationId seen) const {
+    if (write == seen || seen == kNoOne) return write != seen;
+    return converges_ ? place_[write] > place_[seen]
+                      : of_write_[write][steps_.process_of(seen)] > seen;
   }
 
   const PlainSteps& steps_;
-  std::optional<std::size_t> reader_;
-  bool keeps_causes_;
-  std::vector<std::size_t> done_;  // steps, by operation
-  struct Held {
-    Value value;
-    OperationId writer = kNoOne;
-  };
-  std::map<Value, Held> current_;
+  bool converges_;
+  std::vector<std::size_t> place_;  // in the order
+  std::vector<Known> of_write_;     // by operation; empty until it has written
+  std::vector<Known> of_process_;
+  std::vector<std::map<std::size_t, std::vector<OperationId>>> writes_;  // by key and process
 };
 
 }  // namespace
 
 // One order that explains all reads proves every model. An order for each process proves the weaker
 // ones; some of these need the causal order, too.
-Problem problem_with_session_orders(const PlainSteps& steps, std::string_view model,
+Problem problem_with_session_orders(const PlainSteps& steps, PlainModel model,
                                     const Certificate& certificate) {
-  if (certificate.orders.size() == 1 && !certificate.is_by_process) {
-    return PlayedRegisters(steps, std::nullopt, false).verify(certificate.orders.front());
+  using enum PlainModel;
+  const auto& orders = certificate.orders;
+  if (orders.size() == 1 && !certificate.is_by_process) {
+    return problem_with_replay(steps, orders.front(), std::nullopt, false);
   }
-  const bool needs_one = model == "sequential-consistency" || model == "causal-convergence";
-  const bool needs_causes =
-      model == "causal-memory" || model == "causal" || model == "writes-follow-reads";
+  const bool needs_one = model == kSequential || model == kCausalConvergence;
   if (!certificate.is_by_process || needs_one) return "it proves nothing of that model";
-  if (certificate.orders.size() != steps.history().process_count()) {
+  if (orders.size() != steps.history().process_count())
     return "it is not one order for each process";
-  }
-  std::vector<std::size_t> done;
-  for (std::size_t process = 0; process < certificate.orders.size(); ++process) {
-    PlayedRegisters played(steps, process, needs_causes);
-    if (auto problem = played.verify(certificate.orders[process])) return problem;
-    if (process > 0 && played.done() != done) return "the orders differ in what happened";
-    done = played.done();
+  const bool needs_causes =
+      model == kCausalMemory || model == kCausal || model == kWritesFollowReads;
+  std::vector<bool> happened;
+  for (std::size_t process = 0; process < orders.size(); ++process) {
+    if (auto problem = problem_with_replay(steps, orders[process], process, needs_causes))
+      return problem;
+    std::vector<bool> is_there(steps.size());
+    for (const OperationId id : orders[process]) is_there[id] = true;
+    if (process > 0 && is_there != happened) return "the orders differ in what happened";
+    happened = std::move(is_there);
   }
   return std::nullopt;
+}
+
+Problem problem_with_causal_order(const PlainSteps& steps, PlainModel model,
+                                  const Certificate& certificate) {
+  const bool converges = model == PlainModel::kCausalConvergence;
+  if (!converges && model != PlainModel::kCausal) return "it proves nothing of that model";
+  if (certificate.orders.size() != 1) return "it is not one order";
+  return CausalOrderOfAll(steps, converges).verify(certificate.orders.front());
 }
 
 }  // namespace ordeal::checkers

@@ -10,7 +10,6 @@
 namespace ordeal::checkers {
 namespace {
 
-constexpr std::size_t kMembersMax = 64;
 constexpr std::size_t kCasesMax = 4096;
 constexpr OperationId kMissing = kNoOne - 1;  // nobody wrote what it read: it did not happen
 
@@ -19,7 +18,7 @@ constexpr OperationId kMissing = kNoOne - 1;  // nobody wrote what it read: it d
 // observed it. So an order of the whole, restricted to the part, is one of these cases.
 class PartInCases {
  public:
-  PartInCases(const PlainSteps& whole, std::string_view model, const std::vector<OperationId>& part)
+  PartInCases(const PlainSteps& whole, PlainModel model, const std::vector<OperationId>& part)
       : whole_(whole), model_(model), part_(part) {}
 
   Verification verify() {
@@ -88,42 +87,48 @@ class PartInCases {
   }
 
   const PlainSteps& whole_;
-  std::string_view model_;
+  PlainModel model_;
   const std::vector<OperationId>& part_;
   std::vector<std::pair<OperationId, std::vector<OperationId>>> choices_;  // by read: its sources
   std::map<OperationId, OperationId> sources_;                             // the chosen ones
   std::size_t cases_ = 0;
 };
 
-Verification verify_part(const PlainSteps& steps, std::string_view model,
-                         const std::vector<OperationId>& part) {
-  if (auto problem = problem_with_members(steps.history(), part)) return refused(*problem);
-  if (part.size() > kMembersMax) return not_tried("the part is too large to try all its orders");
-  return PartInCases(steps, model, part).verify();
-}
-
 }  // namespace
 
-bool is_about_sessions(std::string_view checker) {
-  constexpr std::string_view kOrdered[] = {"sequential-consistency", "causal-convergence",
-                                           "causal-memory", "causal", "pram"};
-  return is_guarantee(checker) || std::ranges::find(kOrdered, checker) != std::end(kOrdered);
+std::optional<PlainModel> plain_model(std::string_view checker) {
+  constexpr std::string_view kNames[] = {"read-your-writes",
+                                         "monotonic-reads",
+                                         "monotonic-writes",
+                                         "writes-follow-reads",
+                                         "causal",
+                                         "causal-convergence",
+                                         "causal-memory",
+                                         "pram",
+                                         "sequential-consistency"};
+  const auto at = std::ranges::find(kNames, checker);
+  if (at == std::end(kNames)) return std::nullopt;
+  return static_cast<PlainModel>(at - kNames);
 }
 
 Verification verify_sessions(const History& history, const Claim& claim,
                              const Certificate& certificate) {
   PlainSteps steps(history, claim.switches, PlainSteps::Kind::kRegisters);
   if (!steps.are_known()) return refused("not all operations are of registers");
-  const std::string_view model = claim.checker;
-  if (!is_about_sessions(model) || claim.verdict == Verdict::kUnknown) {
-    return refused("it proves nothing");
+  const auto model = plain_model(claim.checker);
+  if (!model || claim.verdict == Verdict::kUnknown) return refused("it proves nothing");
+  if (claim.verdict == Verdict::kInvalid) {
+    const std::vector<OperationId>& part = certificate.part;
+    if (auto problem = problem_with_members(history, part)) return refused(*problem);
+    if (part.size() > kSessionPartMax)
+      return not_tried("the part is too large to try all its orders");
+    return PartInCases(steps, *model, part).verify();
   }
-  if (claim.verdict == Verdict::kInvalid) return verify_part(steps, model, certificate.part);
   steps.suppose(certificate.sources);
-  return verified_unless(certificate.is_by_definition ? problem_with_guarantee(steps, model)
-                         : certificate.is_causal_order
-                             ? problem_with_causal_order(steps, model, certificate)
-                             : problem_with_session_orders(steps, model, certificate));
+  if (certificate.is_by_definition) return verified_unless(problem_with_guarantee(steps, *model));
+  return verified_unless(certificate.is_causal_order
+                             ? problem_with_causal_order(steps, *model, certificate)
+                             : problem_with_session_orders(steps, *model, certificate));
 }
 
 }  // namespace ordeal::checkers

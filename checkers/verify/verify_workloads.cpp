@@ -1,5 +1,6 @@
 #include "checkers/verify/plain_order.hpp"
 #include "checkers/verify/plain_workloads.hpp"
+#include "checkers/verify/verify_sessions.hpp"
 
 namespace ordeal::checkers {
 namespace {
@@ -43,7 +44,11 @@ Judgement judgement_of(const PlainWorkload& workload, const History& history, co
 
 }  // namespace
 
-bool is_plain_workload(std::string_view checker) { return plain_workload(checker) != nullptr; }
+Verification verify_proof(const History& history, const Claim& claim, const Certificate& proof) {
+  if (plain_workload(claim.checker) != nullptr) return verify_workload(history, claim, proof);
+  if (plain_model(claim.checker)) return verify_sessions(history, claim, proof);
+  return verify_isolation(history, claim, proof);
+}
 
 Verification verify_workload(const History& history, const Claim& claim,
                              const Certificate& certificate) {

@@ -1,136 +1,75 @@
 // Atomic commit: the votes and decisions of each transaction (the key).
 
-#include <algorithm>
 #include <optional>
-#include <vector>
 
-#include "checkers/anomaly_log.hpp"
-#include "checkers/codes.hpp"
-#include "checkers/evidence.hpp"
-#include "checkers/history/describe.hpp"
-#include "checkers/workloads/workloads.hpp"
+#include "checkers/workloads/workload_check.hpp"
 
 namespace ordeal::checkers {
 namespace {
 
-class AtomicCommitCheck {
- public:
-  explicit AtomicCommitCheck(const History& history) : history_(history) {
-    report_.checker = "atomic-commit";
-  }
+bool is_vote_or_decision(const History& history, const Operation& operation) {
+  const auto says = [&](Value value, std::string_view word, std::string_view other) {
+    return is_the_word(history, value, word) || is_the_word(history, value, other);
+  };
+  if (has_function(history, operation, "vote")) return says(operation.input, "yes", "no");
+  return has_function(history, operation, "decide") &&
+         (!operation.is_ok() || says(operation.output, "commit", "abort"));
+}
 
-  Report run() {
-    if (!is_about_decisions()) return report_;
-    for (const auto& ids : history_.by_key()) check_transaction(ids);
-    count_evidence(history_, report_);
-    log_.report_to(report_, decisions_ == 0 ? "nobody decided anything" : "");
-    return report_;
+// Returns whether anybody decided.
+bool judge_decisions(const History& history, const std::vector<OperationId>& ids,
+                     WorkloadCheck& check) {
+  const auto end_of = [&](OperationId id) { return history.operation(id).complete_event; };
+  std::optional<OperationId> commit;  // the one that was over first
+  std::optional<OperationId> abort;
+  for (const OperationId id : ids) {
+    const Operation& decision = history.operation(id);
+    if (!has_function(history, decision, "decide") || !decision.is_ok()) continue;
+    auto& same = is_the_word(history, decision.output, "commit") ? commit : abort;
+    if (!same || end_of(id) < end_of(*same)) same = id;
   }
-
- private:
-  bool is(const Operation& operation, std::string_view name) const {
-    return history_.function_name(operation.function) == name;
+  if (!commit) return abort.has_value();
+  const std::string committed = check.text(*commit) + " came to commit";
+  if (abort) {
+    check.found(kSplitDecision, {*abort, *commit},
+                {committed + '.', check.text(*abort) + " came to abort.",
+                 history.operation(*commit).process == history.operation(*abort).process
+                     ? "It is the same process: a decision is for ever."
+                     : "All who decide decide the same."});
   }
-  bool says(Value value, std::string_view word) const {
-    return value.is_string() && history_.values().text_of(value) == word;
-  }
-
-  bool is_about_decisions() {
-    for (OperationId id = 0; id < history_.operations().size(); ++id) {
-      const Operation& operation = history_.operation(id);
-      const bool votes =
-          is(operation, "vote") && (says(operation.input, "yes") || says(operation.input, "no"));
-      const bool decides =
-          is(operation, "decide") && (!operation.is_ok() || says(operation.output, "commit") ||
-                                      says(operation.output, "abort"));
-      if (votes || decides) continue;
-      refuse(report_,
-             "atomic commit has \"vote\" yes or no, and \"decide\", which returns commit "
-             "or abort, and no " +
-                 operation_text(history_, operation) + " (operation " + std::to_string(id) + ')');
-      return false;
-    }
-    return true;
-  }
-
-  void check_transaction(const std::vector<OperationId>& ids) {
-    KeyReport key;
-    key.key = history_.key_text(history_.operation(ids.front()).key);
-    key.method = "decisions";
-    key.operations = ids.size();
-    broken_ = false;
-    std::optional<OperationId> commit;  // the one that was over first
-    std::optional<OperationId> abort;
-    for (const OperationId id : ids) {
-      const Operation& operation = history_.operation(id);
-      key.in_doubt += operation.is_info();
-      if (!is(operation, "decide") || !operation.is_ok()) continue;
-      ++decisions_;
-      auto& same = says(operation.output, "commit") ? commit : abort;
-      const bool is_first =
-          !same || operation.complete_event < history_.operation(*same).complete_event;
-      if (is_first) same = id;
-    }
-    if (commit && abort) report_split(*commit, *abort);
-    if (commit) {
-      for (const OperationId id : ids) judge_vote(id, *commit);
-    }
-    key.verdict = broken_ ? Verdict::kInvalid : Verdict::kValid;
-    report_.keys.push_back(std::move(key));
-  }
-
-  void report_split(OperationId commit, OperationId abort) {
-    const bool same_process =
-        history_.operation(commit).process == history_.operation(abort).process;
-    found(kSplitDecision, {abort, commit},
-          {text(commit) + " came to commit.", text(abort) + " came to abort.",
-           same_process ? "It is the same process: a decision is for ever."
-                        : "All who decide decide the same."});
-  }
-
-  void judge_vote(OperationId id, OperationId commit) {
-    const Operation& vote = history_.operation(id);
-    if (!is(vote, "vote") || vote.is_fail()) return;
-    if (says(vote.input, "no")) {
-      found(kCommitDespiteNo, {commit, id},
-            {text(id) + ".", text(commit) + " came to commit all the same."});
-    } else if (history_.has_real_time() &&
-               vote.invoke_event > history_.operation(commit).complete_event) {
-      found(kCommitBeforeVote, {commit, id},
-            {text(commit) + " came to commit.", text(id) + " began only after that."});
+  for (const OperationId id : ids) {
+    const Operation& vote = history.operation(id);
+    if (!has_function(history, vote, "vote") || vote.is_fail()) continue;
+    if (is_the_word(history, vote.input, "no")) {
+      check.found(kCommitDespiteNo, {*commit, id},
+                  {check.text(id) + '.', committed + " all the same."});
+    } else if (history.has_real_time() && vote.invoke_event > end_of(*commit)) {
+      check.found(kCommitBeforeVote, {*commit, id},
+                  {committed + '.', check.text(id) + " began only after that."});
     }
   }
-
-  std::string text(OperationId id) const { return subject_text(history_, history_.operation(id)); }
-
-  void found(std::string_view code, std::vector<OperationId> operations,
-             std::vector<std::string> reasons) {
-    broken_ = true;
-    log_.add(code, [&] {
-      return Occurrence{history_.key_text(history_.operation(operations.front()).key),
-                        std::move(operations), std::move(reasons)};
-    });
-  }
-
-  const History& history_;
-  AnomalyLog log_{{kSplitDecision, kCommitDespiteNo, kCommitBeforeVote}, {}};
-  bool broken_ = false;  // this transaction
-  std::uint64_t decisions_ = 0;
-  Report report_;
-};
+  return true;
+}
 
 }  // namespace
 
-Report check_atomic_commit(const History& history, const CheckOptions& /*options*/) {
-  return AtomicCommitCheck(history).run();
+Report check_atomic_commit(const History& history, const CheckOptions& options) {
+  WorkloadCheck check(
+      history, options,
+      {"atomic-commit",
+       "decisions",
+       &is_vote_or_decision,
+       "atomic commit has \"vote\" yes or no, and \"decide\", which returns commit or abort",
+       {kSplitDecision, kCommitDespiteNo, kCommitBeforeVote}});
+  bool is_decided = false;
+  check.judge_keys([&](const auto& ids) { is_decided |= judge_decisions(history, ids, check); });
+  return check.finish(is_decided ? "" : "nobody decided anything");
 }
 
 bool fits_atomic_commit(const History& history) {
-  return !history.operations().empty() &&
-         std::ranges::all_of(history.operations(), [&](const Operation& operation) {
-           const std::string_view name = history.function_name(operation.function);
-           return name == "vote" || name == "decide";
-         });
+  return has_only(history, [](const History& all, const Operation& operation) {
+    return has_function(all, operation, "vote") || has_function(all, operation, "decide");
+  });
 }
 
 }  // namespace ordeal::checkers

@@ -1,210 +1,134 @@
-#include <algorithm>
+// A bank: every read of all accounts adds up to the same total.
+
 #include <map>
 #include <optional>
-#include <vector>
+#include <set>
 
-#include "checkers/anomaly_log.hpp"
-#include "checkers/codes.hpp"
-#include "checkers/evidence.hpp"
-#include "checkers/history/describe.hpp"
-#include "checkers/workloads/workloads.hpp"
+#include "checkers/workloads/workload_check.hpp"
 
 namespace ordeal::checkers {
 namespace {
 
-bool is_transfer(const History& history, const Operation& operation) {
-  return history.function_name(operation.function) == "transfer";
+// Whether it is a list of [account balance], where a balance is a number or, if allowed, nil.
+bool is_balances(const History& history, Value value, bool allows_nil) {
+  return value.is_list() && std::ranges::all_of(list_items(history, value), [&](Value row) {
+           const auto pair = list_items(history, row);
+           return pair.size() == 2 && (pair[1].is_integer() || (allows_nil && pair[1].is_nil()));
+         });
 }
 
-// [[account balance] ...], at least one.
-bool is_balances(const History& history, Value value) {
-  if (!value.is_list()) return false;
-  const auto rows = history.values().elements_of(value);
-  return !rows.empty() && std::ranges::all_of(rows, [&](Value row) {
-    if (!row.is_list()) return false;
-    const auto pair = history.values().elements_of(row);
-    return pair.size() == 2 && pair[1].is_integer();
-  });
+bool is_of_bank(const History& history, const Operation& operation) {
+  if (operation.function != Function::kRead) return has_function(history, operation, "transfer");
+  return !operation.is_ok() || operation.output.is_nil() ||
+         is_balances(history, operation.output, true);
 }
 
-class BankCheck {
+class BankCheck : WorkloadCheck {
  public:
   BankCheck(const History& history, const CheckOptions& options)
-      : history_(history),
-        options_(options),
-        log_({kBankNilBalance, kBankUnexpectedAccount, kBankWrongTotal, kBankNegativeBalance}, {}) {
-    report_.checker = "bank";
-    log_.set_forbidden(kBankNegativeBalance, forbids_debts());
-  }
+      : WorkloadCheck(
+            history, options,
+            {"bank",
+             "totals",
+             &is_of_bank,
+             "a bank has transfers, and reads that return [account balance] pairs",
+             {kBankNilBalance, kBankUnexpectedAccount, kBankWrongTotal, kBankNegativeBalance}}) {}
 
   Report run() {
-    if (!is_about_a_bank()) return report_;
-    settle_total();
-    settle_accounts();
-    for (OperationId id = 0; id < history_.operations().size(); ++id) {
-      if (is_told(id)) judge(id);
+    for (const OperationId id : ids()) {
+      const Operation& one = operation(id);
+      if (one.function == Function::kRead) {
+        if (one.is_ok() && one.output.is_list()) reads_.push_back({id, total_of(one.output)});
+        continue;
+      }
+      const auto parts = items(one.input);
+      for (std::size_t i = 0; i < parts.size() && i < 2; ++i) accounts_.insert(parts[i]);
     }
-    count_evidence(history_, report_);
-    report_.evidence.emplace_back("reads with balances", told_);
-    log_.report_to(report_, told_ == 0 ? "no read returned balances" : "");
-    report_.keys.push_back(whole_of(history_, report_, "totals"));
-    return report_;
+    settle_total();
+    const bool allows_debts = options_.semantics.negative_balance == NegativeBalance::kAllowed;
+    allow(kBankNegativeBalance, allows_debts);
+    report_.switches = {
+        {"total", std::to_string(total_) + (options_.total ? "" : " (of most reads)")},
+        {"negative-balance", allows_debts ? "allowed" : "forbidden"}};
+    for (const Read& read : reads_) judge(read);
+    report_.evidence = {{"reads with balances", reads_.size()}};
+    return finish(reads_.empty() ? "no read returned balances" : "");
   }
 
  private:
-  bool is_about_a_bank() {
-    for (OperationId id = 0; id < history_.operations().size(); ++id) {
-      const Operation& operation = history_.operation(id);
-      if (is_transfer(history_, operation)) continue;
-      if (operation.function != Function::kRead) {
-        refuse(report_, "a bank has transfers and reads, and no \"" +
-                            std::string(history_.function_name(operation.function)) +
-                            "\" (operation " + std::to_string(id) + ')');
-        return false;
-      }
-      if (!operation.is_ok() || operation.output.is_nil() || is_told(id)) continue;
-      refuse(report_, "a read of a bank returns [account balance] pairs, not " +
-                          history_.value_text(operation.output) + " (operation " +
-                          std::to_string(id) + ')');
-      return false;
-    }
-    return true;
-  }
-
-  bool forbids_debts() const {
-    return options_.semantics.negative_balance == NegativeBalance::kForbidden;
-  }
-
-  std::span<const Value> elements(Value list) const { return history_.values().elements_of(list); }
-
-  // Whether it is an ok read that returned pairs of an account and a balance, a number or nil.
-  bool is_told(OperationId id) const {
-    const Operation& operation = history_.operation(id);
-    if (operation.function != Function::kRead || !operation.is_ok()) return false;
-    if (!operation.output.is_list()) return false;
-    const auto pairs = elements(operation.output);
-    return std::ranges::all_of(pairs, [&](Value pair) {
-      if (!pair.is_list() || elements(pair).size() != 2) return false;
-      const Value balance = elements(pair)[1];
-      return balance.is_integer() || balance.is_nil();
-    });
-  }
+  struct Read {
+    OperationId id;
+    std::optional<std::int64_t> total;
+  };
 
   // Wraps around beyond 64 bits; nothing if a balance is missing.
   std::optional<std::int64_t> total_of(Value balances) const {
     std::uint64_t total = 0;
-    for (const Value pair : elements(balances)) {
-      if (elements(pair)[1].is_nil()) return std::nullopt;
-      total += static_cast<std::uint64_t>(elements(pair)[1].as_integer());
+    for (const Value pair : items(balances)) {
+      if (items(pair)[1].is_nil()) return std::nullopt;
+      total += static_cast<std::uint64_t>(items(pair)[1].as_integer());
     }
     return static_cast<std::int64_t>(total);
   }
 
-  // The total is the one that was set, or else that of most reads; of equals, the earliest.
+  // The total is the one that was set, or else that of most reads; of equals, the earliest. The
+  // accounts are those of the first read that adds up, and those that transfers name.
   void settle_total() {
-    std::map<std::int64_t, std::uint64_t> reads_of;
-    for (OperationId id = 0; id < history_.operations().size(); ++id) {
-      if (!is_told(id)) continue;
-      ++told_;
-      if (const auto total = total_of(history_.operation(id).output)) ++reads_of[*total];
+    std::map<std::optional<std::int64_t>, std::uint64_t> votes;
+    for (const Read& read : reads_) votes[read.total] += read.total.has_value();
+    std::optional<std::int64_t> most;
+    for (const Read& read : reads_) {
+      if (votes[read.total] > votes[most]) most = read.total;
     }
-    std::uint64_t most = 0;
-    for (OperationId id = 0; id < history_.operations().size(); ++id) {
-      const auto total = is_told(id) ? total_of(history_.operation(id).output) : std::nullopt;
-      if (!total || reads_of[*total] <= most) continue;
-      if (!options_.total) {
-        most = reads_of[*total];
-        total_ = *total;
-        model_read_ = id;
-      } else if (*total == *options_.total) {
-        most = reads_of[*total];
-        model_read_ = id;
-      }
+    total_ = options_.total.value_or(most.value_or(0));
+    for (const Read& read : reads_) {
+      if (read.total == total_) right_reads_.push_back(read.id);
     }
-    if (options_.total) total_ = *options_.total;
-    settle_second_model();
-    report_.switches = {
-        {"total", std::to_string(total_) + (options_.total ? "" : " (of most reads)")},
-        {"negative-balance", forbids_debts() ? "forbidden" : "allowed"}};
-  }
-
-  void settle_second_model() {
-    for (OperationId id = 0; model_read_ && id < history_.operations().size(); ++id) {
-      if (id == *model_read_ || !is_told(id)) continue;
-      if (total_of(history_.operation(id).output) != total_) continue;
-      second_model_read_ = id;
-      return;
+    if (right_reads_.empty()) return;
+    for (const Value pair : items(operation(right_reads_[0]).output)) {
+      accounts_.insert(items(pair)[0]);
     }
   }
 
-  // The accounts of the first read that adds up, and those that transfers name.
-  void settle_accounts() {
-    if (!model_read_) return;
-    for (const Value pair : elements(history_.operation(*model_read_).output)) {
-      accounts_.push_back(elements(pair)[0]);
-    }
-    for (const Operation& operation : history_.operations()) {
-      if (!is_transfer(history_, operation) || !operation.input.is_list()) continue;
-      const auto parts = elements(operation.input);
-      for (std::size_t i = 0; i < std::min<std::size_t>(parts.size(), 2); ++i) {
-        accounts_.push_back(parts[i]);
-      }
-    }
-    std::sort(accounts_.begin(), accounts_.end());
-    accounts_.erase(std::unique(accounts_.begin(), accounts_.end()), accounts_.end());
-  }
-
-  void judge(OperationId id) {
-    const Value balances = history_.operation(id).output;
-    for (const Value pair : elements(balances)) {
-      const Value account = elements(pair)[0];
-      const Value balance = elements(pair)[1];
-      const std::string name = history_.values().plain(account);
+  void judge(const Read& read) {
+    const OperationId id = read.id;
+    for (const Value pair : items(operation(id).output)) {
+      const Value balance = items(pair)[1];
+      const auto name = [&] { return history_.values().plain(items(pair)[0]); };
       if (balance.is_nil()) {
-        found(kBankNilBalance, id, {"it shows no balance for account " + name + '.'});
+        report(kBankNilBalance, {id}, "It shows no balance for account " + name() + '.');
       } else if (balance.as_integer() < 0) {
-        found(kBankNegativeBalance, id,
-              {"it shows " + history_.value_text(balance) + " in account " + name + '.'});
+        report(kBankNegativeBalance, {id},
+               "It shows " + history_.value_text(balance) + " in account " + name() + '.');
       }
-      if (model_read_ && !std::binary_search(accounts_.begin(), accounts_.end(), account)) {
-        found(kBankUnexpectedAccount, id,
-              {"it shows an account " + name +
-               ", which is neither in the first read that adds up nor in any transfer."});
-      }
+      if (right_reads_.empty() || accounts_.contains(items(pair)[0])) continue;
+      report(kBankUnexpectedAccount, beside_right_read(id),
+             "It shows an account " + name() +
+                 ", which is neither in the first read that adds up nor in any transfer.");
     }
-    const auto total = total_of(balances);
-    if (!total || *total == total_) return;
-    std::vector<std::string> reasons = {"its balances add up to " + std::to_string(*total) + '.'};
-    reasons.push_back("All accounts together hold " + std::to_string(total_) +
-                      (options_.total ? "." : ": so said most reads, first the other one here."));
-    found(kBankWrongTotal, id, std::move(reasons));
+    if (!read.total || *read.total == total_) return;
+    found(kBankWrongTotal, options_.total ? Ids{id} : beside_right_read(id),
+          {opening(id) + " is wrong. Its balances add up to " + std::to_string(*read.total) + '.',
+           "All accounts together hold " + std::to_string(total_) +
+               (options_.total ? "." : ": so said most reads, first the other one here.")});
   }
 
-  void found(std::string_view code, OperationId id, std::vector<std::string> reasons) {
-    log_.add(code, [&] {
-      const std::string subject = subject_text(history_, history_.operation(id));
-      reasons.front() = sentence(subject + " is wrong") + " It" + reasons.front().substr(2);
-      Occurrence shown{"", {id}, std::move(reasons)};
-      const bool needs_model =
-          code == kBankUnexpectedAccount || (code == kBankWrongTotal && !options_.total);
-      if (needs_model) shown.operations.push_back(*model_read_);
-      // If only these two were shown, the earlier one would decide the total.
-      if (needs_model && !options_.total && id < *model_read_) {
-        shown.operations.push_back(*second_model_read_);
-      }
-      return shown;
-    });
+  void report(std::string_view code, Ids shown, const std::string& why) {
+    found(code, shown, {opening(shown.front()) + " is wrong. " + why});
   }
 
-  const History& history_;
-  const CheckOptions& options_;
-  AnomalyLog log_;
-  std::uint64_t told_ = 0;
+  // If only two reads were shown, the earlier one would decide the total.
+  Ids beside_right_read(OperationId id) const {
+    Ids shown = {id, right_reads_[0]};
+    const bool is_outvoted = !options_.total && id < right_reads_[0] && right_reads_.size() > 1;
+    if (is_outvoted) shown.push_back(right_reads_[1]);
+    return shown;
+  }
+
+  std::vector<Read> reads_;  // that returned balances
+  Ids right_reads_;          // that add up
   std::int64_t total_ = 0;
-  std::optional<OperationId> model_read_;  // the earliest that adds up
-  std::optional<OperationId> second_model_read_;
-  std::vector<Value> accounts_;  // ascending
-  Report report_;
+  std::set<Value> accounts_;
 };
 
 }  // namespace
@@ -219,10 +143,12 @@ bool fits_bank(const History& history) {
   bool tells_else = false;
   for (const Operation& operation : history.operations()) {
     if (operation.function != Function::kRead) {
-      if (!is_transfer(history, operation)) return false;
+      if (!has_function(history, operation, "transfer")) return false;
       transfers = true;
     } else if (operation.is_ok()) {
-      (is_balances(history, operation.output) ? tells_balances : tells_else) = true;
+      const bool has_some = !list_items(history, operation.output).empty();
+      (has_some && is_balances(history, operation.output, false) ? tells_balances : tells_else) =
+          true;
     }
   }
   return transfers || (tells_balances && !tells_else);

@@ -2,16 +2,10 @@
 
 #include "checkers/models/counter.hpp"
 
-#include <algorithm>
 #include <limits>
 #include <set>
-#include <vector>
 
-#include "checkers/anomaly_log.hpp"
-#include "checkers/codes.hpp"
-#include "checkers/evidence.hpp"
-#include "checkers/history/describe.hpp"
-#include "checkers/workloads/workloads.hpp"
+#include "checkers/workloads/workload_check.hpp"
 
 namespace ordeal::checkers {
 namespace {
@@ -29,65 +23,37 @@ struct Bounds {
   std::int64_t upper = 0;
 };
 
-struct CounterMoment {
-  EventNumber event = 0;
-  OperationId id = 0;
-  bool is_invocation = false;
-};
-
-constexpr std::string_view kNoStaleReads = "no-stale-reads";
 constexpr std::string_view kEventual = "eventual";
 constexpr OperationId kNoOperation = std::numeric_limits<OperationId>::max();
 
-bool is_of_counter(const Operation& operation) {
+bool is_of_counter(const History& /*history*/, const Operation& operation) {
   return operation.function == Function::kRead || Counter::adds(operation);
 }
 
-class CounterCheck {
+class CounterCheck : WorkloadCheck {
  public:
   CounterCheck(const History& history, const CheckOptions& options)
-      : history_(history), options_(options), certain_at_(history.operations().size()) {
-    report_.checker = "counter";
-    report_.model = options.model;
-    const bool has_final = std::ranges::any_of(history.operations(), &Operation::is_final);
-    if (options.model.empty() && has_final) report_.model = kEventual;
-    report_.switches = {{"fail", options.semantics.fail == FailMeaning::kNeverHappened
-                                     ? "never-happened"
-                                     : "in-doubt"}};
-    const std::string initial = initial_text(options.semantics, history);
-    if (initial != "nil") report_.switches.insert(report_.switches.begin(), {"initial", initial});
-  }
+      : WorkloadCheck(history, options,
+                      {"counter",
+                       "bounds",
+                       &is_of_counter,
+                       "a counter has adds and reads",
+                       {kCounterTooLow, kCounterTooHigh, kCounterNotANumber, kCounterNoSum},
+                       "the bounds of a read are not known"}),
+        certain_at_(history.operations().size()) {}
 
   Report run() {
-    if (!is_about_counters()) return report_;
+    const bool has_final = std::ranges::any_of(history_.operations(), &Operation::is_final);
+    choose_model(has_final ? kEventual : "", {"no-stale-reads", kEventual});
+    const std::string initial = initial_text(options_.semantics, history_);
+    if (initial != "nil") report_.switches.emplace_back("initial", initial);
+    report_.switches.push_back(add_switches_of(options_.semantics).front());
     if (report_.model == kEventual) find_final_reads();
-    for (const auto& ids : history_.by_key()) check_key(ids);
-    count_evidence(history_, report_);
-    log_.report_to(report_);
-    return report_;
+    judge_keys([&](const Ids& ids) { follow(ids); });
+    return finish();
   }
 
  private:
-  bool is_about_counters() {
-    if (!history_.has_real_time()) {
-      refuse(report_, "the history has no real-time order, and the bounds of a read are about it");
-      return false;
-    }
-    const std::string& model = report_.model;
-    if (!model.empty() && model != kEventual && model != kNoStaleReads) {
-      refuse(report_, "no model is called \"" + model + "\"; models: no-stale-reads eventual");
-      return false;
-    }
-    for (const Operation& operation : history_.operations()) {
-      if (is_of_counter(operation)) continue;
-      refuse(report_, "a counter has no \"" +
-                          std::string(history_.function_name(operation.function)) + "\" (event " +
-                          std::to_string(operation.invoke_event) + ')');
-      return false;
-    }
-    return true;
-  }
-
   // Final reads are the marked ones or, if there are none, the last of each process, provided that
   // it began after the last add was over.
   void find_final_reads() {
@@ -114,51 +80,23 @@ class CounterCheck {
   // In the model "eventual" a read that is not final may have missed any add.
   bool may_miss_adds(OperationId id) const { return !is_final_.empty() && !is_final_[id]; }
 
-  bool may_have_happened(const Operation& operation) const {
-    return !operation.is_fail() || options_.semantics.fail == FailMeaning::kInDoubt;
-  }
-
-  void check_key(const std::vector<OperationId>& ids) {
-    KeyReport key;
-    key.key = history_.key_text(history_.operation(ids.front()).key);
-    key.method = "bounds";
-    key.operations = ids.size();
-    std::vector<CounterMoment> moments;
-    for (const OperationId id : ids) {
-      const Operation& operation = history_.operation(id);
-      key.in_doubt += operation.is_info();
-      moments.push_back({operation.invoke_event, id, true});
-      if (operation.is_ok()) moments.push_back({operation.complete_event, id, false});
-    }
-    std::sort(moments.begin(), moments.end(),
-              [](const CounterMoment& a, const CounterMoment& b) { return a.event < b.event; });
-    const std::uint64_t before = broken_;
-    follow(moments);
-    key.verdict = broken_ == before ? Verdict::kValid : Verdict::kInvalid;
-    report_.keys.push_back(std::move(key));
-  }
-
-  void follow(const std::vector<CounterMoment>& moments) {
+  void follow(const Ids& ids) {
     Sums certain;   // adds that are over
     Sums possible;  // adds that have begun and may have happened
-    for (const CounterMoment& moment : moments) {
-      const Operation& operation = history_.operation(moment.id);
-      const std::int64_t delta = Counter::delta_of(operation);
-      if (moment.is_invocation) {
-        if (may_have_happened(operation)) possible.add(delta);
-        certain_at_[moment.id] = certain;
-        continue;
+    each_event(ids, [&](OperationId id, bool begins) {
+      const Operation& one = operation(id);
+      if (begins) {
+        if (may_have_happened(one)) possible.add(Counter::delta_of(one));
+        certain_at_[id] = certain;
+        return;
       }
-      if (Counter::tells(operation)) judge(moment.id, possible);
-      certain.add(delta);
-    }
+      if (Counter::tells(one) && has_learned(one)) judge(id, possible);
+      certain.add(Counter::delta_of(one));
+    });
   }
 
   void judge(OperationId id, Sums possible) {
     const Operation& operation = history_.operation(id);
-    if (operation.output.is_nil() && options_.semantics.nil_read == NilRead::kMatchesAnything) {
-      return;
-    }
     Sums certain = may_miss_adds(id) ? Sums() : certain_at_[id];
     // What an add returns includes the add itself.
     certain.add(Counter::delta_of(operation));
@@ -167,17 +105,17 @@ class CounterCheck {
     const Bounds bounds = {static_cast<std::int64_t>(begin + certain.up + possible.down),
                            static_cast<std::int64_t>(begin + certain.down + possible.up)};
     const auto number = Counter::number_after(operation);
+    const auto report = [&](std::string_view code) {
+      found(code, [&] { return describe(code, id, bounds); });
+    };
     if (!number) {
       // Nil counts as zero before the first add.
-      if (!operation.output.is_nil() || bounds.lower > 0 || bounds.upper < 0) {
-        found(kCounterNotANumber, id, bounds);
-      }
-    } else if (*number < bounds.lower) {
-      found(kCounterTooLow, id, bounds);
-    } else if (*number > bounds.upper) {
-      found(kCounterTooHigh, id, bounds);
+      const bool is_zero = operation.output.is_nil() && bounds.lower <= 0 && bounds.upper >= 0;
+      if (!is_zero) report(kCounterNotANumber);
+    } else if (*number < bounds.lower || *number > bounds.upper) {
+      report(*number < bounds.lower ? kCounterTooLow : kCounterTooHigh);
     } else if (!is_final_.empty() && is_final_[id] && !is_sum_of_adds(id, *number)) {
-      found(kCounterNoSum, id, bounds);
+      report(kCounterNoSum);
     }
   }
 
@@ -213,20 +151,14 @@ class CounterCheck {
     }
   }
 
-  void found(std::string_view code, OperationId id, const Bounds& bounds) {
-    ++broken_;
-    log_.add(code, [&] { return describe(id, bounds); });
-  }
-
   // Shows every add that may have moved the number towards the result, and enough of those that
   // certainly moved it away.
-  Occurrence describe(OperationId id, const Bounds& bounds) const {
+  Occurrence describe(std::string_view code, OperationId id, const Bounds& bounds) const {
     const Operation& operation = history_.operation(id);
-    Occurrence shown{history_.key_text(operation.key), {id}, {}};
+    Occurrence shown{code, {id}};
     const std::int64_t seen = Counter::number_after(operation).value_or(0);
-    const bool too_low = operation.output.is_integer() && seen < bounds.lower;
-    const bool is_no_sum =
-        operation.output.is_integer() && seen >= bounds.lower && seen <= bounds.upper;
+    const bool too_low = code == kCounterTooLow;
+    const bool is_no_sum = code == kCounterNoSum;
     std::int64_t excess = too_low ? bounds.lower - seen : seen - bounds.upper;
     std::vector<OperationId> certain;
     std::uint64_t begun = 0;
@@ -247,8 +179,7 @@ class CounterCheck {
         shown.operations.push_back(other);
       }
     }
-    shown.reasons = {sentence(subject_text(history_, operation) + " returned " +
-                              history_.value_text(operation.output)),
+    shown.reasons = {opening(id) + " returned " + history_.value_text(operation.output) + '.',
                      count_text(certain.size(), "add") + " had succeeded before it began, and " +
                          std::to_string(begun) + " more may have taken effect before it ended.",
                      is_no_sum ? "No choice of these makes " + std::to_string(seen) + '.'
@@ -257,13 +188,8 @@ class CounterCheck {
     return shown;
   }
 
-  const History& history_;
-  const CheckOptions& options_;
   std::vector<Sums> certain_at_;  // by operation: the certain sums when it began
   std::vector<bool> is_final_;    // by operation; empty if no read may miss an add
-  AnomalyLog log_{{kCounterTooLow, kCounterTooHigh, kCounterNotANumber, kCounterNoSum}, {}};
-  std::uint64_t broken_ = 0;
-  Report report_;
 };
 
 }  // namespace
@@ -279,7 +205,7 @@ bool fits_counter(const History& history) {
     const bool is_add = operation.function != Function::kRead;
     const bool tells = operation.is_ok() && !operation.output.is_nil();
     const bool is_unfit = tells && (is_add || !operation.output.is_integer());
-    if (is_unfit || !is_of_counter(operation)) return false;
+    if (is_unfit || !is_of_counter(history, operation)) return false;
     adds = adds || is_add;
   }
   return adds && history.has_real_time();

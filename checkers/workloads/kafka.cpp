@@ -1,18 +1,15 @@
 // Logs with offsets, as in Jepsen's kafka workload; log_table.hpp says what its operations look
 // like. "subscribe" and "assign" move a consumer.
 
-#include <algorithm>
 #include <map>
 #include <optional>
-#include <string>
-#include <vector>
+#include <set>
 
-#include "checkers/anomaly_log.hpp"
-#include "checkers/codes.hpp"
-#include "checkers/evidence.hpp"
-#include "checkers/history/describe.hpp"
+#include "checkers/graphs/components.hpp"
+#include "checkers/graphs/order_edges.hpp"
+#include "checkers/graphs/shortest_path.hpp"
 #include "checkers/workloads/log_table.hpp"
-#include "checkers/workloads/workloads.hpp"
+#include "checkers/workloads/workload_check.hpp"
 
 namespace ordeal::checkers {
 namespace {
@@ -20,134 +17,128 @@ namespace {
 // Where a process is in each log: the message it sent or polled last.
 using Positions = std::map<Value, LogEntry>;
 
-class KafkaCheck {
+// Any operation may stand beside those of logs, such as a crash of a client.
+bool may_be_of_logs(const History& /*history*/, const Operation& /*operation*/) { return true; }
+
+class KafkaCheck : WorkloadCheck {
  public:
   KafkaCheck(const History& history, const CheckOptions& options)
-      : history_(history),
+      : WorkloadCheck(history, options,
+                      {"kafka",
+                       "offsets",
+                       &may_be_of_logs,
+                       "",
+                       {kKafkaLostWrite, kKafkaInconsistentOffset, kKafkaDuplicate, kKafkaUnsent,
+                        kKafkaFailedSend, kKafkaPollBack, kKafkaInternalPollBack, kKafkaPollSkip,
+                        kKafkaInternalPollSkip, kKafkaSendBack, kKafkaInternalSendBack,
+                        kKafkaPrecommittedRead, kKafkaCycle, kKafkaUnseen}}),
         table_(history, options.semantics.fail),
-        forbids_unseen_(options.semantics.unseen_messages == UnseenMessages::kForbidden) {
-    report_.checker = "kafka";
-  }
+        forbids_unseen_(options.semantics.unseen_messages == UnseenMessages::kForbidden) {}
 
   Report run() {
     settle_consumers();
     if (!history_.operations().empty() && !fits_kafka(history_)) {
-      refuse(report_, "logs have send and poll, and no " +
-                          operation_text(history_, history_.operation(0)) + " (operation 0)");
-      return report_;
+      refuse("logs have send and poll, and no " + operation_text(history_, operation(0)) +
+             " (operation 0)");
+    } else if (const auto misfit = table_.misfit()) {
+      refuse(operation_text(history_, operation(*misfit)) + " (operation " +
+             std::to_string(*misfit) + ") is no list of [\"send\" key value] and [\"poll\" ...]");
     }
-    if (const auto misfit = table_.misfit()) {
-      refuse(report_, operation_text(history_, history_.operation(*misfit)) + " (operation " +
-                          std::to_string(*misfit) +
-                          ") is no list of [\"send\" key value] and [\"poll\" ...]");
-      return report_;
-    }
+    if (is_refused()) return finish();
     judge_offsets();
-    judge_values();
-    judge_own();
+    judge_polled();
     judge_lost();
     judge_sequences();
     judge_cycles();
-    count_evidence(history_, report_);
-    report_.evidence.emplace_back("messages polled", table_.polls().size());
+    report_.evidence = {{"messages polled", table_.polls().size()}};
     // If every acknowledged message must be polled, this history has none, and nothing to miss.
-    log_.report_to(report_, table_.polls().empty() && !forbids_unseen_ ? "nothing was polled" : "");
-    report_.keys.push_back(whole_of(history_, report_, "offsets"));
-    return report_;
+    return finish(table_.polls().empty() && !forbids_unseen_ ? "nothing was polled" : "");
   }
 
  private:
   // Consumers that subscribe may be moved between any two polls without asking. Then only what a
   // single operation skips or repeats counts, as in Jepsen's workload.
   void settle_consumers() {
-    const bool may_be_moved =
-        std::ranges::any_of(history_.operations(), [&](const Operation& operation) {
-          return history_.function_name(operation.function) == "subscribe";
-        });
-    log_.set_forbidden(kKafkaPollBack, !may_be_moved);
-    log_.set_forbidden(kKafkaPollSkip, !may_be_moved);
-    log_.set_forbidden(kKafkaUnseen, forbids_unseen_);
+    const bool may_be_moved = std::ranges::any_of(history_.operations(), [&](const Operation& one) {
+      return has_function(history_, one, "subscribe");
+    });
+    allow(kKafkaPollBack, may_be_moved);
+    allow(kKafkaPollSkip, may_be_moved);
+    allow(kKafkaUnseen, !forbids_unseen_);
     report_.switches = {{"consumers", may_be_moved ? "subscribed" : "assigned"},
                         {"unseen-messages", forbids_unseen_ ? "forbidden" : "allowed"}};
   }
 
-  std::string at(const LogEntry& one, LogOffset offset) const {
-    return "offset " + std::to_string(offset) + " of " + history_.values().plain(one.key);
-  }
-  std::string at(const LogEntry& one) const { return at(one, one.offset.value_or(0)); }
-  std::string who(OperationId id) const {
-    return "operation " + std::to_string(id) + " by " +
-           history_.process_text(history_.operation(id).process);
+  std::string log_of(const LogEntry& one) const { return history_.values().plain(one.key); }
+  std::string message(const LogEntry& one) const { return history_.value_text(one.value); }
+  std::string at(const LogEntry& one) const {
+    return "offset " + std::to_string(one.offset.value_or(0)) + " of " + log_of(one);
   }
 
-  void found(std::string_view code, const std::vector<OperationId>& operations, Value key,
-             const std::vector<std::string>& reasons, const std::vector<ReasonStep>& steps = {}) {
-    log_.add(code, [&] {
-      // A send in doubt is shown with the poll that proves that it took effect.
-      std::vector<OperationId> shown = operations;
-      for (const OperationId id : operations) {
-        if (history_.operation(id).is_ok()) continue;
+  // A send in doubt is shown with the poll that proves that it took effect.
+  void report(Occurrence shown, Value key) {
+    found(shown.code, [&] {
+      shown.key = history_.values().plain(key);
+      for (const OperationId id : Ids(shown.operations)) {
         for (const LogEntry& send : table_.of(id).sends) {
-          const LogEntry* poll = table_.polled({send.key, send.value});
-          if (poll != nullptr) shown.push_back(poll->id);
+          const LogEntry* poll = operation(id).is_ok() ? nullptr : table_.poll_of(send);
+          if (poll != nullptr) shown.operations.push_back(poll->id);
         }
       }
-      return Occurrence{history_.values().plain(key), std::move(shown), reasons, steps};
+      return shown;
     });
   }
 
   // Each offset has one value, and each value has one offset.
   void judge_offsets() {
-    std::map<LogTable::Message, const LogEntry*> place;
-    const std::span<const LogEntry> all = table_.sightings();
-    for (std::size_t i = 0; i < all.size(); ++i) {
-      const LogEntry& one = all[i];
-      if (i > 0 && all[i - 1].key == one.key && all[i - 1].offset == one.offset &&
-          all[i - 1].value != one.value) {
-        found(kKafkaInconsistentOffset, {one.id, all[i - 1].id}, one.key,
-              {at(one) + " was " + history_.value_text(all[i - 1].value) + " to " +
-                   who(all[i - 1].id) + '.',
-               "It was " + history_.value_text(one.value) + " to " + who(one.id) + '.'});
+    const LogEntry* before = nullptr;
+    for (const LogEntry& one : table_.sightings()) {
+      if (before && before->key == one.key && before->offset == one.offset &&
+          before->value != one.value) {
+        report({kKafkaInconsistentOffset,
+                {one.id, before->id},
+                {at(one) + " was " + message(*before) + " to " + who(before->id) + '.',
+                 "It was " + message(one) + " to " + who(one.id) + '.'}},
+               one.key);
       }
-      const auto [known, is_first] = place.emplace(LogTable::Message(one.key, one.value), &one);
-      if (is_first || known->second->offset == one.offset) continue;
-      found(kKafkaDuplicate, {one.id, known->second->id}, one.key,
-            {history_.value_text(one.value) + " was at " + at(*known->second) + " to " +
-                 who(known->second->id) + '.',
-             "It was at " + at(one) + " to " + who(one.id) + '.'});
+      before = &one;
+      const LogOffset first_offset = table_.place_of(one)->first;
+      if (first_offset == one.offset) continue;
+      const LogEntry& first = *table_.sighting_of(one, first_offset);
+      report({kKafkaDuplicate,
+              {one.id, first.id},
+              {message(one) + " was at " + at(first) + " to " + who(first.id) + '.',
+               "It was at " + at(one) + " to " + who(one.id) + '.'}},
+             one.key);
     }
   }
 
-  void judge_values() {
-    std::map<LogTable::Message, bool> judged;
+  // What is polled was sent by another operation, which did not fail: until a transaction is
+  // committed nobody may poll what it sent, not even the transaction itself.
+  void judge_polled() {
+    std::set<LogTable::Message> judged;
     for (const LogEntry& one : table_.polls()) {
+      for (const LogEntry& send : table_.of(one.id).sends) {
+        if (send.key != one.key || send.value != one.value) continue;
+        report({kKafkaPrecommittedRead,
+                {one.id},
+                {who(one.id) + " sent " + message(one) + " to " + log_of(one) + '.',
+                 "It polled the same message, before it was committed."}},
+               one.key);
+      }
       const LogTable::Sender* sender = table_.sender_of(one);
-      const bool failed = sender != nullptr && sender->sending == LogTable::Sending::kFailed;
-      if ((sender != nullptr && !failed) || (failed && !history_.operation(one.id).is_ok())) {
-        continue;
-      }
-      if (!judged.emplace(LogTable::Message(one.key, one.value), true).second) continue;
-      const std::string seen =
-          who(one.id) + " polled " + history_.value_text(one.value) +
-          (one.offset ? " at " + at(one) : " of " + history_.values().plain(one.key)) + '.';
-      if (failed) {
-        found(kKafkaFailedSend, {one.id, sender->id}, one.key,
-              {seen, who(sender->id) + " sent it, and failed."});
+      const bool is_wrong = sender == nullptr || (sender->sending == LogTable::Sending::kFailed &&
+                                                  operation(one.id).is_ok());
+      if (!is_wrong || !judged.emplace(one.key, one.value).second) continue;
+      const std::string seen = who(one.id) + " polled " + message(one) +
+                               (one.offset ? " at " + at(one) : " of " + log_of(one)) + '.';
+      if (sender == nullptr) {
+        report({kKafkaUnsent, {one.id}, {seen, "Nobody ever sent it."}}, one.key);
       } else {
-        found(kKafkaUnsent, {one.id}, one.key, {seen, "Nobody ever sent it."});
-      }
-    }
-  }
-
-  // Until a transaction is committed nobody may poll what it sent, not even the transaction itself.
-  void judge_own() {
-    for (const LogEntry& poll : table_.polls()) {
-      for (const LogEntry& send : table_.of(poll.id).sends) {
-        if (send.key != poll.key || send.value != poll.value) continue;
-        found(kKafkaPrecommittedRead, {poll.id}, poll.key,
-              {who(poll.id) + " sent " + history_.value_text(poll.value) + " to " +
-                   history_.values().plain(poll.key) + '.',
-               "It polled the same message, before it was committed."});
+        report({kKafkaFailedSend,
+                {one.id, sender->id},
+                {seen, who(sender->id) + " sent it, and failed."}},
+               one.key);
       }
     }
   }
@@ -156,31 +147,32 @@ class KafkaCheck {
   void judge_lost() {
     std::map<Value, LogEntry> furthest;  // by key: the ok poll of the greatest offset
     for (const LogEntry& poll : table_.polls()) {
-      const auto place = table_.place_of(poll);
+      const auto* place = table_.place_of(poll);
       if (!place || !history_.operation(poll.id).is_ok()) continue;
       LogEntry entry = poll;
       entry.offset = place->first;
       const auto [known, is_first] = furthest.emplace(entry.key, entry);
       if (!is_first && *known->second.offset < place->first) known->second = entry;
     }
-    std::map<LogTable::Message, bool> judged;
+    std::set<LogTable::Message> judged;
     for (const LogEntry& send : table_.sends()) {
-      const LogTable::Message message(send.key, send.value);
-      if (!table_.is_committed(send.id) || table_.polled(message) != nullptr) continue;
-      if (!judged.emplace(message, true).second) continue;
-      const auto place = table_.place_of(send);
+      if (!table_.is_committed(send.id) || table_.poll_of(send) != nullptr) continue;
+      if (!judged.emplace(send.key, send.value).second) continue;
+      const auto* place = table_.place_of(send);
       const auto last = furthest.find(send.key);
       const std::string what =
-          who(send.id) + " sent " + history_.value_text(send.value) +
+          who(send.id) + " sent " + message(send) +
           (place ? " to offset " + std::to_string(place->last) : std::string()) + '.';
       if (place && last != furthest.end() && place->last < *last->second.offset) {
         const LogEntry* sighting = table_.sighting_of(send, place->last);
         const LogEntry* beyond = table_.sighting_of(last->second, *last->second.offset);
-        found(kKafkaLostWrite, {last->second.id, send.id, sighting->id, beyond->id}, send.key,
-              {what, who(last->second.id) + " polled " + at(last->second) + ", beyond it.",
-               "Nobody ever polled it."});
-      } else if (history_.operation(send.id).is_ok()) {
-        found(kKafkaUnseen, {send.id}, send.key, {what, "Nobody ever polled it."});
+        report({kKafkaLostWrite,
+                {last->second.id, send.id, sighting->id, beyond->id},
+                {what, who(last->second.id) + " polled " + at(last->second) + ", beyond it.",
+                 "Nobody ever polled it."}},
+               send.key);
+      } else if (operation(send.id).is_ok()) {
+        report({kKafkaUnseen, {send.id}, {what, "Nobody ever polled it."}}, send.key);
       }
     }
   }
@@ -211,15 +203,13 @@ class KafkaCheck {
 
   // A consumer that is moved keeps its positions in the logs that it keeps.
   void move(Positions& positions, Value keys) const {
-    std::erase_if(positions, [&](const auto& row) {
-      return !keys.is_list() || std::ranges::find(history_.values().elements_of(keys), row.first) ==
-                                    history_.values().elements_of(keys).end();
-    });
+    std::erase_if(positions,
+                  [&](const auto& row) { return std::ranges::count(items(keys), row.first) == 0; });
   }
 
   std::optional<LogOffset> offset_of(const LogEntry& entry, bool is_poll) const {
     if (entry.offset && (is_poll || table_.is_committed(entry.id))) return entry.offset;
-    const auto place = table_.place_of(entry);
+    const auto* place = table_.place_of(entry);
     return place ? std::optional(place->first) : std::nullopt;
   }
 
@@ -256,45 +246,82 @@ class KafkaCheck {
         const LogEntry* known = table_.sighting_of(*one, *one->offset);
         if (known != nullptr && !is_poll) shown.push_back(known->id);
       }
-      found(code, shown, now.key,
-            {who(then.id) + verb + at(then) + '.',
-             (within ? "After that it" : "After that " + who(now.id)) + verb + at(now) + '.'});
+      report({code,
+              shown,
+              {who(then.id) + verb + at(then) + '.',
+               (within ? "After that it" : "After that " + who(now.id)) + verb + at(now) + '.'}},
+             now.key);
     } else if (is_poll && *now.offset > *then.offset + 1) {
       const LogEntry* skipped = table_.known_between(then.key, *then.offset, *now.offset);
       if (skipped == nullptr) return;
       shown.push_back(skipped->id);
-      found(
-          within ? kKafkaInternalPollSkip : kKafkaPollSkip, shown, now.key,
-          {who(then.id) + " polled " + at(then) + '.',
-           (within ? "The next it polled was " : "The next that " + who(now.id) + " polled was ") +
-               at(now) + '.',
-           who(skipped->id) + " knows that there is " + at(*skipped) + '.'});
+      report(
+          {within ? kKafkaInternalPollSkip : kKafkaPollSkip,
+           shown,
+           {who(then.id) + " polled " + at(then) + '.',
+            (within ? "The next it polled was " : "The next that " + who(now.id) + " polled was ") +
+                at(now) + '.',
+            who(skipped->id) + " knows that there is " + at(*skipped) + '.'}},
+          now.key);
     }
   }
 
+  //   c0: poll x -> 2, send 1 to y     c1: poll y -> 1, send 2 to x
+  //   Each polled what the other one sent: a cycle.
+  //
+  // Looks for cycles of polls, process order and real-time order.
   void judge_cycles() {
-    const auto [cycle, count] = cycle_of_logs(history_, table_);
-    for (std::uint64_t i = 0; i < count; ++i) {
-      found(kKafkaCycle, cycle.operations, Value::nil(), cycle.reasons, cycle.steps);
+    std::vector<Edge> edges;
+    for (const LogEntry& poll : table_.polls()) {
+      const LogTable::Sender* sender = table_.sender_of(poll);
+      if (sender == nullptr || !sender->is_only_one || sender->id == poll.id) continue;
+      if (sender->sending == LogTable::Sending::kFailed || !operation(poll.id).is_ok()) continue;
+      edges.push_back({sender->id, Arrow(poll.id, EdgeKind::kWr)});
+    }
+    std::vector<bool> happened;
+    for (const Operation& one : history_.operations()) {
+      happened.push_back(table_.is_of_logs(one) && !one.is_fail());
+    }
+    const NodeId node_count = add_order_edges(history_, happened, edges);
+    for (const Subgraph& part : cyclic_parts(Digraph(node_count, edges))) {
+      Occurrence shown{kKafkaCycle, {}};
+      const auto count = static_cast<NodeId>(happened.size());
+      // Every cycle has a poll, as the other orders are acyclic.
+      const auto polls = edges_on_cycles(part.graph, kAllEdges, bit(EdgeKind::kWr));
+      const auto cycle = shortest_cycle(part.graph, polls, {kAllEdges, 0});
+      for (const DependencyStep& step : steps_between_operations(cycle, part.original, count)) {
+        tell(step, shown);
+      }
+      report(std::move(shown), Value::nil());
     }
   }
 
-  const History& history_;
+  void tell(const DependencyStep& step, Occurrence& shown) const {
+    std::string key;
+    std::string reason = step.kind == Dependency::kProcess
+                             ? " came before " + who(step.to) + ", in the order of its process."
+                             : " was over before " + who(step.to) + " began.";
+    for (const LogEntry& poll : table_.of(step.to).polls) {
+      const LogTable::Sender* sender = table_.sender_of(poll);
+      if (step.kind != Dependency::kWr || sender == nullptr || sender->id != step.from) continue;
+      key = log_of(poll);
+      reason = " sent " + message(poll) + " to " + key + ", and " + who(step.to) + " polled it.";
+      break;
+    }
+    shown.operations.push_back(step.from);
+    shown.steps.push_back({shown.reasons.size(), step, key});
+    shown.reasons.push_back(who(step.from) + reason);
+  }
+
   LogTable table_;
   bool forbids_unseen_;
-  AnomalyLog log_{
-      {kKafkaLostWrite, kKafkaInconsistentOffset, kKafkaDuplicate, kKafkaUnsent, kKafkaFailedSend,
-       kKafkaPollBack, kKafkaInternalPollBack, kKafkaPollSkip, kKafkaInternalPollSkip,
-       kKafkaSendBack, kKafkaInternalSendBack, kKafkaPrecommittedRead, kKafkaCycle},
-      {kKafkaUnseen}};
-  Report report_;
 };
 
 // The first word of such a list, "send" or "poll"; "" if there is none.
 std::string word_of_first(const History& history, Value parts) {
   for (int depth = 0; depth < 2; ++depth) {
-    if (!parts.is_list() || history.values().elements_of(parts).empty()) return {};
-    parts = history.values().elements_of(parts).front();
+    if (list_items(history, parts).empty()) return {};
+    parts = list_items(history, parts).front();
   }
   return parts.is_string() ? history.values().plain(parts) : std::string();
 }

@@ -3,88 +3,34 @@
 #include <algorithm>
 #include <tuple>
 
-#include "checkers/graphs/components.hpp"
-#include "checkers/graphs/order_edges.hpp"
-#include "checkers/graphs/shortest_path.hpp"
+#include "checkers/workloads/workload_check.hpp"
 
 namespace ordeal::checkers {
 namespace {
 
-// The dependencies of the operations: polls, process order and real-time order.
-Digraph graph_of(const History& history, const LogTable& table) {
-  std::vector<Edge> edges;
-  for (const LogEntry& poll : table.polls()) {
-    const LogTable::Sender* sender = table.sender_of(poll);
-    if (sender == nullptr || !sender->is_only_one || sender->id == poll.id) continue;
-    if (sender->sending == LogTable::Sending::kFailed || !history.operation(poll.id).is_ok())
-      continue;
-    edges.push_back({sender->id, Arrow(poll.id, EdgeKind::kWr)});
-  }
-  std::vector<bool> happened;
-  for (const Operation& operation : history.operations()) {
-    happened.push_back(table.is_of_logs(operation) && !operation.is_fail());
-  }
-  const NodeId node_count = add_order_edges(history, happened, edges);
-  return {node_count, edges};
-}
-
-std::string called(const History& history, OperationId id) {
-  return "operation " + std::to_string(id) + " by " +
-         history.process_text(history.operation(id).process);
-}
-
-// The poll that explains a step; null if something else does.
-const LogEntry* poll_between(const LogTable& table, const DependencyStep& step) {
-  if (step.kind != Dependency::kWr) return nullptr;
-  for (const LogEntry& poll : table.of(step.to).polls) {
-    const LogTable::Sender* sender = table.sender_of(poll);
-    if (sender != nullptr && sender->id == step.from) return &poll;
-  }
-  return nullptr;
-}
-
-void tell(const History& history, const LogTable& table, const DependencyStep& step,
-          LogCycle& cycle) {
-  const std::string from = called(history, step.from);
-  const std::string to = called(history, step.to);
-  const LogEntry* poll = poll_between(table, step);
-  const std::string key = poll == nullptr ? std::string() : history.values().plain(poll->key);
-  cycle.operations.push_back(step.from);
-  cycle.steps.push_back({cycle.reasons.size(), step, key});
-  if (poll != nullptr) {
-    cycle.reasons.push_back(from + " sent " + history.value_text(poll->value) + " to " + key +
-                            ", and " + to + " polled it.");
-  } else if (step.kind == Dependency::kProcess) {
-    cycle.reasons.push_back(from + " came before " + to + ", in the order of its process.");
-  } else {
-    cycle.reasons.push_back(from + " was over before " + to + " began.");
-  }
+template <class Known>
+const Known* known_of(const std::map<LogTable::Message, Known>& all, const LogEntry& entry) {
+  const auto known = all.find({entry.key, entry.value});
+  return known == all.end() ? nullptr : &known->second;
 }
 
 }  // namespace
 
 LogTable::LogTable(const History& history, FailMeaning fail) : history_(history) {
   for (OperationId id = 0; id < history.operations().size(); ++id) {
-    ranges_.push_back({static_cast<std::uint32_t>(sends_.size()),
-                       static_cast<std::uint32_t>(polls_.size()),
-                       static_cast<std::uint32_t>(rebalanced_.size())});
     const Operation& operation = history.operation(id);
-    if (!is_of_logs(operation)) continue;
     const bool is_known = operation.is_ok() || operation.output.is_list();
-    for (const Value part : elements(is_known ? operation.output : operation.input)) {
+    const Value parts = is_known ? operation.output : operation.input;
+    for (const Value part : elements(is_of_logs(operation) ? parts : Value::nil())) {
       if (!read_part(id, elements(part)) && operation.is_ok() && !misfit_) misfit_ = id;
     }
+    ranges_.push_back({sends_.size(), polls_.size(), rebalanced_.size()});
   }
-  ranges_.push_back({static_cast<std::uint32_t>(sends_.size()),
-                     static_cast<std::uint32_t>(polls_.size()),
-                     static_cast<std::uint32_t>(rebalanced_.size())});
   settle_senders(fail);
   settle_places();
 }
 
-std::span<const Value> LogTable::elements(Value list) const {
-  return list.is_list() ? history_.values().elements_of(list) : std::span<const Value>();
-}
+std::span<const Value> LogTable::elements(Value list) const { return list_items(history_, list); }
 
 bool LogTable::is_word(Value value, std::string_view word) const {
   if (!value.is_string()) return false;
@@ -176,19 +122,13 @@ LogOperation LogTable::of(OperationId id) const {
 }
 
 const LogTable::Sender* LogTable::sender_of(const LogEntry& entry) const {
-  const auto sender = senders_.find({entry.key, entry.value});
-  return sender == senders_.end() ? nullptr : &sender->second;
+  return known_of(senders_, entry);
 }
 
-const LogEntry* LogTable::polled(const Message& message) const {
-  const auto poll = polled_.find(message);
-  return poll == polled_.end() ? nullptr : &poll->second;
-}
+const LogEntry* LogTable::poll_of(const LogEntry& entry) const { return known_of(polled_, entry); }
 
-std::optional<LogTable::Place> LogTable::place_of(const LogEntry& entry) const {
-  const auto place = places_.find({entry.key, entry.value});
-  if (place == places_.end()) return std::nullopt;
-  return place->second;
+const LogTable::Place* LogTable::place_of(const LogEntry& entry) const {
+  return known_of(places_, entry);
 }
 
 const LogEntry* LogTable::sighting_of(const LogEntry& entry, LogOffset offset) const {
@@ -210,21 +150,6 @@ std::vector<LogEntry>::const_iterator LogTable::first_from(Value key, LogOffset 
   return std::ranges::lower_bound(sightings_, std::pair(key, offset), {}, [](const LogEntry& one) {
     return std::pair(one.key, *one.offset);
   });
-}
-
-std::pair<LogCycle, std::uint64_t> cycle_of_logs(const History& history, const LogTable& table) {
-  const auto count = static_cast<NodeId>(history.operations().size());
-  const Digraph graph = graph_of(history, table);
-  std::pair<LogCycle, std::uint64_t> found;
-  for (const Subgraph& part : cyclic_parts(graph)) {
-    if (found.second++ > 0) continue;
-    const auto polls = edges_on_cycles(part.graph, kAllEdges, bit(EdgeKind::kWr));
-    const auto cycle = shortest_cycle(part.graph, polls, {kAllEdges, 0});
-    for (const DependencyStep& step : steps_between_operations(cycle, part.original, count)) {
-      tell(history, table, step, found.first);
-    }
-  }
-  return found;
 }
 
 }  // namespace ordeal::checkers

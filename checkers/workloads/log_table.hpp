@@ -4,13 +4,10 @@
 #include <map>
 #include <optional>
 #include <span>
-#include <string>
-#include <string_view>
 #include <utility>
 #include <vector>
 
 #include "checkers/models/semantics.hpp"
-#include "checkers/verdict.hpp"
 
 namespace ordeal::checkers {
 
@@ -65,9 +62,9 @@ class LogTable {
   // is none.
   const Sender* sender_of(const LogEntry& entry) const;
   // The first ok poll of the message, or null.
-  const LogEntry* polled(const Message& message) const;
-  // The first and the last offset at which the message is known to be.
-  std::optional<Place> place_of(const LogEntry& entry) const;
+  const LogEntry* poll_of(const LogEntry& entry) const;
+  // The first and the last offset at which the message is known to be, or null.
+  const Place* place_of(const LogEntry& entry) const;
   // All messages with a known offset, by key and offset, those of one offset as in the history.
   std::span<const LogEntry> sightings() const { return sightings_; }
   // The entry that shows this message at that offset, or null.
@@ -77,7 +74,7 @@ class LogTable {
 
  private:
   struct Range {
-    std::uint32_t sends = 0, polls = 0, rebalanced = 0;  // first indices
+    std::size_t sends, polls, rebalanced;  // first indices
   };
 
   std::span<const Value> elements(Value list) const;
@@ -93,25 +90,11 @@ class LogTable {
   std::optional<OperationId> misfit_;
   std::vector<LogEntry> sends_, polls_, sightings_;
   std::vector<Value> rebalanced_;
-  std::vector<Range> ranges_;  // by operation, and one more
+  std::vector<Range> ranges_ = {{0, 0, 0}};  // by operation, and one more
   std::vector<bool> is_committed_;
   std::map<Message, Sender> senders_;
   std::map<Message, LogEntry> polled_;
   std::map<Message, Place> places_;
 };
-
-// A cycle of operations, each of which depends on the one before.
-struct LogCycle {
-  std::vector<OperationId> operations;
-  std::vector<std::string> reasons;
-  std::vector<ReasonStep> steps;  // each with its reason
-};
-
-//   c0: poll x -> 2, send 1 to y     c1: poll y -> 1, send 2 to x
-//   Each polled what the other one sent: a cycle.
-//
-// Looks for cycles of polls, process order and real-time order. Returns the first one, and how many
-// separate ones there are.
-std::pair<LogCycle, std::uint64_t> cycle_of_logs(const History& history, const LogTable& table);
 
 }  // namespace ordeal::checkers

@@ -1,51 +1,64 @@
-#include <algorithm>
+// Unique ids and write skew: in both, no two operations may succeed with the same thing.
 
-#include "checkers/anomaly_log.hpp"
-#include "checkers/codes.hpp"
-#include "checkers/evidence.hpp"
-#include "checkers/history/describe.hpp"
-#include "checkers/workloads/workloads.hpp"
+#include <map>
+
+#include "checkers/workloads/workload_check.hpp"
 
 namespace ordeal::checkers {
+namespace {
 
-Report check_unique_ids(const History& history, const CheckOptions& /*options*/) {
-  Report report;
-  report.checker = "unique-ids";
-  if (!history.operations().empty() && !fits_unique_ids(history)) {
-    refuse(report, "unique ids are about operations called \"generate\" and nothing else");
-    return report;
-  }
-  AnomalyLog log({kDuplicateId}, {});
-  ValueIndex ids;
-  std::vector<OperationId> first;  // the first operation that returned it
-  for (OperationId id = 0; id < history.operations().size(); ++id) {
+bool is_generate(const History& history, const Operation& operation) {
+  return has_function(history, operation, "generate");
+}
+
+bool is_insert(const History& history, const Operation& operation) {
+  return has_function(history, operation, "insert");
+}
+
+}  // namespace
+
+Report check_unique_ids(const History& history, const CheckOptions& options) {
+  WorkloadCheck check(
+      history, options,
+      {"unique-ids", "ids", &is_generate, "this workload has \"generate\"", {kDuplicateId}});
+  ValueIndex given;
+  std::vector<OperationId> first;  // by id: the first operation that returned it
+  for (const OperationId id : check.ids()) {
     const Operation& operation = history.operation(id);
     if (!operation.is_ok() || operation.output.is_nil()) continue;
-    const std::uint32_t at = ids.id_of(operation.output);
-    if (at == first.size()) {
-      first.push_back(id);
-      continue;
-    }
-    log.add(kDuplicateId, [&] {
-      const std::string value = history.value_text(operation.output);
-      return Occurrence{
-          "",
-          {id, first[at]},
-          {subject_text(history, history.operation(first[at])) + " got " + value + '.',
-           subject_text(history, operation) + " got " + value + " too."}};
-    });
+    const std::uint32_t at = given.id_of(operation.output);
+    if (at == first.size()) first.push_back(id);
+    if (first[at] == id) continue;
+    const std::string got = " got " + history.value_text(operation.output);
+    check.found(kDuplicateId, {id, first[at]},
+                {check.text(first[at]) + got + '.', check.text(id) + got + " too."});
   }
-  count_evidence(history, report);
-  log.report_to(report, first.empty() ? "no id was generated" : "");
-  report.keys.push_back(whole_of(history, report, "ids"));
-  return report;
+  return check.finish(first.empty() ? "no id was generated" : "");
 }
 
-bool fits_unique_ids(const History& history) {
-  return !history.operations().empty() &&
-         std::ranges::all_of(history.operations(), [&](const Operation& operation) {
-           return history.function_name(operation.function) == "generate";
-         });
+Report check_write_skew(const History& history, const CheckOptions& options) {
+  WorkloadCheck check(
+      history, options,
+      {"write-skew", "pairs", &is_insert, "this workload has \"insert\"", {kWriteSkew}});
+  std::map<std::pair<KeyId, Value>, OperationId> inserted;
+  for (const OperationId id : check.ids()) {
+    const Operation& insert = history.operation(id);
+    if (!insert.is_ok()) continue;
+    // [k [a b]] names the pair k; or the operation has it as its key.
+    const auto parts = check.items(insert.input);
+    const Value pair = parts.size() == 2 && parts[1].is_list() ? parts[0] : Value::nil();
+    const OperationId other = inserted.emplace(std::pair(insert.key, pair), id).first->second;
+    if (other == id) continue;
+    check.found(
+        kWriteSkew, {id, other},
+        {check.text(other) + " succeeded.",
+         check.text(id) +
+             " succeeded too: each looked whether the other was there, and neither saw it."});
+  }
+  return check.finish(inserted.empty() ? "no insert succeeded" : "");
 }
+
+bool fits_unique_ids(const History& history) { return has_only(history, &is_generate); }
+bool fits_write_skew(const History& history) { return has_only(history, &is_insert); }
 
 }  // namespace ordeal::checkers

@@ -10,8 +10,8 @@ namespace ordeal::checkers {
 // system, and what must hold then. For example, for a bank:
 //   c0: transfer [a b 5]     c1: read -> a 10, b 15, where both had 10 before
 //   The balances add up to 25 and not to 20: a wrong total.
-// Time: linear in the history and in what its reads returned, apart from sorting. codes.cpp has a
-// code for each anomaly.
+// Time: linear in the history and in what its reads returned, apart from sorting. codes.hpp has a
+// code for each anomaly, and workload_check.hpp the frame that all these checkers share.
 
 // "transfer" [from to amount] moves money between accounts, and keeps the total: every "read" of
 // all accounts ([account balance] pairs, or a map) adds up to options.total or, if that is not set,
@@ -77,6 +77,12 @@ bool fits_write_skew(const History& history);
 // decisions agree, and before a commit everybody has voted, and nobody against it.
 Report check_atomic_commit(const History& history, const CheckOptions& options);
 bool fits_atomic_commit(const History& history);
+
+// Eventual convergence: the reads of a key that began after its last update was over agree (lists
+// as sets); if the history marks final reads, only those. Unknown if no key was read twice then, or
+// an update in doubt may have come between. For registers, sets, counters and lists.
+Report check_convergence(const History& history, const CheckOptions& options);
+bool fits_convergence(const History& history);
 
 // Logs of messages with offsets; log_table.hpp says what their operations look like.
 Report check_kafka(const History& history, const CheckOptions& options);

@@ -11,6 +11,7 @@
 
 #include "checkers/registry.hpp"
 #include "tests/checkers/certified.hpp"
+#include "tests/checkers/history_text.hpp"
 
 namespace ordeal::checkers::testing {
 namespace {
@@ -56,6 +57,34 @@ TEST_CASE("causal copies: what is planted among them is found, and told by a few
       CHECK(report.witness.size() <= 8);
       CHECK(problem_with(history, {}, report) == "");
     }
+  }
+}
+
+TEST_CASE("causal copies: the sources of reads are found where five values come again and again") {
+  CopiesPlan plan;
+  plan.operations = kMany / 40;
+  plan.processes = 5;
+  plan.keys = 2;
+  plan.values = 5;
+  for (std::uint64_t seed = 0; seed < 8; ++seed) {
+    CAPTURE(seed);
+    const History history = causal_copies(seed, plan);
+    const Report report = judged("causal-convergence", history, 20'000'000);
+    REQUIRE(report.verdict == Verdict::kValid);
+    CHECK(problem_with(history, {}, report) == "");
+  }
+}
+
+TEST_CASE("a violation of a session model or a workload comes with its part as its proof") {
+  CheckOptions options;
+  options.keep_order = true;
+  const History history = history_of("1 write 1 0 1\n1 write 2 2 3\n2 read 2 4 5\n2 read 1 6 7\n");
+  for (const char* checker : {"pram", "monotonic-reads", "sequential-consistency", "convergence"}) {
+    CAPTURE(checker);
+    const Report report = find_checker(checker)->check(history, options);
+    CHECK(report.verdict == Verdict::kInvalid);
+    REQUIRE(report.proof);
+    CHECK(report.proof->part == report.witness);
   }
 }
 

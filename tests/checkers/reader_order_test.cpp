@@ -1,8 +1,6 @@
 // One process after the other puts what it knows in an order, for pram and causal memory in large
 // histories: against the definitions on small ones, and by steps on large ones.
 
-#include "checkers/sessions/reader_order.hpp"
-
 #include <doctest/doctest.h>
 
 #include <algorithm>
@@ -11,7 +9,6 @@
 #include <vector>
 
 #include "checkers/registry.hpp"
-#include "checkers/sessions/causal.hpp"
 #include "tests/checkers/causal_copies.hpp"
 #include "tests/checkers/certified.hpp"
 #include "tests/checkers/history_text.hpp"
@@ -22,7 +19,6 @@
 namespace ordeal::checkers::testing {
 namespace {
 
-constexpr std::uint64_t kSteps = 1'000'000;
 #ifdef ORDEAL_SANITIZED
 constexpr std::size_t kMany = 10'000;
 #else
@@ -62,48 +58,26 @@ History almost_copies(std::uint64_t seed, std::size_t operations, std::uint64_t 
   return builder.finish();
 }
 
-// Whether these operations are wrong by themselves; reads of what others wrote say nothing.
-bool fails_alone(const SessionTable& table, std::vector<OperationId> ids, bool is_pram) {
-  std::ranges::sort(ids);
-  ids.erase(std::unique(ids.begin(), ids.end()), ids.end());
-  std::vector<OperationId> sources;
-  for (const OperationId id : ids) {
-    const OperationId source = table.source(id);
-    const auto at = std::ranges::lower_bound(ids, source);
-    const bool is_there = at != ids.end() && *at == source;
-    if (is_there) {
-      sources.push_back(static_cast<OperationId>(at - ids.begin()));
-    } else {
-      sources.push_back(source == kInitialSource ? kInitialSource : kUntoldSource);
-    }
-  }
-  const History part = table.history().select(ids);
-  const SessionTable of_part(part, sources, true);
-  return find_reader_violation(of_part, is_pram, kSteps).violation.has_value();
-}
-
 }  // namespace
 
 TEST_CASE("reader order: agrees with the definitions of pram and causal memory") {
   std::uint64_t invalid = 0;
   const std::uint64_t wanted = histories_wanted(30'000);
+  CheckOptions options;
+  options.shrink = false;  // what is found at first must fail alone
+  options.keep_order = true;
   for (std::uint64_t seed = 0; seed < wanted; ++seed) {
     Splitmix luck(seed);
     const History history = seed % 2 == 0 ? random_sessions(luck) : almost_copies(seed, 8, 12);
-    const SessionTable table(history, Semantics{});
-    REQUIRE(table.refusal().empty());
-    if (!table.unwritten().empty()) continue;
-    for (const bool is_pram : {false, true}) {
+    for (const char* model : {"causal-memory", "pram"}) {
       CAPTURE(seed);
-      CAPTURE(is_pram);
+      CAPTURE(model);
       CAPTURE(text_of(history));
-      const SessionOutcome found = find_reader_violation(table, is_pram, kSteps);
-      REQUIRE(!found.is_undecided);
-      const bool accepts = oracle_of_sessions(history, is_pram ? "pram" : "causal-memory");
-      REQUIRE(accepts != found.violation.has_value());
-      if (accepts) continue;
-      ++invalid;
-      CHECK(fails_alone(table, found.violation->operations, is_pram));
+      const Report report = find_checker(model)->check(history, options);
+      const bool accepts = oracle_of_sessions(history, model);
+      REQUIRE(report.verdict == (accepts ? Verdict::kValid : Verdict::kInvalid));
+      invalid += report.code.starts_with("CAU");
+      CHECK(problem_with(history, options, report) == "");
     }
   }
   CAPTURE(invalid);

@@ -1,0 +1,162 @@
+#include "checkers/sessions/forced_order.hpp"
+
+#include <algorithm>
+
+#include "checkers/codes.hpp"
+#include "checkers/graphs/components.hpp"
+#include "checkers/graphs/shortest_path.hpp"
+
+namespace ordeal::checkers {
+namespace {
+
+using Path = std::vector<PathStep>;
+
+// Consecutive steps of a process become one.
+Path merged(const Path& path) {
+  Path steps;
+  for (const PathStep& step : path) {
+    const bool goes_on =
+        step.kind == EdgeKind::kProcess && !steps.empty() && steps.back().kind == step.kind;
+    goes_on ? void(steps.back().to = step.to) : steps.push_back(step);
+  }
+  return steps;
+}
+
+Path path_between(const Digraph& graph, NodeId from, NodeId to) {
+  return merged(shortest_path(graph, from, to, {}));
+}
+
+// The shortest cycle through a few nodes; any cycle will do.
+Path short_cycle(const Digraph& graph) {
+  constexpr NodeId kTried = 32;
+  const Subgraph part = cyclic_parts(graph).front();
+  Path best;
+  for (NodeId node = 0; node < std::min(part.graph.size(), kTried); ++node) {
+    Path cycle = path_between(part.graph, node, node);
+    if (best.empty() || cycle.size() < best.size()) best = std::move(cycle);
+  }
+  for (PathStep& step : best) step = {part.original[step.from], part.original[step.to], step.kind};
+  return best;
+}
+
+// Adds a reason, the step that it describes, and the operations of that step.
+void tell(const SessionTable& table, NodeId from, NodeId to, Dependency kind, std::string reason,
+          Occurrence& told) {
+  const DependencyStep step = {table.node(from).id, table.node(to).id, kind};
+  const std::string key = table.history().key_text(KeyId{table.node(to).key});
+  told.steps.push_back({told.reasons.size(), step, kind == Dependency::kProcess ? "" : key});
+  told.reasons.push_back(std::move(reason));
+  told.operations.insert(told.operations.end(), {step.from, step.to});
+}
+
+// Tells a step of the causal order. The step from the read of a cas to its write needs no words.
+void tell_cause(const SessionTable& table, const PathStep& step, Occurrence& told) {
+  const auto [from, to, kind] = step;
+  if (kind == EdgeKind::kWr) {
+    tell(table, from, to, Dependency::kWr, table.opening(to) + " saw " + table.ending(from), told);
+  } else if (table.node(from).id != table.node(to).id) {
+    tell(table, from, to, Dependency::kProcess,
+         "After " + table.inside(from) + " its process went on with " + table.ending(to), told);
+  }
+}
+
+// The shortest beginning of the forced edges that is contradictory. Only in an acyclic graph does
+// each nested edge have a path to its read.
+std::span<const ForcedEdge> first_contradiction(const SessionTable& table,
+                                                const std::vector<Edge>& edges,
+                                                std::span<const ForcedEdge> forced) {
+  const auto last = std::ranges::partition_point(forced, [&](const ForcedEdge& edge) {
+    const auto before = forced.first(static_cast<std::size_t>(&edge - forced.data()));
+    return topological_order(graph_with(table, edges, before)).has_value();
+  });
+  return {forced.begin(), last};
+}
+
+}  // namespace
+
+Digraph graph_with(const SessionTable& table, std::vector<Edge> edges,
+                   std::span<const ForcedEdge> forced) {
+  for (const ForcedEdge& edge : forced) {
+    edges.push_back({edge.earlier, Arrow(edge.later, EdgeKind::kWw)});
+  }
+  return {table.size(), edges};
+}
+
+std::optional<std::vector<NodeId>> topological_order(const Digraph& graph) {
+  const Components components(graph, kAllEdges);
+  if (components.count < graph.size()) return std::nullopt;
+  return components.in_order();
+}
+
+Occurrence tell_causal_cycle(const SessionTable& table, const Digraph& causes) {
+  Occurrence told{kCausalityCircle, {}};
+  for (const PathStep& step : short_cycle(causes)) tell_cause(table, step, told);
+  told.reasons.emplace_back("So each of these comes before itself.");
+  return told;
+}
+
+Occurrence tell_overwritten_read(const SessionTable& table, const Digraph& causes,
+                                 const ForcedEdge& edge) {
+  const bool is_initial = edge.later == kNoNode;
+  Occurrence told{is_initial ? kInitialAfterWrite : kOverwrittenRead, {table.node(edge.read).id}};
+  for (const Path& path : {is_initial ? Path() : path_between(causes, edge.later, edge.earlier),
+                           path_between(causes, edge.earlier, edge.read)}) {
+    for (const PathStep& step : path) tell_cause(table, step, told);
+  }
+  tell(table, edge.read, edge.earlier, Dependency::kRw,
+       "So " + table.inside(edge.read) + " depends on " + table.inside(edge.earlier) +
+           (is_initial ? " and saw the initial value."
+                       : ", which overwrote what it saw, " + table.ending(edge.later)),
+       told);
+  return told;
+}
+
+Occurrence tell_forced_cycle(const SessionTable& table, const std::vector<Edge>& edges,
+                             std::span<const ForcedEdge> forced, bool is_nested,
+                             Occurrence opening) {
+  if (is_nested) forced = first_contradiction(table, edges, forced);
+  const auto path_to_read = [&](const ForcedEdge* edge) {
+    const auto before = std::span(forced.data(), is_nested ? edge : forced.data());
+    return path_between(graph_with(table, edges, before), edge->earlier, edge->read);
+  };
+  Occurrence told = std::move(opening);
+  std::vector<const ForcedEdge*> used;
+  const auto tell_forced = [&](const PathStep& step) {
+    const ForcedEdge* edge = &*std::ranges::find_if(forced, [&](const ForcedEdge& other) {
+      return other.earlier == step.from && other.later == step.to;
+    });
+    if (std::ranges::find(used, edge) != used.end()) return;
+    used.push_back(edge);
+    tell(table, step.from, step.to, Dependency::kWw,
+         table.opening(step.from) + " had to come before " + table.inside(step.to) + ", because " +
+             table.inside(edge->read) + " came after the former and saw the latter.",
+         told);
+  };
+  const ForcedEdge* initial =
+      !forced.empty() && forced.back().later == kNoNode ? &forced.back() : nullptr;
+  for (const PathStep& step :
+       initial ? path_to_read(initial) : short_cycle(graph_with(table, edges, forced))) {
+    step.kind == EdgeKind::kWw ? tell_forced(step) : tell_cause(table, step, told);
+  }
+  NodeId culprit = initial ? initial->read : kNoNode;  // or the last read that forces an edge
+  for (std::size_t i = 0; i < used.size(); ++i) {
+    if (!initial && (culprit == kNoNode || table.node(used[i]->read).id > table.node(culprit).id)) {
+      culprit = used[i]->read;
+    }
+    for (const PathStep& step : path_to_read(used[i])) {
+      told.operations.push_back(table.node(step.to).id);
+      if (step.kind == EdgeKind::kWw) tell_forced(step);
+    }
+  }
+  if (culprit != kNoNode) told.operations.insert(told.operations.begin(), table.node(culprit).id);
+  if (initial) {
+    tell(table, initial->read, initial->earlier, Dependency::kRw,
+         table.opening(initial->read) + " came after a write of its key all the same.", told);
+  } else {
+    told.reasons.emplace_back(
+        "With who read from whom, that is a circle: no order of the writes fits.");
+  }
+  return told;
+}
+
+}  // namespace ordeal::checkers

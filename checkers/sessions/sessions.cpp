@@ -1,0 +1,187 @@
+#include "checkers/sessions/sessions.hpp"
+
+#include <algorithm>
+#include <memory>
+
+#include "checkers/codes.hpp"
+#include "checkers/evidence.hpp"
+#include "checkers/leave_out.hpp"
+#include "checkers/linearizability/linearizable.hpp"
+#include "checkers/linearizability/model_row.hpp"
+#include "checkers/sessions/forced_order.hpp"
+#include "checkers/sessions/sequential_objects.hpp"
+#include "checkers/sessions/source_search.hpp"
+#include "checkers/stop.hpp"
+
+namespace ordeal::checkers {
+namespace {
+
+constexpr std::uint64_t kSmallerPartsMax = 2000;    // smaller witnesses that are tried
+constexpr std::uint64_t kStepsPerPart = 2'000'000;  // a try that needs more has failed
+constexpr std::uint64_t kStepsOfAllParts = 100'000'000;
+constexpr std::uint64_t kMemoryPerPart = std::uint64_t{1} << 26;
+
+SessionQuestion question_of(SessionModel model) {
+  using enum SessionModel;
+  const SessionQuestion all[] = {
+      {kReadYourWrites, "read-your-writes", kMissedOwnWrite, &decide_guarantee},
+      {kMonotonicReads, "monotonic-reads", kReadWentBack, &decide_guarantee},
+      {kMonotonicWrites, "monotonic-writes", kWritesReordered, &decide_guarantee},
+      {kWritesFollowReads, "writes-follow-reads", kCauseMissed, &decide_guarantee},
+      {kCausal, "causal", kOverwrittenRead, &decide_causal},
+      {kCausalConvergence, "causal-convergence", kConvergenceViolation, &decide_causal_convergence},
+      {kCausalMemory, "causal-memory", kCausalMemoryViolation, &decide_reader_orders, true},
+      {kPram, "pram", kPramViolation, &decide_reader_orders, true},
+      {kSequential, "sequential-consistency", kNotSequential, &decide_sequential, true}};
+  return *std::ranges::find(all, model, &SessionQuestion::model);
+}
+
+// An order of all operations that keeps real time has sources for every model.
+std::optional<SourceOutcome> outcome_in_real_time(const SessionSources& sources,
+                                                  CheckOptions options) {
+  constexpr std::uint64_t kLongLook = 16;  // steps an operation, if values repeat
+  // These models ignore failed operations. One in doubt could take effect after the next operation
+  // of its process, which no order of these models allows.
+  options.semantics.failed_cas = FailedCas::kNoInformation;
+  options.semantics.fail = FailMeaning::kNeverHappened;
+  auto order = find_linearization(sources.history(), options, *find_model("cas-register"),
+                                  sources.are_ambiguous() ? kLongLook : 1);
+  if (!order) return std::nullopt;
+  SourceOutcome outcome;
+  if (options.keep_order) outcome.answer.proof.emplace().orders.push_back(std::move(*order));
+  return outcome;
+}
+
+// An order in real time is sought first where the search is hard, and otherwise if it gave up.
+SourceOutcome outcome_of(const SessionSources& sources, const SessionQuestion& question) {
+  const bool is_hard = question.is_hard || sources.are_ambiguous();
+  if (auto found = is_hard ? outcome_in_real_time(sources, question.options) : std::nullopt) {
+    return std::move(*found);
+  }
+  if (is_stopped()) return {BudgetKind::kTime};
+  SourceOutcome outcome = search_sources(sources, sources.whole(), question);
+  if (is_hard || outcome.exhausted == BudgetKind::kNothing || is_stopped()) return outcome;
+  return outcome_in_real_time(sources, question.options).value_or(outcome);
+}
+
+// Shrinks the core of a violation, and explains what is left.
+void report_core(const SessionSources& sources, SessionQuestion question, SourceOutcome outcome,
+                 Report& report) {
+  const bool shrinks = question.options.shrink;
+  question.options.steps_max = kStepsPerPart;
+  question.options.memory_max = kMemoryPerPart;
+  question.options.keep_order = question.options.shrink = question.is_told = false;
+  std::uint64_t tries = 0;
+  std::uint64_t steps = 0;
+  const auto is_wrong = [&](const std::vector<OperationId>& ids) {
+    const SourceOutcome of_part = search_sources(sources, sources.part(ids), question);
+    ++tries;
+    steps += of_part.steps;
+    return of_part.answer.violation.has_value();
+  };
+  const auto may_try = [&] {
+    return shrinks && tries < kSmallerPartsMax && steps < kStepsOfAllParts && !is_stopped();
+  };
+  const std::vector<OperationId> ids = leave_out(outcome.core, is_wrong, may_try);
+  question.is_told = true;
+  const auto told = tell_source_cases(sources, sources.part(ids), question);
+  report.witness_is_minimal = told && may_try();
+  Occurrence violation = told.value_or(*outcome.answer.violation);
+  if (!told && sources.are_ambiguous()) {
+    violation.reasons.insert(violation.reasons.begin(),
+                             "What was read, several can have written; whatever it was, some of "
+                             "these operations are wrong. In the most plausible case:");
+    violation.steps.clear();
+    violation.operations.insert(violation.operations.end(), ids.begin(), ids.end());
+  }
+  report_occurrence(sources.history(), violation, report);
+}
+
+// The witness without what failed, which is there only for the words.
+Certificate proof_by_witness(const History& history, const Report& report) {
+  Certificate proof;
+  proof.part = report.witness;
+  std::erase_if(proof.part, [&](OperationId id) { return history.operation(id).is_fail(); });
+  return proof;
+}
+
+}  // namespace
+
+Report check_sessions(const History& history, const CheckOptions& options, SessionModel model) {
+  const SessionSources sources(history, options.semantics);
+  const bool is_of_registers =
+      sources.refusal().empty() &&
+      (options.model.empty() || options.model == "register" || options.model == "cas-register");
+  if (model == SessionModel::kSequential && (!is_of_registers || sources.are_ambiguous())) {
+    return check_sequential_objects(history, options);
+  }
+  SessionQuestion question = question_of(model);
+  question.options = options;
+  Report report;
+  report.checker = question.checker;
+  report.model = "register";
+  report.refusal = sources.refusal();
+  if (!report.refusal.empty()) {
+    report.verdict = Verdict::kUnknown;
+    return report;
+  }
+  report.switches = switches_of(options.semantics, history);
+  count_evidence(history, report);
+  SourceOutcome outcome = outcome_of(sources, question);
+  std::optional<Certificate> proof = std::move(outcome.answer.proof);
+  if (outcome.exhausted != BudgetKind::kNothing) {
+    report.verdict = Verdict::kUnknown;
+    report.exhausted = exhaustion_of(outcome.exhausted, options, whole_of(history, report, ""),
+                                     ", or have fewer processes");
+  } else if (outcome.answer.violation) {
+    report_core(sources, question, std::move(outcome), report);
+    if (options.keep_order) proof = proof_by_witness(history, report);
+  }
+  if (proof) report.proof = std::make_shared<const Certificate>(std::move(*proof));
+  report.keys.push_back(whole_of(history, report, "sessions"));
+  return report;
+}
+
+bool fits_sessions(const History& history) {
+  const auto is_read = [](const Operation& one) { return one.function == Function::kRead; };
+  const auto fits = [&](const Operation& one) {
+    return is_read(one) || one.function == Function::kWrite || one.function == Function::kCas;
+  };
+  return std::ranges::all_of(history.operations(), fits) &&
+         !std::ranges::all_of(history.operations(), is_read);
+}
+
+// The orders of the keys and process order form no cycle, as all of them keep real time (Herlihy
+// and Wing 1990: linearizability is local), unless an operation took effect after the next one of
+// its process.
+std::optional<std::vector<OperationId>> find_linearization(const History& history,
+                                                           CheckOptions options,
+                                                           const ModelRow& model,
+                                                           std::uint64_t steps_each) {
+  if (!history.has_real_time()) return std::nullopt;
+  options.shrink = false;
+  options.steps_max = std::min(options.steps_max, steps_each * history.operations().size());
+  const Report report = check_linearizable(history, options, model);
+  if (report.verdict != Verdict::kValid) return std::nullopt;
+  if (!options.keep_order) return std::vector<OperationId>();
+  const auto count = static_cast<NodeId>(history.operations().size());
+  std::vector<bool> is_there(count);
+  std::vector<Edge> edges;
+  const auto chain = [&](OperationId& latest, OperationId id) {
+    if (latest != kNoNode) edges.push_back({latest, Arrow(id, EdgeKind::kProcess)});
+    is_there[latest = id] = true;
+  };
+  for (const KeyReport& key : report.keys) {
+    OperationId latest = kNoNode;
+    for (const OperationId id : key.order) chain(latest, id);
+  }
+  std::vector<OperationId> latest(history.process_count(), kNoNode);
+  for (OperationId id = 0; id < count; ++id) {
+    if (is_there[id]) chain(latest[static_cast<std::size_t>(history.operation(id).process)], id);
+  }
+  auto order = topological_order(Digraph(count, edges));
+  if (order) std::erase_if(*order, [&](OperationId id) { return !is_there[id]; });
+  return order;
+}
+
+}  // namespace ordeal::checkers

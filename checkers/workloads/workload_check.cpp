@@ -1,0 +1,140 @@
+#include "checkers/workloads/workload_check.hpp"
+
+#include <memory>
+#include <numeric>
+#include <utility>
+
+#include "checkers/evidence.hpp"
+#include "checkers/verify/certificate.hpp"
+
+namespace ordeal::checkers {
+
+bool has_only(const History& history, OperationTest test) {
+  const auto passes = [&](const Operation& operation) { return test(history, operation); };
+  return !history.operations().empty() && std::ranges::all_of(history.operations(), passes);
+}
+
+bool has_any(const History& history, Function function) {
+  const auto all = history.operations();
+  return std::ranges::find(all, function, &Operation::function) != all.end();
+}
+
+WorkloadCheck::WorkloadCheck(const History& history, const CheckOptions& options,
+                             WorkloadRules rules)
+    : history_(history), options_(options), method_(rules.method) {
+  report_.checker = rules.checker;
+  for (const std::string_view code : rules.codes) kinds_.push_back({code});
+  if (!rules.real_time_text.empty() && !history.has_real_time()) {
+    refuse("the history has no real-time order: " + std::string(rules.real_time_text));
+  }
+  for (OperationId id = 0; id < history.operations().size() && !is_refused(); ++id) {
+    const Operation& other = operation(id);
+    if (rules.has(history, other)) continue;
+    const bool tells = other.is_ok() && !other.output.is_nil() && other.function != Function::kTxn;
+    refuse(std::string(rules.has_text) + ", and no " + operation_text(history, other) +
+           (tells ? " -> " + short_text(history, other.output) : "") + " (operation " +
+           std::to_string(id) + ')');
+  }
+}
+
+void WorkloadCheck::refuse(const std::string& why) {
+  if (!is_refused()) report_.refusal = why;
+  report_.verdict = Verdict::kUnknown;
+}
+
+void WorkloadCheck::choose_model(std::string_view usual,
+                                 std::initializer_list<std::string_view> models) {
+  report_.model = options_.model.empty() ? usual : options_.model;
+  if (options_.model.empty() || std::ranges::count(models, options_.model) > 0) return;
+  std::string why = "no model is called \"" + options_.model + "\"; models:";
+  for (const std::string_view model : models) (why += ' ') += model;
+  refuse(why);
+}
+
+WorkloadCheck::Ids WorkloadCheck::ids() const {
+  Ids all(is_refused() ? 0 : history_.operations().size());
+  std::iota(all.begin(), all.end(), OperationId{0});
+  return all;
+}
+
+void WorkloadCheck::judge_keys(const std::function<void(const Ids&)>& judge) {
+  is_by_key_ = true;
+  if (is_refused()) return;
+  for (const Ids& ids : history_.by_key()) {
+    KeyReport& row = report_.keys.emplace_back();
+    row.key = history_.key_text(operation(ids.front()).key);
+    row.method = method_;
+    row.operations = ids.size();
+    for (const OperationId id : ids) row.in_doubt += operation(id).is_info();
+    judge(ids);
+  }
+}
+
+void WorkloadCheck::each_event(const Ids& ids,
+                               const std::function<void(OperationId, bool)>& visit) const {
+  std::vector<std::pair<EventNumber, OperationId>> events;
+  for (const OperationId id : ids) {
+    events.emplace_back(operation(id).invoke_event, id);
+    if (operation(id).is_ok()) events.emplace_back(operation(id).complete_event, id);
+  }
+  std::sort(events.begin(), events.end());
+  for (const auto& [event, id] : events) visit(id, event == operation(id).invoke_event);
+}
+
+void WorkloadCheck::found(std::string_view code, const std::function<Occurrence()>& describe) {
+  Kind& kind = kind_of(code);
+  if (kind.count++ == 0) kind.first = describe();
+  if (is_by_key_ && kind.is_forbidden) report_.keys.back().verdict = Verdict::kInvalid;
+}
+
+void WorkloadCheck::found(std::string_view code, Ids operations, std::vector<std::string> reasons) {
+  found(code, [&] { return Occurrence{code, std::move(operations), std::move(reasons)}; });
+}
+
+Report WorkloadCheck::finish(const std::string& missing) {
+  if (is_refused()) {
+    report_.evidence.clear();
+    report_.switches.clear();
+    return std::move(report_);
+  }
+  const auto own_evidence = std::exchange(report_.evidence, {});
+  count_evidence(history_, report_);
+  report_.evidence.insert(report_.evidence.end(), own_evidence.begin(), own_evidence.end());
+  for (const Kind& kind : kinds_) {
+    if (kind.count == 0) continue;
+    const CodeRow& row = row_of_code(kind.code);
+    report_.anomalies.push_back({std::string(row.name), std::string(row.code),
+                                 std::string(row.title), kind.count, kind.is_forbidden,
+                                 kind.first.operations, kind.first.reasons, kind.first.steps});
+    if (!kind.is_forbidden || report_.verdict == Verdict::kInvalid) continue;
+    report_occurrence(history_, kind.first, report_);
+    report_.witness_is_minimal = true;
+  }
+  if (!missing.empty() && report_.verdict == Verdict::kValid) {
+    report_.verdict = Verdict::kUnknown;
+    report_.warnings.push_back({std::string(kTooLittleEvidence), missing});
+  }
+  if (!is_by_key_) report_.keys.push_back(whole_of(history_, report_, method_));
+  // The proof costs nothing: the definition and, of a violation, the witness.
+  if (report_.verdict != Verdict::kUnknown) {
+    Certificate proof;
+    proof.part = report_.witness;
+    report_.proof = std::make_shared<const Certificate>(std::move(proof));
+  }
+  return std::move(report_);
+}
+
+bool WorkloadCheck::has_learned(const Operation& read) const {
+  return read.is_ok() &&
+         (!read.output.is_nil() || options_.semantics.nil_read != NilRead::kMatchesAnything);
+}
+
+bool WorkloadCheck::may_have_happened(const Operation& operation) const {
+  return !operation.is_fail() || options_.semantics.fail == FailMeaning::kInDoubt;
+}
+
+std::string WorkloadCheck::who(OperationId id) const {
+  return "operation " + std::to_string(id) + " by " + history_.process_text(operation(id).process);
+}
+
+}  // namespace ordeal::checkers
