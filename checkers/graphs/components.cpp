@@ -124,7 +124,7 @@ std::vector<Subgraph> cyclic_parts(const Digraph& graph) {
   return nontrivial_components(graph, components);
 }
 
-std::vector<NodeId> topological_order(const Digraph& graph, EdgeKinds kinds) {
+std::optional<std::vector<NodeId>> topological_order(const Digraph& graph, EdgeKinds kinds) {
   std::vector<std::uint32_t> waits_for(graph.size(), 0);
   for (NodeId node = 0; node < graph.size(); ++node) {
     for (const Arrow arrow : graph.from(node)) waits_for[arrow.to()] += arrow.is_in(kinds);
@@ -141,7 +141,8 @@ std::vector<NodeId> topological_order(const Digraph& graph, EdgeKinds kinds) {
       if (arrow.is_in(kinds) && --waits_for[arrow.to()] == 0) ready.push_back(arrow.to());
     }
   }
-  return order.size() == graph.size() ? order : std::vector<NodeId>();
+  if (order.size() < graph.size()) return std::nullopt;
+  return order;
 }
 
 }  // namespace ordeal::checkers

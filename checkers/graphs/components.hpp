@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <vector>
 
 #include "checkers/graphs/digraph.hpp"
@@ -30,6 +31,7 @@ std::vector<Subgraph> cyclic_parts(const Digraph& graph);
 
 // Sorts the nodes so that every edge of these kinds leads forward (Kahn 1962). A node comes as soon
 // as it can, otherwise the smaller number first. Returns nothing if the edges form a cycle.
-std::vector<NodeId> topological_order(const Digraph& graph, EdgeKinds kinds);
+std::optional<std::vector<NodeId>> topological_order(const Digraph& graph,
+                                                     EdgeKinds kinds = kAllEdges);
 
 }  // namespace ordeal::checkers

@@ -82,12 +82,6 @@ Digraph graph_with(const SessionTable& table, std::vector<Edge> edges,
   return {table.size(), edges};
 }
 
-std::optional<std::vector<NodeId>> topological_order(const Digraph& graph) {
-  const Components components(graph, kAllEdges);
-  if (components.count < graph.size()) return std::nullopt;
-  return components.in_order();
-}
-
 Occurrence tell_causal_cycle(const SessionTable& table, const Digraph& causes) {
   Occurrence told{kCausalityCircle, {}};
   for (const PathStep& step : short_cycle(causes)) tell_cause(table, step, told);

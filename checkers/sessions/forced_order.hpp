@@ -25,9 +25,6 @@ struct ForcedEdge {
 Digraph graph_with(const SessionTable& table, std::vector<Edge> edges,
                    std::span<const ForcedEdge> forced);
 
-// All nodes in an order that keeps the edges; nullopt if these form a cycle.
-std::optional<std::vector<NodeId>> topological_order(const Digraph& graph);
-
 // Explains a cycle of the causal order. Requires: there is one.
 Occurrence tell_causal_cycle(const SessionTable& table, const Digraph& causes);
 

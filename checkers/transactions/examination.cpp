@@ -291,7 +291,7 @@ std::vector<TxnId> TransactionExamination::sorted(const OrderRule& rule, EdgeKin
   }
   if (rule.has_two_moments()) graph = &(made = split_moments(*graph, rule));
   std::vector<TxnId> order;
-  for (const NodeId node : topological_order(graph->graph, kinds)) {
+  for (const NodeId node : topological_order(graph->graph, kinds).value_or(std::vector<NodeId>())) {
     const TxnId txn = graph->original[node];
     if (txn < table_.size() && facts_->happened[txn]) order.push_back(txn);
   }

@@ -41,7 +41,7 @@ class KnownWrites {
     // Only lists are known through auxiliary nodes.
     const std::size_t size = facts_.has_lists() ? original_.size() : members_.size();
     known_ = Digraph(static_cast<NodeId>(size), part.graph.edges(kinds));
-    order_ = topological_order(known_, kAllEdges);
+    order_ = topological_order(known_).value_or(std::vector<NodeId>());
     return order_;
   }
 
@@ -70,8 +70,7 @@ class KnownWrites {
       edges.push_back({known.writer, Arrow(source_of(known), EdgeKind::kWw)});
     }
     const Digraph graph(known_.size(), edges);
-    std::vector<NodeId> order = topological_order(graph, kAllEdges);
-    if (!order.empty()) return order;
+    if (auto order = topological_order(graph)) return std::move(*order);
     // It is plainer to say that the reader missed the writer that replaced what it read.
     for (const KnownWrite& known : forcing_) {
       if (missed_.size() < kMissesMax && facts_.replaces(known.writer, read_of(known)))

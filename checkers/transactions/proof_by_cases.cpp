@@ -195,8 +195,7 @@ std::vector<CertifiedCase> prove_by_cases(const TransactionFacts& facts,
                                           const CheckOptions& options) {
   const Subgraph split = split_moments(dependencies, rule);
   const std::uint64_t nodes = split.graph.size();
-  const bool is_cyclic = topological_order(split.graph, kAllEdges).empty();
-  if (is_cyclic || nodes * nodes / 8 > options.memory_max) return {};
+  if (!topological_order(split.graph) || nodes * nodes / 8 > options.memory_max) return {};
   return CaseSearch(facts, split, rule.moments, options.steps_max).run();
 }
 
