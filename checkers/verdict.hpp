@@ -129,8 +129,7 @@ struct Report {
 
   std::optional<BudgetReport> exhausted;  // if unknown: the first key without a verdict
 
-  // With CheckOptions::keep_order: the proof of a verdict on transactions or sessions, or null if
-  // none was found. Of single objects the orders of the keys, or the witness, prove it.
+  // With CheckOptions::keep_order: the proof of the verdict, or null if none was found.
   std::shared_ptr<const Certificate> proof;
 };
 

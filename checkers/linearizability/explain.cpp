@@ -1,16 +1,74 @@
 #include "checkers/linearizability/explain.hpp"
 
 #include <algorithm>
+#include <string>
 
 #include "checkers/codes.hpp"
 #include "checkers/history/describe.hpp"
-#include "checkers/linearizability/explain_witness.hpp"
 
 namespace ordeal::checkers {
 namespace {
 
-// A witness found without a search can be too large for one; its explanation is then short.
-constexpr std::uint64_t kStepsMax = 1'000'000;
+using Naming = ObjectExplanation::Naming;
+
+std::string name_of(const History& history, const Operation& operation, Naming naming) {
+  if (naming == Naming::kWhole) return subject_text(history, operation);
+  const std::string process = history.process_text(operation.process);
+  if (naming == Naming::kTransaction) {
+    return process + ": (" + transaction_text(history, operation) + ')';
+  }
+  if (operation.function != Function::kRead) return operation_text(history, operation);
+  return naming == Naming::kOneRead ? "the read" : "the read by " + process;
+}
+
+// Shows only the two ends of a long text.
+std::string quoted_from(const History& history, Value value, std::int64_t from) {
+  constexpr std::size_t kWholeMax = 80;
+  constexpr std::size_t kEnd = 32;
+  std::string text = value.is_nil() ? "" : history.values().plain(value);
+  text.erase(0, static_cast<std::size_t>(from));
+  if (text.size() > kWholeMax) text.replace(kEnd, text.size() - 2 * kEnd, " ... ");
+  return '"' + text + '"';
+}
+
+// Fills a gap, "0" or "0:how".
+std::string filled(const History& history, const ObjectReason& reason, std::string_view gap,
+                   Naming naming) {
+  const ObjectReason::Filling& filling = reason.fillings.at(static_cast<std::size_t>(gap[0] - '0'));
+  const std::string_view how = gap.substr(std::min<std::size_t>(gap.size(), 2));
+  if (filling.words != nullptr) return filling.words;
+  if (how == "key") return history.values().plain(filling.value);
+  if (how.starts_with('#')) {
+    return count_text(static_cast<std::uint64_t>(filling.value.as_integer()),
+                      std::string(how.substr(1)));
+  }
+  if (filling.id == kNobody) return history.value_text(filling.value);
+  const Operation& operation = history.operation(filling.id);
+  if (how == "began") return invoked_text(history, operation);
+  if (how == "ended") return completed_text(history, operation);
+  if (how == "input") return history.value_text(operation.input);
+  if (how == "output") return history.value_text(operation.output);
+  if (how == "text") return quoted_from(history, operation.output, 0);
+  if (how == "rest") {
+    return quoted_from(history, operation.output, reason.fillings[1].value.as_integer());
+  }
+  std::string name = name_of(history, operation, naming);
+  const bool begins_sentence = gap.data() == reason.form + 1;
+  if (begins_sentence && operation.function == Function::kRead) name[0] = 'T';  // "the read"
+  return name;
+}
+
+std::string sentence_of(const History& history, const ObjectReason& reason, Naming naming) {
+  std::string sentence;
+  std::string_view rest = reason.form;
+  for (auto open = rest.find('{'); open != rest.npos; open = rest.find('{')) {
+    const std::size_t close = rest.find('}');
+    sentence += rest.substr(0, open);
+    sentence += filled(history, reason, rest.substr(open + 1, close - open - 1), naming);
+    rest.remove_prefix(close + 1);
+  }
+  return sentence += rest;
+}
 
 std::string list_of(const History& history, std::span<const OperationId> ids) {
   std::string text;
@@ -27,71 +85,55 @@ std::string list_of(const History& history, std::span<const OperationId> ids) {
   return text;
 }
 
-// Operations of the witness that real time allows to come right after `order`.
-std::vector<OperationId> next_by_real_time(const History& history, const ModelRow& model,
-                                           const Semantics& semantics,
-                                           std::span<const OperationId> witness,
-                                           std::span<const OperationId> order) {
-  std::vector<OperationId> left;
-  EventNumber first_completion = kNever;
-  for (const OperationId id : witness) {
-    const Part part = model.part(history.operation(id), semantics);
-    if (part == Part::kNone || std::find(order.begin(), order.end(), id) != order.end()) continue;
-    left.push_back(id);
-    if (part == Part::kRequired) {
-      first_completion = std::min(first_completion, history.operation(id).complete_event);
-    }
-  }
-  std::erase_if(
-      left, [&](OperationId id) { return history.operation(id).invoke_event > first_completion; });
-  return left;
-}
-
 // Explains a witness of any model: the longest legal prefix, and why it cannot go on.
-Explanation explain_by_dead_end(const History& history, const ModelRow& model,
-                                const Semantics& semantics, std::span<const OperationId> witness,
-                                const SearchLimits& limits) {
-  Explanation explanation{kNotLinearizable, witness.back(), {}};
-  const SearchLimits few = {std::min(limits.steps_max, kStepsMax), limits.memory_max, true};
-  const SearchOutcome outcome = model.search(history.operations(), witness, semantics, few);
+void explain_by_dead_end(const ObjectWitness& witness, Report& report) {
+  const History& history = witness.history;
+  const SearchTask& task = witness.task;
+  const SearchOutcome outcome = search_in_real_time(task);
+  report.culprit = outcome.verdict == Verdict::kInvalid ? outcome.stuck_at : witness.members.back();
   if (outcome.verdict != Verdict::kInvalid) {
-    explanation.reasons.push_back("No order explains these " + std::to_string(witness.size()) +
-                                  " operations: this was decided without trying them.");
-    return explanation;
+    return report.reasons.push_back("No order explains these " +
+                                    std::to_string(witness.members.size()) +
+                                    " operations: this was decided without trying them.");
   }
-  explanation.culprit = outcome.stuck_at;
-  const auto state = model.replay(history.operations(), outcome.order, semantics, history.values());
-  const std::string held = state && !state->empty() ? " The value is " + *state + " then." : "";
-  explanation.reasons.push_back(
-      outcome.order.empty()
-          ? "No operation that real time allows to come first can come first." + held
-          : "One order that gets furthest: " + list_of(history, outcome.order) + '.' + held);
-  for (const OperationId id :
-       next_by_real_time(history, model, semantics, witness, outcome.order)) {
-    std::vector<OperationId> longer = outcome.order;
-    longer.push_back(id);
-    const bool fits =
-        model.replay(history.operations(), longer, semantics, history.values()).has_value();
-    explanation.reasons.push_back(
-        list_of(history, std::span(&id, 1)) + " by " +
-        history.process_text(history.operation(id).process) + ", which real time allows next, " +
-        (fits ? "leads to no complete order either." : "is not possible there."));
+  std::vector<OperationId> order = outcome.order;
+  const auto replay = [&] {
+    return task.model.replay(task.operations, order, task.semantics, history.values());
+  };
+  const std::string state = replay().value_or("");
+  report.reasons.push_back((order.empty()
+                                ? "No operation that real time allows to come first can come first"
+                                : "One order that gets furthest: " + list_of(history, order)) +
+                           (state.empty() ? "." : ". The value is " + state + " then."));
+  EventNumber deadline = kNever;
+  for (const Participant& next : task.participants) {
+    if (next.invoked > deadline) break;
+    if (std::ranges::count(order, next.id) > 0) continue;
+    deadline = std::min(deadline, next.completed);
+    order.push_back(next.id);
+    report.reasons.push_back(
+        list_of(history, std::span(&next.id, 1)) + " by " +
+        history.process_text(witness.op(next.id).process) + ", which real time allows next, " +
+        (replay() ? "leads to no complete order either." : "is not possible there."));
+    order.pop_back();
   }
-  explanation.reasons.push_back("Every other order was tried; none explains all of them.");
-  return explanation;
+  report.reasons.emplace_back("Every other order was tried; none explains all of them.");
 }
 
 }  // namespace
 
-Explanation explain_violation(const History& history, const ModelRow& model,
-                              const Semantics& semantics, std::span<const OperationId> ids,
-                              std::span<const OperationId> witness, const SearchLimits& limits) {
-  if (model.kind == ModelKind::kRegister) {
-    if (auto explanation = explain_register(history, semantics, ids, witness)) return *explanation;
+void explain_witness(const ObjectWitness& witness, Report& report) {
+  ObjectExplanation found;
+  for (const ObjectRule rule : witness.task.model.extras.rules) {
+    if (found.code.empty()) found = rule(witness);
   }
-  if (auto explanation = explain_registers(history, model, semantics, witness)) return *explanation;
-  if (auto explanation = explain_object(history, model, semantics, witness)) return *explanation;
-  return explain_by_dead_end(history, model, semantics, witness, limits);
+  report.code = found.code.empty() ? kNotLinearizable : found.code;
+  report.title = title_of(report.code);
+  if (found.code.empty()) return explain_by_dead_end(witness, report);
+  report.culprit = found.culprit;
+  for (const ObjectReason& reason : found.reasons) {
+    report.reasons.push_back(sentence_of(witness.history, reason, found.naming));
+  }
 }
 
 }  // namespace ordeal::checkers

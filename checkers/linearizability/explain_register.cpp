@@ -1,267 +1,240 @@
 #include <algorithm>
-#include <utility>
+#include <array>
 
 #include "checkers/codes.hpp"
-#include "checkers/history/describe.hpp"
-#include "checkers/linearizability/explain_witness.hpp"
+#include "checkers/linearizability/explain.hpp"
 #include "checkers/linearizability/register_refutation.hpp"
+#include "checkers/linearizability/witness_closure.hpp"
 #include "checkers/models/register.hpp"
 
 namespace ordeal::checkers {
 namespace {
 
-class RegisterExplainer {
+// Finds the reasons of a refutation.
+class RefutationReasons {
  public:
-  RegisterExplainer(const History& history, const Semantics& semantics,
-                    std::span<const OperationId> ids, std::span<const OperationId> witness)
-      : history_(history), model_{semantics}, ids_(ids), witness_(witness) {}
+  RefutationReasons(const ObjectWitness& witness, const Refutation& refutation)
+      : witness_(witness),
+        refutation_(refutation),
+        model_{witness.task.semantics},
+        culprit_(refutation.culprit),
+        is_read_(witness.op(culprit_).function == Function::kRead),
+        value_(*model_.observed(witness.op(culprit_))),
+        found_{refutation.code, culprit_, {}, ObjectExplanation::Naming::kOneRead} {}
 
-  std::optional<Explanation> explain() {
-    if (const auto refutation =
-            refute_register(history_.operations(), witness_, model_.semantics)) {
-      explanation_.code = refutation->code;
-      explanation_.culprit = refutation->culprit;
-      value_ = *model_.observed(culprit());
-      if (refutation->kind == RefutationKind::kNobodyWrote) say_nobody_wrote();
-      if (refutation->kind == RefutationKind::kOverwritten) say_overwritten(*refutation);
-      if (refutation->kind == RefutationKind::kUsedUp) say_used_up();
-      return explanation_;
-    }
-    if (say_each_after_the_other()) return explanation_;
-    return std::nullopt;
+  ObjectExplanation find() {
+    if (refutation_.kind == RefutationKind::kNobodyWrote) say_nobody_wrote();
+    if (refutation_.kind == RefutationKind::kOverwritten) say_overwritten(*refutation_.overwriter);
+    if (refutation_.kind == RefutationKind::kUsedUp) say_used_up();
+    return found_;
   }
 
  private:
-  const Operation& operation(OperationId id) const { return history_.operation(id); }
-  const Operation& culprit() const { return operation(explanation_.culprit); }
-  bool culprit_is_read() const { return culprit().function == Function::kRead; }
-  std::string text(Value value) const { return history_.value_text(value); }
-  std::string began(const Operation& op) const { return invoked_text(history_, op); }
-  std::string ended(const Operation& op) const { return completed_text(history_, op); }
-  void say(std::string reason) {
-    if (reason.starts_with("the ")) reason[0] = 'T';
-    explanation_.reasons.push_back(std::move(reason));
-  }
+  const Operation& op(OperationId id) const { return witness_.op(id); }
+  void say(const ObjectReason& reason) { found_.reasons.push_back(reason); }
 
-  // "the read" if the explanation is about one read only, otherwise "the read by c1".
-  std::string name(const Operation& op, bool sole_read) const {
-    if (op.function != Function::kRead) return operation_text(history_, op);
-    return "the read" + (sole_read ? std::string() : " by " + history_.process_text(op.process));
-  }
-
-  bool is_writer_of(const Operation& op, Value value) const {
-    const auto produced = model_.produced(op);
-    return produced && *produced == value && !model_.is_read_only(op);
-  }
-
-  std::vector<OperationId> sources_of(const Operation& observer, Value value) const {
-    std::vector<OperationId> sources;
-    for (const OperationId id : witness_) {
-      const Operation& op = operation(id);
-      if (is_writer_of(op, value) && model_.part(op) != Part::kNone &&
-          op.invoke_event < observer.complete_event) {
-        sources.push_back(id);
-      }
+  // Those of the operations that write the culprit's value, and take part or else do not.
+  std::vector<OperationId> writers(std::span<const OperationId> ids, bool take_part) const {
+    std::vector<OperationId> found;
+    for (const OperationId id : ids) {
+      const bool writes = !model_.is_read_only(op(id)) && op(id).input == value_;
+      if (writes && witness_.takes_part(id) == take_part) found.push_back(id);
     }
-    return sources;
+    return found;
   }
 
   void say_nobody_wrote() {
-    const std::string value = text(value_);
-    const std::string subject = name(culprit(), true);
-    say(culprit_is_read() ? "The read returned " + value + " (" + ended(culprit()) + ")."
-                          : subject + " succeeded (" + ended(culprit()) + "), so the value was " +
-                                value + " at some moment before.");
-    const Operation* failed = nullptr;
-    const Operation* late = nullptr;
-    for (const OperationId id : ids_) {
-      const Operation& op = operation(id);
-      if (!is_writer_of(op, value_)) continue;
-      const Operation*& kind = model_.part(op) == Part::kNone ? failed : late;
-      if (kind == nullptr) kind = &op;
+    say({is_read_ ? "The read returned {1} ({0:ended})."
+                  : "{0} succeeded ({0:ended}), so the value was {1} at some moment before.",
+         {culprit_, value_}});
+    const std::vector<OperationId> late = writers(witness_.all, true);
+    const std::vector<OperationId> failed = writers(witness_.all, false);
+    if (!late.empty()) {
+      say({"{0}, the first write of {1}, began at {0:began}, after {2} had returned.",
+           {late[0], value_, culprit_}});
     }
-    if (late != nullptr) {
-      say(operation_text(history_, *late) + ", the first write of " + value + ", began at " +
-          began(*late) + ", after " + subject + " had returned.");
-    }
-    if (failed != nullptr) {
-      say(operation_text(history_, *failed) + " failed (" + ended(*failed) +
-          "): it did not happen.");
-    }
-    if (late == nullptr && failed == nullptr) say("Nothing ever wrote " + value + '.');
-    say("The initial value is " + text(model_.semantics.initial) + ", so " + value +
-        " was never there to be " + (culprit_is_read() ? "read." : "replaced."));
+    if (!failed.empty()) say({"{0} failed ({0:ended}): it did not happen.", {failed[0]}});
+    if (late.empty() && failed.empty()) say({"Nothing ever wrote {0}.", {value_}});
+    say({"The initial value is {0}, so {1} was never there to be {2}.",
+         {model_.semantics.initial, value_, is_read_ ? "read" : "replaced"}});
   }
 
-  void say_overwritten(const Refutation& refutation) {
-    const Operation& overwriter = operation(*refutation.overwriter);
-    const bool sole_read = overwriter.function != Function::kRead && !refutation.sighting;
-    const std::string subject = name(culprit(), sole_read);
-    const bool saw = overwriter.function == Function::kRead;
-    const Value newer = saw ? overwriter.output : overwriter.input;
-    say(saw ? name(overwriter, false) + " returned " + text(newer) + " (" + ended(overwriter) +
-                  ") before " + subject + " began (" + began(culprit()) + "), so " + subject +
-                  " must see " + text(newer) + " or something newer."
-            : operation_text(history_, overwriter) + " returned (" + ended(overwriter) +
-                  ") before " + subject + " began (" + began(culprit()) + "), so " + subject +
-                  " must see it or something newer.");
-    say_not_again(refutation, overwriter);
-    const std::string had_to =
-        text(newer) + (anything_newer(overwriter, newer) ? " or something newer" : "");
-    say(culprit_is_read()
-            ? "So " + subject + " had to return " + had_to + ". It returned " + text(value_) + '.'
-            : "So the value was " + had_to + ". The cas needed " + text(value_) +
-                  ", yet it succeeded.");
+  void say_overwritten(OperationId overwriter) {
+    const bool saw = op(overwriter).function == Function::kRead;
+    if (saw || refutation_.sighting) found_.naming = ObjectExplanation::Naming::kBrief;
+    const Value newer = saw ? op(overwriter).output : op(overwriter).input;
+    say({saw ? "{0} returned {2} ({0:ended}) before {1} began ({1:began}), so {1} must see {2} or "
+               "something newer."
+             : "{0} returned ({0:ended}) before {1} began ({1:began}), so {1} must see it or "
+               "something newer.",
+         {overwriter, culprit_, newer}});
+    say_not_again(overwriter);
+    // Some write may have come between the overwriter and the culprit.
+    const bool may_be_newer = std::ranges::any_of(witness_.all, [&](OperationId id) {
+      return id != culprit_ && !model_.is_read_only(op(id)) && witness_.takes_part(id) &&
+             op(id).invoke_event < op(culprit_).complete_event &&
+             op(id).effect_before() > op(overwriter).invoke_event && op(id).input != value_ &&
+             op(id).input != newer;
+    });
+    say({is_read_ ? "So {0} had to return {1}{2}. It returned {3}."
+                  : "So the value was {1}{2}. The cas needed {3}, yet it succeeded.",
+         {culprit_, newer, may_be_newer ? " or something newer" : "", value_}});
   }
 
   // Why the old value had taken effect before the overwriter began, and cannot return.
-  void say_not_again(const Refutation& refutation, const Operation& overwriter) {
-    const std::string value = text(value_);
-    const std::string before =
-        ", before " + name(overwriter, false) + " began (" + began(overwriter) + ")";
-    const auto sources = sources_of(culprit(), value_);
-    if (refutation.sighting) {
-      const Operation& sighting = operation(*refutation.sighting);
-      say("Nothing wrote " + value + " again: its only write, " +
-          operation_text(history_, operation(sources.front())) + ", had taken effect by " +
-          ended(sighting) + ", when " + name(sighting, false) +
-          (sighting.function == Function::kRead ? " returned it" : " found it") + before + '.');
-      return;
+  void say_not_again(OperationId overwriter) {
+    std::vector<OperationId> sources = writers(witness_.members, true);
+    std::erase_if(
+        sources, [&](OperationId id) { return op(id).invoke_event > op(culprit_).complete_event; });
+    if (const auto sighting = refutation_.sighting) {
+      return say({op(*sighting).function == Function::kRead
+                      ? "Nothing wrote {0} again: its only write, {1}, had taken effect by "
+                        "{2:ended}, when {2} returned it, before {3} began ({3:began})."
+                      : "Nothing wrote {0} again: its only write, {1}, had taken effect by "
+                        "{2:ended}, when {2} found it, before {3} began ({3:began}).",
+                  {value_, sources[0], *sighting, overwriter}});
     }
     if (sources.empty()) {
-      say(value + " was the initial value, and nothing wrote it again.");
-      return;
+      return say({"{0} was the initial value, and nothing wrote it again.", {value_}});
     }
-    const Operation* last = &operation(sources.front());
-    for (const OperationId id : sources) {
-      if (operation(id).complete_event > last->complete_event) last = &operation(id);
-    }
-    say("Nothing wrote " + value + " again: its " +
-        (sources.size() == 1
-             ? "only write returned at "
-             : "last of " + std::to_string(sources.size()) + " writes returned at ") +
-        ended(*last) + before + ", and no write of " + value + " is pending.");
-  }
-
-  // Whether some write may have come between the overwriter and the culprit.
-  bool anything_newer(const Operation& overwriter, Value newer) const {
-    return std::any_of(ids_.begin(), ids_.end(), [&](OperationId id) {
-      const Operation& op = operation(id);
-      return &op != &overwriter && &op != &culprit() && model_.produced(op) &&
-             !model_.is_read_only(op) && model_.part(op) != Part::kNone &&
-             op.invoke_event < culprit().complete_event &&
-             op.effect_before() > overwriter.invoke_event && !is_writer_of(op, value_) &&
-             !is_writer_of(op, newer);
-    });
+    const OperationId last =
+        std::ranges::max(sources, {}, [&](OperationId id) { return op(id).complete_event; });
+    say({sources.size() == 1
+             ? "Nothing wrote {0} again: its only write returned at {1:ended}, before {2} began "
+               "({2:began}), and no write of {0} is pending."
+             : "Nothing wrote {0} again: its last of {3} writes returned at {1:ended}, before {2} "
+               "began ({2:began}), and no write of {0} is pending.",
+         {value_, last, overwriter, as_number(sources.size())}});
   }
 
   void say_used_up() {
-    const std::string value = text(value_);
-    std::uint64_t writes = 0;
-    std::uint64_t replaced = 0;
-    for (const OperationId id : witness_) {
-      const Operation& op = operation(id);
-      if (model_.part(op) == Part::kNone || model_.is_read_only(op)) continue;
-      writes += is_writer_of(op, value_);
-      replaced += op.function == Function::kCas && op.is_ok() && op.expected == value_;
-    }
-    say("A cas that replaces " + value + " uses it up: " + value +
-        " must be written again before another can succeed.");
-    std::string there =
-        value_ == model_.semantics.initial ? value + " is the initial value, and " : std::string();
-    there += writes == 0
-                 ? "nothing wrote it"
-                 : count_text(writes, "write") + (writes == 1 ? " wrote it" : " of it were made");
-    say(there + (value_ == model_.semantics.initial && writes == 0 ? " again." : "."));
-    say(std::to_string(replaced) + (replaced == 1 ? " cas that replaces " : " cas that replace ") +
-        value + " succeeded: one too many.");
+    const std::size_t writes = writers(witness_.members, true).size();
+    const std::size_t replaced = refutation_.replacers.size() + 1;
+    say(
+        {"A cas that replaces {0} uses it up: {0} must be written again before another can "
+         "succeed.",
+         {value_}});
+    const char* were_made = writes == 1 ? "wrote it" : "of it were made";
+    say({value_ != model_.semantics.initial ? "{1:#write} {2}."
+         : writes == 0 ? "{0} is the initial value, and nothing wrote it again."
+                       : "{0} is the initial value, and {1:#write} {2}.",
+         {value_, as_number(writes), were_made}});
+    say({"{0} cas that replace {1} succeeded: one too many.", {as_number(replaced), value_}});
   }
 
-  // The first operation on a value to complete and the last to be invoked, its writers included.
-  struct Span {
-    const Operation* first_end = nullptr;
-    const Operation* last_begin = nullptr;
-    std::uint64_t writers = 0;
-  };
-
-  Span span_of(Value value) const {
-    Span span;
-    for (const OperationId id : witness_) {
-      const Operation& op = operation(id);
-      const Part part = model_.part(op);
-      if (part == Part::kNone || model_.is_evidence(op)) continue;
-      const bool wrote = is_writer_of(op, value);
-      span.writers += wrote;
-      const auto observed = model_.observed(op);
-      if (!wrote && !(part == Part::kRequired && observed && *observed == value)) continue;
-      if (part == Part::kRequired &&
-          (span.first_end == nullptr || op.complete_event < span.first_end->complete_event)) {
-        span.first_end = &op;
-      }
-      if (span.last_begin == nullptr || op.invoke_event > span.last_begin->invoke_event) {
-        span.last_begin = &op;
-      }
-    }
-    return span;
-  }
-
-  bool say_each_after_the_other() {
-    for (const OperationId first : witness_) {
-      for (const OperationId second : witness_) {
-        const auto a = model_.observed(operation(first));
-        const auto b = model_.observed(operation(second));
-        if (first >= second || !a || !b || *a == *b) continue;
-        if (*a == model_.semantics.initial || *b == model_.semantics.initial) continue;
-        const Span of_a = span_of(*a);
-        const Span of_b = span_of(*b);
-        if (of_a.writers != 1 || of_b.writers != 1) continue;
-        if (of_a.first_end == nullptr || of_b.first_end == nullptr) continue;
-        if (of_a.first_end->complete_event > of_b.last_begin->invoke_event) continue;
-        if (of_b.first_end->complete_event > of_a.last_begin->invoke_event) continue;
-        say_swapped(*a, of_a, *b, of_b);
-        return true;
-      }
-    }
-    return false;
-  }
-
-  void say_swapped(Value a, const Span& of_a, Value b, const Span& of_b) {
-    explanation_.code = kValueCameBack;
-    const bool a_is_last = of_a.last_begin->invoke_event > of_b.last_begin->invoke_event;
-    const Operation* last = a_is_last ? of_a.last_begin : of_b.last_begin;
-    explanation_.culprit = static_cast<OperationId>(last - history_.operations().data());
-    if (last->function == Function::kCas) explanation_.code = kImpossibleCas;
-    const auto when = [&](const Operation& op, Value value, const std::string& time) {
-      return (op.function == Function::kRead
-                  ? name(op, false) + ", which returned " + text(value) + ','
-                  : name(op, false)) +
-             time;
-    };
-    say("Each of " + text(a) + " and " + text(b) + " was written once.");
-    for (const auto& [older, old_span, newer, new_span] :
-         {std::tuple(a, of_a, b, of_b), std::tuple(b, of_b, a, of_a)}) {
-      say("If " + text(older) + " was written first, " + text(newer) + " had replaced it when " +
-          when(*new_span.first_end, newer, " ended (" + ended(*new_span.first_end) + ")") +
-          ": before " +
-          when(*old_span.last_begin, older, " began (" + began(*old_span.last_begin) + ")") + ".");
-    }
-    say("So one of the two came back after it had been replaced.");
-  }
-
-  const History& history_;
+  const ObjectWitness& witness_;
+  const Refutation& refutation_;
   Register model_;
-  std::span<const OperationId> ids_;
-  std::span<const OperationId> witness_;
+  OperationId culprit_;
+  bool is_read_;
   Value value_;  // what the culprit observed
-  Explanation explanation_;
+  ObjectExplanation found_;
 };
+
+// A value of a register, with the first of its operations to complete and the last to be invoked.
+struct ValueZone {
+  Value value;
+  std::uint64_t writers = 0;
+  const Participant* first = nullptr;
+  const Participant* last = nullptr;
+};
+
+// The zones of the values that were observed, and written once, in order of their first observer.
+std::vector<ValueZone> zones_of_values(const SearchTask& task) {
+  const Register model{task.semantics};
+  ValueIndex values;
+  for (const Participant& participant : task.participants) {
+    if (const auto seen = model.observed(task.operations[participant.id])) values.id_of(*seen);
+  }
+  std::vector<ValueZone> zones(values.size());
+  for (const Participant& participant : task.participants) {
+    const auto add = [&](Value value, bool writes) {
+      if (values.id_of(value) >= zones.size()) return;
+      ValueZone& zone = zones[values.id_of(value)];
+      const bool is_first = zone.first == nullptr || participant.completed < zone.first->completed;
+      zone = {value, zone.writers + writes, is_first ? &participant : zone.first, &participant};
+    };
+    const Operation& operation = task.operations[participant.id];
+    if (!model.is_read_only(operation)) add(operation.input, true);
+    const auto seen = model.observed(operation);
+    if (seen && participant.is_required()) add(*seen, false);
+  }
+  std::erase_if(zones, [&](const ValueZone& zone) {
+    return zone.writers != 1 || zone.value == task.semantics.initial;
+  });
+  return zones;
+}
+
+ObjectReason if_written_first(const ObjectWitness& witness, const ValueZone& older,
+                              const ValueZone& newer) {
+  constexpr std::array kForms = {
+      "If {0} was written first, {1} had replaced it when {2} ended ({2:ended}): before {3} began "
+      "({3:began}).",
+      "If {0} was written first, {1} had replaced it when {2} ended ({2:ended}): before {3}, which "
+      "returned {0}, began ({3:began}).",
+      "If {0} was written first, {1} had replaced it when {2}, which returned {1}, ended "
+      "({2:ended}): before {3} began ({3:began}).",
+      "If {0} was written first, {1} had replaced it when {2}, which returned {1}, ended "
+      "({2:ended}): before {3}, which returned {0}, began ({3:began})."};
+  const auto reads = [&](OperationId id) { return witness.op(id).function == Function::kRead; };
+  return {kForms[(reads(newer.first->id) ? 2U : 0U) + (reads(older.last->id) ? 1U : 0U)],
+          {older.value, newer.value, newer.first->id, older.last->id}};
+}
 
 }  // namespace
 
-std::optional<Explanation> explain_register(const History& history, const Semantics& semantics,
-                                            std::span<const OperationId> ids,
-                                            std::span<const OperationId> witness) {
-  return RegisterExplainer(history, semantics, ids, witness).explain();
+ObjectExplanation object_rules::register_pattern(const ObjectWitness& witness) {
+  const auto refutation = refute_register(witness.task);
+  return refutation ? RefutationReasons(witness, *refutation).find() : ObjectExplanation();
+}
+
+ObjectExplanation object_rules::each_after_the_other(const ObjectWitness& witness) {
+  const std::vector<ValueZone> zones = zones_of_values(witness.task);
+  for (auto a = zones.begin(); a != zones.end(); ++a) {
+    for (auto b = a + 1; b != zones.end(); ++b) {
+      if (a->first->completed > b->last->invoked || b->first->completed > a->last->invoked)
+        continue;
+      const OperationId last = std::max(a->last->id, b->last->id);
+      return {witness.op(last).function == Function::kCas ? kImpossibleCas : kValueCameBack,
+              last,
+              {{"Each of {0} and {1} was written once.", {a->value, b->value}},
+               if_written_first(witness, *a, *b),
+               if_written_first(witness, *b, *a),
+               {"So one of the two came back after it had been replaced."}},
+              ObjectExplanation::Naming::kBrief};
+    }
+  }
+  return {};
+}
+
+ObjectExplanation object_rules::impossible_read_in_transaction(const ObjectWitness& witness) {
+  constexpr const char* kBefore = "{0} was over ({0:ended}) before {1} began ({1:began}).";
+  const Semantics& semantics = witness.task.semantics;
+  const WitnessClosure closure(witness.history, witness.task.model, semantics, witness.members);
+  for (const OperationId reader : witness.members) {
+    for (const Uses::Name& seen : closure.uses(reader).needs) {
+      const std::vector<OperationId> sources = closure.sources(reader, seen);
+      const OperationId between = closure.overwriter(reader, seen.first);
+      ObjectExplanation found{
+          kStaleRead,
+          reader,
+          {{"{0} read {1} of {2:key} ({0:ended}).", {reader, seen.second, seen.first}}},
+          ObjectExplanation::Naming::kTransaction};
+      if (sources.empty() && seen.second != semantics.initial_of(seen.first)) {
+        found.code = kUnwrittenValue;
+        found.reasons.push_back(
+            {"Nobody had begun to write {0} to {1:key} by then.", {seen.second, seen.first}});
+        return found;
+      }
+      const auto is_gone = [&](OperationId id) { return closure.is_overwritten(id, between); };
+      if (between == kNobody || !std::ranges::all_of(sources, is_gone)) continue;
+      for (const OperationId writer : sources)
+        found.reasons.push_back({kBefore, {writer, between}});
+      found.reasons.push_back({kBefore, {between, reader}});
+      return found;
+    }
+  }
+  return {};
 }
 
 }  // namespace ordeal::checkers

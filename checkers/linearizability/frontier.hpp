@@ -4,122 +4,101 @@
 #include <span>
 #include <vector>
 
-#include "checkers/linearizability/search_plan.hpp"
+#include "checkers/linearizability/search.hpp"
 
 namespace ordeal::checkers {
 
-// The operations of a plan that have taken effect at some point of a search. An *entry* is the rank
-// of a required operation, or required_count() + the position of an optional one.
+// The operations of one object that have taken effect at some point of a search in real time.
+//   a: events 0 and 2, b: 1 and 4, c: 3 and 5. Ranks 0, 1, 2; a and c can share a slot.
 //
-// Requires: the plan outlives this, and real time allows each operation when it is taken.
+// The *rank* of a required operation is its place in the order of completion. At any point of a
+// search, all ranks below some rank have taken effect, that rank has not, and of the higher ones
+// only those invoked before its completion can have: they overlap it. So one rank and one bit per
+// *slot* describe what has taken effect. Operations that overlap have different slots, and slots
+// are reused like registers: five clients need five bits, however long the history. (Other searches
+// copy one bit per operation at every step, which makes their memory quadratic.) Optional
+// operations never complete and have one bit each.
+//
+// An *entry* is a rank, or required_count() + the number of an optional operation. Requires: real
+// time allows each entry when it is taken.
 class Frontier {
  public:
-  explicit Frontier(const SearchPlan& plan)
-      : plan_(plan),
-        required_count_(plan.required_count()),
-        taken_((plan.slot_count + 63) / 64),
-        used_((plan.optional.size() + 63) / 64),
-        occupant_(plan.slot_count, kNobody) {
-    if (required_count_ > 0) admit(0, plan_.arrivals_end[0]);
-  }
+  explicit Frontier(const SearchTask& task);
+
+  const Participant& operator[](std::uint32_t entry) const { return entries_[entry]; }
+  std::uint32_t size() const { return static_cast<std::uint32_t>(entries_.size()); }
+  std::uint32_t required_count() const { return required_count_; }
+  std::uint32_t slot_count() const { return static_cast<std::uint32_t>(occupant_.size()); }
+  // The ranks in order of invocation.
+  std::span<const std::uint32_t> arrivals() const { return arrivals_; }
 
   // The lowest rank that has not taken effect.
   std::uint32_t rank() const { return rank_; }
-  std::uint32_t required_count() const { return required_count_; }
   bool is_done() const { return rank_ == required_count_; }
-  std::uint32_t slot_count() const { return plan_.slot_count; }
   std::span<const std::uint64_t> taken() const { return taken_; }
   std::span<const std::uint64_t> used() const { return used_; }
 
   // The required operation in this slot, if it can come next by real time; else kNobody.
   std::uint32_t waiting_in(std::uint32_t slot) const {
-    const std::uint32_t rank = occupant_[slot];
-    return rank == kNobody || test(taken_, slot) ? kNobody : rank;
+    return test(taken_, slot) ? kNobody : occupant_[slot];
   }
-  // Whether a required operation has taken effect.
+
   bool has_taken(std::uint32_t rank) const {
-    const std::uint32_t slot = plan_.slot_of_rank[rank];
-    return rank < rank_ || (occupant_[slot] == rank && test(taken_, slot));
-  }
-  // The first optional entry from this position on that can come next, or kNobody. Of identical
-  // operations only the earliest counts.
-  std::uint32_t next_optional(std::uint32_t position) const {
-    const std::uint32_t end =
-        is_done() ? static_cast<std::uint32_t>(plan_.optional.size()) : plan_.optional_end[rank_];
-    for (; position < end; ++position) {
-      const std::uint32_t twin = plan_.earlier_twin[position];
-      if (!test(used_, position) && (twin == kNobody || test(used_, twin))) {
-        return required_count_ + position;
-      }
-    }
-    return kNobody;
-  }
-  OperationId operation(std::uint32_t entry) const {
-    return entry < required_count_ ? plan_.required[entry]
-                                   : plan_.optional[entry - required_count_];
+    return rank < rank_ || (occupant_[slots_[rank]] == rank && test(taken_, slots_[rank]));
   }
 
-  void take(std::uint32_t entry) {
-    if (entry >= required_count_) {
-      flip(used_, entry - required_count_);
-    } else if (entry != rank_) {
-      flip(taken_, plan_.slot_of_rank[entry]);
-    } else {
-      advance();
-      while (rank_ < required_count_ && test(taken_, plan_.slot_of_rank[rank_])) {
-        flip(taken_, plan_.slot_of_rank[rank_]);
-        advance();
-      }
+  // Calls visit(rank) for the required operations that can come next, by slot.
+  template <class Visit>
+  void each_waiting(const Visit& visit) const {
+    for (std::uint32_t slot = 0; slot < slot_count(); ++slot) {
+      if (const std::uint32_t rank = waiting_in(slot); rank != kNobody) visit(rank);
     }
   }
 
-  // Requires: the entry is the latest that was taken. It alone tells what take() did: if it is
-  // below the current rank, it was the rank then, and those it passed had been taken before.
-  void take_back(std::uint32_t entry) {
-    if (entry >= required_count_) {
-      flip(used_, entry - required_count_);
-    } else if (entry >= rank_) {
-      flip(taken_, plan_.slot_of_rank[entry]);
-    } else {
-      while (rank_ > entry) {
-        retreat();
-        if (rank_ != entry) flip(taken_, plan_.slot_of_rank[rank_]);
-      }
+  // Calls visit(entry) for the optional operations that can come next. Identical ones are
+  // interchangeable, so only the earliest counts: n crashed writes of 1 are n choices, not 2^n.
+  template <class Visit>
+  void each_optional(const Visit& visit) const {
+    const EventNumber deadline = is_done() ? kNever : entries_[rank_].completed;
+    for (std::uint32_t at = 0; at < earlier_twin_.size(); ++at) {
+      if (entries_[required_count_ + at].invoked > deadline) return;
+      const bool waits_for_twin = earlier_twin_[at] != kNobody && !test(used_, earlier_twin_[at]);
+      if (!test(used_, at) && !waits_for_twin) visit(required_count_ + at);
     }
   }
+
+  // Calls try_take(rank) for the waiting operations, and again while new ones arrive. Returns the
+  // number of passes.
+  template <class TryTake>
+  std::uint32_t take_greedily(const TryTake& try_take) {
+    std::uint32_t passes = 0;
+    for (std::uint32_t before = kNobody; before != rank_ && !is_done(); ++passes) {
+      before = rank_;
+      each_waiting(try_take);
+    }
+    return passes;
+  }
+
+  void take(std::uint32_t entry);
+  // Requires: the entry is the latest that was taken.
+  void take_back(std::uint32_t entry);
 
  private:
   static bool test(const std::vector<std::uint64_t>& bits, std::uint32_t at) {
     return ((bits[at / 64] >> (at % 64)) & 1) != 0;
   }
-  static void flip(std::vector<std::uint64_t>& bits, std::uint32_t at) {
-    bits[at / 64] ^= std::uint64_t{1} << (at % 64);
-  }
 
-  void admit(std::uint32_t from, std::uint32_t to) {
-    for (std::uint32_t i = from; i < to; ++i) {
-      occupant_[plan_.slot_of_rank[plan_.arrivals[i]]] = plan_.arrivals[i];
-    }
-  }
+  void assign_slots();
+  void find_twins(const SearchTask& task);
+  void seat_arrivals(bool are_there);
 
-  void advance() {
-    occupant_[plan_.slot_of_rank[rank_]] = kNobody;
-    ++rank_;
-    if (rank_ < required_count_) admit(plan_.arrivals_end[rank_ - 1], plan_.arrivals_end[rank_]);
-  }
+  std::vector<Participant> entries_;
+  std::uint32_t required_count_ = 0;
+  std::vector<std::uint32_t> arrivals_;
+  std::vector<std::uint32_t> arrived_;       // by rank: the first arrival that waits for this rank
+  std::vector<std::uint32_t> slots_;         // by rank
+  std::vector<std::uint32_t> earlier_twin_;  // by optional: the latest equal one before, or kNobody
 
-  void retreat() {
-    if (rank_ < required_count_) {
-      for (std::uint32_t i = plan_.arrivals_end[rank_ - 1]; i < plan_.arrivals_end[rank_]; ++i) {
-        occupant_[plan_.slot_of_rank[plan_.arrivals[i]]] = kNobody;
-      }
-    }
-    --rank_;
-    occupant_[plan_.slot_of_rank[rank_]] = rank_;
-  }
-
-  const SearchPlan& plan_;
-  std::uint32_t required_count_;
   std::vector<std::uint64_t> taken_;     // by slot: beyond rank_, and has taken effect
   std::vector<std::uint64_t> used_;      // by optional operation: has taken effect
   std::vector<std::uint32_t> occupant_;  // by slot: the rank in it, which overlaps rank_

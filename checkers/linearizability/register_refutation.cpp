@@ -1,226 +1,158 @@
 #include "checkers/linearizability/register_refutation.hpp"
 
 #include <algorithm>
+#include <array>
 #include <vector>
 
 #include "checkers/codes.hpp"
-#include "checkers/history/history.hpp"
 #include "checkers/models/register.hpp"
 
 namespace ordeal::checkers {
 namespace {
 
-using Moment = std::int64_t;  // an event number; -1 is before every event
-constexpr Moment kBeforeAll = -1;
-
-Moment moment(EventNumber event) { return static_cast<Moment>(event); }
-
-struct Observer {
-  OperationId id;
-  std::uint32_t value;
-};
-
 // An operation that proves that a value was current at some moment of it.
-struct Evidence {
-  OperationId id;
-  std::uint32_t value;
-  Moment began;
-  Moment ended;
+struct Showing : Participant {
+  std::uint32_t value = kNobody;
 };
 
-// Finds, among the operations that ended before a moment and show another value, the one that began
-// last. Stores for every prefix of the list the best one, and the best one of another value.
-class EvidenceIndex {
+// Finds, among the operations that completed before an event and show another value, the one that
+// was invoked last.
+class Showings {
  public:
-  explicit EvidenceIndex(std::vector<Evidence> evidence) : evidence_(std::move(evidence)) {
-    std::sort(evidence_.begin(), evidence_.end(),
-              [](const Evidence& a, const Evidence& b) { return a.ended < b.ended; });
-    Best best;
-    for (std::uint32_t i = 0; i < evidence_.size(); ++i) {
-      const auto later = [&](const std::optional<std::uint32_t>& than) {
-        return !than || evidence_[i].began > evidence_[*than].began;
-      };
-      if (later(best.first)) {
-        if (best.first && evidence_[*best.first].value != evidence_[i].value)
-          best.second = best.first;
-        best.first = i;
-      } else if (evidence_[i].value != evidence_[*best.first].value && later(best.second)) {
-        best.second = i;
+  void add(const Participant& participant, std::uint32_t value) {
+    all_.push_back({participant, value});
+  }
+
+  // Stores for every prefix the latest invocation, and the latest one with another value than that.
+  void index() {
+    std::ranges::sort(all_, {}, &Participant::completed);
+    std::array<const Showing*, 2> best = {};
+    for (const Showing& next : all_) {
+      const bool is_other = best[0] != nullptr && best[0]->value != next.value;
+      if (best[0] == nullptr || next.invoked > best[0]->invoked) {
+        best = {&next, is_other ? best[0] : best[1]};
+      } else if (is_other && (best[1] == nullptr || next.invoked > best[1]->invoked)) {
+        best[1] = &next;
       }
       best_.push_back(best);
     }
   }
 
-  const Evidence* latest(Moment ended_before, std::uint32_t not_value) const {
-    const auto end =
-        std::partition_point(evidence_.begin(), evidence_.end(),
-                             [&](const Evidence& e) { return e.ended < ended_before; });
-    if (end == evidence_.begin()) return nullptr;
-    const Best& best = best_[static_cast<std::size_t>(end - evidence_.begin()) - 1];
-    if (evidence_[*best.first].value != not_value) return &evidence_[*best.first];
-    return best.second ? &evidence_[*best.second] : nullptr;
+  // Returns null if there is none. Requires: index() was called.
+  const Showing* latest_against(const Showing& observer) const {
+    const auto end = std::ranges::lower_bound(all_, observer.invoked, {}, &Participant::completed);
+    if (end == all_.begin()) return nullptr;
+    const auto& best = best_[static_cast<std::size_t>(end - all_.begin()) - 1];
+    return best[best[0]->value == observer.value ? 1 : 0];
   }
 
  private:
-  struct Best {
-    std::optional<std::uint32_t> first;
-    std::optional<std::uint32_t> second;  // the best with another value than `first`
-  };
-  std::vector<Evidence> evidence_;
-  std::vector<Best> best_;
-};
-
-struct ValueFacts {
-  std::vector<OperationId> writers;           // in order of invocation
-  std::vector<Moment> effect_before;          // running maximum over writers: all have taken
-                                              // effect by then (kNever: perhaps never)
-  std::optional<OperationId> first_sighting;  // the first ok observer to complete
-  std::vector<OperationId> replacers;         // ok cas's from this value to another
+  std::vector<Showing> all_;
+  std::vector<std::array<const Showing*, 2>> best_;
 };
 
 class RegisterFacts {
  public:
-  RegisterFacts(std::span<const Operation> operations, std::span<const OperationId> ids,
-                const Semantics& semantics)
-      : operations_(operations), model_{semantics} {
-    initial_ = value_id(semantics.initial);
-    for (const OperationId id : ids) add(id);
-    std::sort(observers_.begin(), observers_.end(), [&](const Observer& a, const Observer& b) {
-      return operations_[a.id].complete_event < operations_[b.id].complete_event;
-    });
-    // Prefers writes, then reads, then cas's: a witness must explain what its operations observed,
-    // and a write observed nothing.
-    for (auto* evidence : {&by_writes_, &by_reads_, &by_cas_}) indices_.emplace_back(*evidence);
+  explicit RegisterFacts(const SearchTask& task) : task_(task) {
+    value_id(task.semantics.initial);
+    for (const Participant& participant : task.participants) add(participant);
+    std::ranges::sort(observers_, {}, &Participant::completed);
+    for (Showings* showings : {&writes_, &reads_, &changes_by_cas_}) showings->index();
   }
 
-  std::optional<Refutation> first_refutation() const {
-    std::optional<Refutation> found = first_used_up();
-    for (const Observer& observer : observers_) {
-      if (found && completed(observer.id) > completed(found->culprit)) break;
-      if (const auto refutation = refute(observer)) return refutation;
+  std::optional<Refutation> first_refutation() {
+    for (const Showing& observer : observers_) {
+      Facts& facts = facts_[observer.value];
+      if (facts.first_sighting == nullptr) facts.first_sighting = &observer;
+      if (auto refutation = refute(observer, facts)) return refutation;
+      const Operation& operation = task_.operations[observer.id];
+      if (operation.function != Function::kCas || operation.expected == operation.input) continue;
+      if (facts.replacers.size() == facts.writers.size() + (observer.value == kInitial)) {
+        return Refutation{RefutationKind::kUsedUp, kImpossibleCas, observer.id, {}, {},
+                          facts.replacers};
+      }
+      facts.replacers.push_back(observer.id);
     }
-    return found;
+    return std::nullopt;
   }
 
  private:
+  static constexpr std::uint32_t kInitial = 0;  // the number of the initial value
+
+  struct Facts {
+    // In order of invocation. `completed` is the latest completion of the writers up to each.
+    std::vector<Participant> writers;
+    const Showing* first_sighting = nullptr;  // the first observer to complete
+    std::vector<OperationId> replacers;       // ok cas's from this value to another, so far
+  };
+
   std::uint32_t value_id(Value value) {
     const std::uint32_t id = values_.id_of(value);
-    if (id >= facts_.size()) facts_.resize(id + 1);
+    facts_.resize(values_.size());
     return id;
   }
 
-  Moment completed(OperationId id) const { return moment(operations_[id].complete_event); }
-
-  void add(OperationId id) {
-    const Operation& operation = operations_[id];
-    const Part part = model_.part(operation);
-    if (part == Part::kNone || model_.is_evidence(operation)) return;
-    const bool changes = !model_.is_read_only(operation);
-    if (changes) add_writer(id, part);
-    const auto observed = model_.observed(operation);
-    if (part != Part::kRequired || !observed) return;
-    const std::uint32_t value = value_id(*observed);
-    ValueFacts& facts = facts_[value];
-    observers_.push_back({id, value});
-    if (!facts.first_sighting || completed(id) < completed(*facts.first_sighting)) {
-      facts.first_sighting = id;
-    }
+  void add(const Participant& participant) {
+    const Register model{task_.semantics};
+    const Operation& operation = task_.operations[participant.id];
+    const bool changes = !model.is_read_only(operation);
     if (changes) {
-      facts.replacers.push_back(id);
-    } else {
-      by_reads_.push_back({id, value, moment(operation.invoke_event), completed(id)});
+      const std::uint32_t value = value_id(operation.input);
+      std::vector<Participant>& writers = facts_[value].writers;
+      const EventNumber before = writers.empty() ? 0 : writers.back().completed;
+      writers.emplace_back(participant).completed = std::max(before, participant.completed);
+      Showings& showings = operation.function == Function::kCas ? changes_by_cas_ : writes_;
+      if (participant.is_required()) showings.add(participant, value);
     }
+    const auto observed = model.observed(operation);
+    if (!participant.is_required() || !observed) return;
+    observers_.push_back({participant, value_id(*observed)});
+    if (!changes) reads_.add(participant, observers_.back().value);
   }
 
-  void add_writer(OperationId id, Part part) {
-    const Operation& operation = operations_[id];
-    const std::uint32_t value = value_id(operation.input);
-    ValueFacts& facts = facts_[value];
-    const Moment before = moment(part == Part::kRequired ? operation.complete_event : kNever);
-    facts.effect_before.push_back(
-        facts.effect_before.empty() ? before : std::max(before, facts.effect_before.back()));
-    facts.writers.push_back(id);
-    if (part != Part::kRequired) return;
-    auto& evidence = operation.function == Function::kCas ? by_cas_ : by_writes_;
-    evidence.push_back({id, value, moment(operation.invoke_event), before});
-  }
-
-  // How many writers of the value can be the observer's source.
-  std::size_t source_count(const Observer& observer) const {
-    const auto& writers = facts_[observer.value].writers;
-    return static_cast<std::size_t>(
-        std::partition_point(writers.begin(), writers.end(),
-                             [&](OperationId id) {
-                               return moment(operations_[id].invoke_event) < completed(observer.id);
-                             }) -
-        writers.begin());
-  }
-
-  std::optional<Refutation> refute(const Observer& observer) const {
-    const std::size_t sources = source_count(observer);
-    const bool is_cas = operations_[observer.id].function == Function::kCas;
-    Refutation refutation;
-    refutation.culprit = observer.id;
-    if (sources == 0 && observer.value != initial_) {
-      refutation.code = is_cas ? kImpossibleCas : kUnwrittenValue;
-      return refutation;
+  std::optional<Refutation> refute(const Showing& observer, const Facts& facts) const {
+    const auto end =
+        std::ranges::lower_bound(facts.writers, observer.completed, {}, &Participant::invoked);
+    const auto sources = end - facts.writers.begin();
+    const auto code = [&](std::string_view of_read) {
+      return task_.operations[observer.id].function == Function::kCas ? kImpossibleCas : of_read;
+    };
+    if (sources == 0 && observer.value != kInitial) {
+      return Refutation{RefutationKind::kNobodyWrote, code(kUnwrittenValue), observer.id};
     }
-    refutation.kind = RefutationKind::kOverwritten;
-    const ValueFacts& facts = facts_[observer.value];
-    const Moment written = sources == 0 ? kBeforeAll : facts.effect_before[sources - 1];
-    refutation.overwriter = overwriter_after(written, observer);
-    refutation.code = is_cas ? kImpossibleCas : kStaleRead;
-    if (refutation.overwriter) return refutation;
-    if (sources != 1 || observer.value == initial_) return std::nullopt;
-    refutation.sighting = facts.first_sighting;
-    refutation.overwriter = overwriter_after(completed(*facts.first_sighting), observer);
-    refutation.code = is_cas ? kImpossibleCas : kValueCameBack;
-    if (refutation.overwriter) return refutation;
-    return std::nullopt;
+    if (const auto by = overwriter(observer, sources == 0 ? 0 : std::prev(end)->completed)) {
+      return Refutation{RefutationKind::kOverwritten, code(kStaleRead), observer.id, by};
+    }
+    if (sources != 1 || observer.value == kInitial) return std::nullopt;
+    const auto by = overwriter(observer, facts.first_sighting->completed);
+    if (!by) return std::nullopt;
+    return Refutation{RefutationKind::kOverwritten, code(kValueCameBack), observer.id, by,
+                      facts.first_sighting->id};
   }
 
-  std::optional<OperationId> overwriter_after(Moment written, const Observer& observer) const {
-    const Moment began = moment(operations_[observer.id].invoke_event);
-    for (const EvidenceIndex& index : indices_) {
-      const Evidence* latest = index.latest(began, observer.value);
-      if (latest != nullptr && latest->began > written) return latest->id;
+  // An operation between this event and the observer that shows another value. Prefers writes,
+  // then reads, then cas's: a witness must explain what its members observed.
+  std::optional<OperationId> overwriter(const Showing& observer, EventNumber written) const {
+    for (const Showings* showings : {&writes_, &reads_, &changes_by_cas_}) {
+      const Showing* latest = showings->latest_against(observer);
+      if (latest != nullptr && latest->invoked >= written) return latest->id;
     }
     return std::nullopt;
   }
 
-  std::optional<Refutation> first_used_up() const {
-    std::optional<Refutation> found;
-    for (std::uint32_t value = 0; value < facts_.size(); ++value) {
-      std::vector<OperationId> replacers = facts_[value].replacers;
-      const std::size_t times = facts_[value].writers.size() + (value == initial_ ? 1 : 0);
-      if (replacers.size() <= times) continue;
-      std::sort(replacers.begin(), replacers.end(),
-                [&](OperationId a, OperationId b) { return completed(a) < completed(b); });
-      const OperationId culprit = replacers[times];
-      if (found && completed(found->culprit) < completed(culprit)) continue;
-      found = Refutation{RefutationKind::kUsedUp, kImpossibleCas, culprit, {}, {}};
-    }
-    return found;
-  }
-
-  std::span<const Operation> operations_;
-  Register model_;
+  const SearchTask& task_;
   ValueIndex values_;
-  std::vector<ValueFacts> facts_;  // by value
-  std::uint32_t initial_ = 0;
-  std::vector<Observer> observers_;  // by completion
-  std::vector<Evidence> by_writes_;
-  std::vector<Evidence> by_reads_;
-  std::vector<Evidence> by_cas_;
-  std::vector<EvidenceIndex> indices_;
+  std::vector<Facts> facts_;        // by value
+  std::vector<Showing> observers_;  // by completion
+  Showings writes_;
+  Showings reads_;
+  Showings changes_by_cas_;
 };
 
 }  // namespace
 
-std::optional<Refutation> refute_register(std::span<const Operation> operations,
-                                          std::span<const OperationId> ids,
-                                          const Semantics& semantics) {
-  return RegisterFacts(operations, ids, semantics).first_refutation();
+std::optional<Refutation> refute_register(const SearchTask& task) {
+  return RegisterFacts(task).first_refutation();
 }
 
 }  // namespace ordeal::checkers

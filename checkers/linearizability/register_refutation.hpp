@@ -1,11 +1,10 @@
 #pragma once
 
+#include <cstdint>
 #include <optional>
-#include <span>
 #include <string_view>
 
-#include "checkers/history/operation.hpp"
-#include "checkers/models/semantics.hpp"
+#include "checkers/linearizability/search.hpp"
 
 namespace ordeal::checkers {
 
@@ -20,22 +19,21 @@ namespace ordeal::checkers {
 //                 began. Every source had taken effect before `overwriter` began: it had returned,
 //                 or it is the only one and `sighting`, which observed its value, had returned.
 //   kUsedUp       More ok cas's replaced a value than there were writes of it (plus one if it is
-//                 the initial value).
+//                 the initial value). `replacers` are these, but for the culprit.
 enum class RefutationKind : std::uint8_t { kNobodyWrote, kOverwritten, kUsedUp };
 
 struct Refutation {
   RefutationKind kind = RefutationKind::kNobodyWrote;
   std::string_view code;    // LIN001 to LIN004, see codes.hpp
   OperationId culprit = 0;  // the observer; for kUsedUp, the first cas too many
-  std::optional<OperationId> overwriter;
-  std::optional<OperationId> sighting;
+  std::optional<OperationId> overwriter = {};
+  std::optional<OperationId> sighting = {};
+  std::vector<OperationId> replacers = {};
 };
 
 // Returns the refutation whose culprit completed first, if there is one. If written values are
 // unique, it finds every violation that two values and their order show; others it may miss.
-// O(n log n). Requires: ids ascending, all of one key; functions read, write and cas.
-std::optional<Refutation> refute_register(std::span<const Operation> operations,
-                                          std::span<const OperationId> ids,
-                                          const Semantics& semantics);
+// O(n log n). Requires: the model of the task is a Register.
+std::optional<Refutation> refute_register(const SearchTask& task);
 
 }  // namespace ordeal::checkers

@@ -3,31 +3,33 @@
 #include <span>
 #include <vector>
 
-#include "checkers/history/history.hpp"
-#include "checkers/linearizability/model_row.hpp"
+#include "checkers/check_options.hpp"
+#include "checkers/linearizability/witness_closure.hpp"
 
 namespace ordeal::checkers {
 
-struct ShrunkWitness {
-  std::vector<OperationId> ids;  // ascending
-  bool is_minimal = false;       // false if the budget ran out first
+// Operations that are known to be invalid, and where.
+struct ObjectViolation {
+  std::span<const OperationId> ids;  // ascending: all of the object, or of all objects
+  // A part of them that is invalid once it is closed. If the model does not tell which operations
+  // need which, the part must have all that its members need.
+  std::vector<OperationId> suspects;
+  ObjectOrder order = ObjectOrder::kRealTime;
+  // For such a model: the suspects are what was invoked before this event, and no order of them
+  // gets past the completions up to it. The same then holds of the witness. (A later completion may
+  // be impossible only because its source was invoked after the end and left out.)
+  EventNumber end = kNever;
 };
 
-// Finds a small part of an object's operations that is invalid by itself *and proves that the whole
-// is*: it has all that its members need (WitnessClosure).
+// Fills report.witness with a small part that is invalid by itself *and proves that the whole is*:
+// it has all that its members need (WitnessClosure). This is the only place where witnesses of
+// objects are made small, for linearizability and for sequential consistency.
 //   write 1, write 2, write 3, read -> 1, one after the other: {write 1, write 3, read} is enough.
 //
-// Promises: if is_minimal, the rest is valid without any one member and what needs it, unless
-// another member depends on that one.
-//
-// Requires: `ids` (ascending) are the operations of one object; `start`, a part of them, is invalid
-// once closed, or has all that its members need if the model does not tell. limits.steps_max bounds
-// all searches together. `end` is for models that do not tell which operations need which: `start`
-// has what was invoked before that event, and no order of it gets past the completions up to it.
-// The same holds of the result.
-ShrunkWitness shrink_witness(const History& history, const ModelRow& model,
-                             const Semantics& semantics, std::span<const OperationId> ids,
-                             std::span<const OperationId> start, const SearchLimits& limits,
-                             EventNumber end = kNever);
+// Promises: if report.witness_is_minimal, the rest is valid without any one member and what needs
+// it, unless another member depends on that one. Bound: a tenth of options.steps_max, but at least
+// a million steps. Without options.shrink the suspects are only closed.
+void shrink_witness(const History& history, const ModelRow& model, const CheckOptions& options,
+                    const ObjectViolation& violation, Report& report);
 
 }  // namespace ordeal::checkers

@@ -7,9 +7,7 @@
 #include <string_view>
 #include <vector>
 
-#include "checkers/linearizability/decision.hpp"
-#include "checkers/linearizability/search_plan.hpp"
-#include "checkers/models/key_value.hpp"
+#include "checkers/linearizability/zones.hpp"
 
 namespace ordeal::checkers {
 
@@ -17,76 +15,44 @@ namespace ordeal::checkers {
 //   put "a", append "b", append "c", read -> "ac": append "c" follows put "a" directly.
 // If no written text is a prefix of another, a text splits into written texts in one way only. If
 // each of these was written once, the text names its writes: a put (or nothing yet) and one append
-// after another, with nothing in between.
-//
-// A state is named by the write that made it. So the writes that reads show are those of a register
-// with unique values: a put writes its state, an append replaces one state by another.
+// after another, with nothing in between. That is a chain of zones.hpp. An append that no read
+// shows is a chain of its own, as a put is: no read shows what follows it before the next put.
 class TextStates {
  public:
-  using Index = std::uint32_t;  // of an entry
-  using State = std::uint32_t;  // kNothingYet, or 1 + the index of the write that made it
-  static constexpr State kNothingYet = 0;
-
-  // An operation that takes part, in the order of ids.
-  struct Entry {
-    OperationId id = 0;
-    bool is_read = false;
-    bool is_put = false;
-    bool is_repeated = false;  // another write has the same text
-    State before = kNobody;    // an append that a read shows: the state before it
-    State after = kNobody;     // a write: the state it made; a read: the one it returned
-    Index shown_by = kNobody;  // a write: the first read that contains its text
-  };
-
   // Returns nullopt if the texts are ambiguous: one is empty or a prefix of another, or one that
-  // was read was written twice. Requires: ids ascending, all of one object; the arguments outlive
-  // the result. Time: linear in all texts, times a logarithm.
-  static std::optional<TextStates> of(std::span<const Operation> operations,
-                                      std::span<const OperationId> ids, const Semantics& semantics);
+  // was read was written twice. Requires: the task outlives the result. Time: linear in all texts,
+  // times a logarithm.
+  static std::optional<TextStates> of(const SearchTask& task);
 
-  std::span<const Entry> entries() const { return entries_; }
-  // A read that returned what no writes make, or two reads that contradict each other: their texts
-  // differ after a common prefix, or contain a write at two places. Empty if all reads agree; only
-  // then do the entries contain everything that the reads show.
-  std::span<const OperationId> impossible() const { return impossible_; }
+  // The position of a read that returned what no writes make; or those of two reads whose texts
+  // differ after a common prefix, or contain a write at two places. Empty if all reads agree.
+  std::span<const std::uint32_t> impossible() const { return impossible_; }
+  // Requires: no read is impossible.
+  std::span<const ZonePlace> places() const { return places_; }
 
-  // The writes that a text consists of, as far as writes explain it.
+  // The writes that the result of a read consists of, as far as writes explain it.
   struct Making {
-    std::vector<Index> writes;
+    std::vector<std::uint32_t> writes;
     std::size_t size = 0;  // of the prefix that they make
   };
-  Making making_of(std::string_view text) const;
-  std::string text_of(OperationId id) const;  // a read: its result; a write: its input
-
-  // Adds every write whose text occurs in a result of these reads. Ascending.
-  std::vector<OperationId> closed(std::span<const OperationId> ids) const;
-  // The failed writes that could have come next in the text of this impossible read.
-  std::vector<OperationId> failed_sources_of(OperationId read) const;
+  Making making_of(std::uint32_t read) const;
 
  private:
-  TextStates(std::span<const Operation> operations, const Semantics& semantics)
-      : operations_(operations), model_{semantics} {}
+  // A state of the string is 1 + the position of the write that made it.
+  static constexpr std::uint32_t kNothingYet = 0;
 
-  void collect(std::span<const OperationId> ids);
+  explicit TextStates(const SearchTask& task);
   bool sort_texts();
-  bool follow(Index read);
-  bool join(State state, Index append, Index read);
-  Index write_at(State state, std::string_view rest) const;
+  bool follow(std::uint32_t read);
+  std::uint32_t write_at(std::uint32_t state, std::string_view rest) const;
 
-  std::span<const Operation> operations_;
-  KeyValue model_;
-  std::vector<Entry> entries_;
-  std::vector<std::string> texts_;   // by entry; of reads empty
-  std::vector<Index> by_text_;       // writes
-  std::vector<Index> next_;          // by state: the append that reads show to follow it
-  std::vector<OperationId> failed_;  // writes that failed
-  std::vector<OperationId> impossible_;
+  const SearchTask& task_;
+  std::vector<ZonePlace> places_;
+  std::vector<std::string> texts_;      // by position; empty for reads
+  std::vector<bool> is_repeated_;       // by position: another write has the same text
+  std::vector<std::uint32_t> by_text_;  // the writes
+  std::vector<std::uint32_t> next_;     // by state: the append that reads show to follow it
+  std::vector<std::uint32_t> impossible_;
 };
-
-// Decides strings by these states, as a cas-register (decide_register.hpp). Exact where it applies.
-// A refusal is closed and minimal.
-std::optional<Decision> decide_key_value(std::span<const Operation> operations,
-                                         std::span<const OperationId> ids,
-                                         const Semantics& semantics);
 
 }  // namespace ordeal::checkers

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <iterator>
 #include <set>
-#include <tuple>
 #include <utility>
 
 namespace ordeal::checkers {
@@ -13,41 +12,30 @@ bool has(const std::vector<Uses::Name>& names, const Uses::Name& name) {
   return std::ranges::find(names, name) != names.end();
 }
 
-// Whether an operation with these uses depends on changes of that name.
-bool needs(const Uses& uses, const Uses::Name& name) {
-  if (!uses.sees_another) return has(uses.needs, name);
-  return uses.needs.front().first == name.first && uses.needs.front() != name;
-}
-
 }  // namespace
 
 WitnessClosure::WitnessClosure(const History& history, const ModelRow& model,
                                const Semantics& semantics, std::span<const OperationId> ids,
-                               Order order)
+                               ObjectOrder order)
     : history_(history),
       model_(model),
       semantics_(semantics),
-      keeps_time_(order == Order::kRealTime) {
-  std::map<std::pair<KeyId, Uses::Name>, std::int64_t> times;  // that a lock was let go
+      keeps_time_(order == ObjectOrder::kRealTime) {
+  std::map<std::pair<KeyId, Value>, std::int64_t> releases;  // by lock and holder
   for (const OperationId id : ids) {
     Uses uses = model.uses(op(id), semantics);
     if (uses.lets_go) {
-      std::int64_t& time = times[{op(id).key, uses.changes.front()}];
-      held_[id] = Value::integer(time);
-      if (*uses.lets_go && model.part(op(id), semantics) == Part::kRequired) ++time;
-      uses.changes.front().first = held_[id];
+      std::int64_t& count = releases[{op(id).key, uses.changes.front().second}];
+      uses.changes.front().first = held_[id] = Value::integer(count);
+      count += *uses.lets_go && end_of(id) != kNever;
     }
-    // Failed writes are of use for an explanation.
-    if (!model.is_written_over && !takes_part(id)) continue;
-    for (const Uses::Name& name : uses.changes) changes_.push_back({op(id).key, name, id});
-  }
-  if (model.is_written_over) {
-    by_place_ = changes_;
-    std::ranges::sort(by_place_, {}, [](const Change& change) {
-      return std::tuple(change.object, change.name.first, change.id);
-    });
+    for (const Uses::Name& name : uses.changes) {
+      changes_.push_back({op(id).key, name, id});
+      if (model.is_written_over) by_place_.push_back({op(id).key, {name.first, {}}, id});
+    }
   }
   std::ranges::sort(changes_);
+  std::ranges::sort(by_place_);
 }
 
 const Uses& WitnessClosure::uses(OperationId id) const {
@@ -56,49 +44,86 @@ const Uses& WitnessClosure::uses(OperationId id) const {
   if (!is_new) return uses;
   uses = model_.uses(op(id), semantics_);
   if (uses.lets_go) uses.needs.front().first = uses.changes.front().first = held_.at(id);
-  if (!takes_part(id)) uses.needs.clear();
+  if (!takes_part(id)) {
+    uses.needs.clear();
+  } else if (uses.match == Uses::Match::kPartOfText) {
+    uses.needs = parts_of(uses.needs.front().second);
+  }
   return uses;
+}
+
+// The names of all written values whose text occurs in this one.
+std::vector<Uses::Name> WitnessClosure::parts_of(Value text) const {
+  const auto text_of = [&](Value value) {
+    return value.is_nil() ? std::string() : history_.values().plain(value);
+  };
+  if (written_texts_.empty()) {
+    std::set<std::pair<std::string, Value>> texts;
+    for (const Change& change : changes_) {
+      texts.emplace(text_of(change.name.second), change.name.second);
+    }
+    written_texts_.assign(texts.begin(), texts.end());
+  }
+  const std::string whole = text_of(text);
+  std::set<Uses::Name> names;
+  for (std::size_t begin = 0; begin <= whole.size(); ++begin) {
+    std::span fitting = written_texts_;  // those that begin like the `size` characters from there
+    for (std::size_t size = 0; !fitting.empty(); ++size) {
+      for (; !fitting.empty() && fitting[0].first.size() == size; fitting = fitting.subspan(1)) {
+        names.emplace(Value::nil(), fitting[0].second);
+      }
+      if (fitting.empty() || begin + size == whole.size()) break;
+      const auto next = static_cast<unsigned char>(whole[begin + size]);
+      const auto next_of = [&](const auto& written) {
+        return static_cast<unsigned char>(written.first[size]);
+      };
+      if (next < next_of(fitting.front()) || next > next_of(fitting.back())) break;
+      if (next_of(fitting.front()) == next_of(fitting.back())) continue;
+      fitting = std::ranges::equal_range(fitting, next, {}, next_of);
+    }
+  }
+  return {names.begin(), names.end()};
 }
 
 EventNumber WitnessClosure::end_of(OperationId id) const {
   return model_.part(op(id), semantics_) == Part::kRequired ? op(id).complete_event : kNever;
 }
 
+// Whether it needs all other changes of what it changes, as a put needs its take.
+bool WitnessClosure::is_grouped(OperationId id) const {
+  if (model_.is_written_over || model_.read_only(op(id), semantics_)) return false;
+  const Uses& own = uses(id);
+  return !own.changes.empty() && has(own.needs, own.changes.front());
+}
+
+// The changes of the name; for an observer of another value, all changes of the register.
+std::span<const WitnessClosure::Change> WitnessClosure::changes_of(OperationId observer,
+                                                                   const Uses::Name& need) const {
+  const bool is_any = uses(observer).match == Uses::Match::kAnotherValue;
+  const std::vector<Change>& all = is_any ? by_place_ : changes_;
+  const Uses::Name name(need.first, is_any ? Value::nil() : need.second);
+  return {std::ranges::lower_bound(all, Change{op(observer).key, name, 0}),
+          std::ranges::lower_bound(all, Change{op(observer).key, name, kNobody})};
+}
+
 WitnessClosure::Ids WitnessClosure::sources(OperationId observer, const Uses::Name& need) const {
+  const EventNumber end = keeps_time_ && model_.is_written_over ? end_of(observer) : kNever;
+  const bool is_another = uses(observer).match == Uses::Match::kAnotherValue;
   Ids all;
-  const KeyId object = op(observer).key;
-  const bool is_in_time = keeps_time_ && model_.is_written_over;
-  const auto add = [&](const Change& change) {
-    const bool is_late = is_in_time && op(change.id).invoke_event >= end_of(observer);
-    if (change.id != observer && !is_late && takes_part(change.id)) all.push_back(change.id);
-  };
-  if (uses(observer).sees_another) {
-    const auto place = [](const Change& change) {
-      return std::pair(change.object, change.name.first);
-    };
-    const std::pair wanted(object, need.first);
-    auto change = std::ranges::lower_bound(by_place_, wanted, {}, place);
-    for (; change != by_place_.end() && place(*change) == wanted; ++change) {
-      if (change->name != need) add(*change);
-    }
-    return all;
+  for (const Change& change : changes_of(observer, need)) {
+    if (op(change.id).invoke_event >= end) break;
+    if (change.id == observer || !takes_part(change.id)) continue;
+    if (!is_another || !has(uses(change.id).changes, need)) all.push_back(change.id);
   }
-  const auto name = [](const Change& change) { return std::pair(change.object, change.name); };
-  const std::pair wanted(object, need);
-  auto change = std::ranges::lower_bound(changes_, wanted, {}, name);
-  for (; change != changes_.end() && name(*change) == wanted; ++change) add(*change);
   return all;
 }
 
 OperationId WitnessClosure::overwriter(OperationId observer, Value place) const {
-  if (!keeps_time_ || !model_.is_written_over) return kNobody;
-  const auto before = std::tuple(op(observer).key, place, observer);
-  auto at = std::ranges::lower_bound(by_place_, before, {}, [](const Change& change) {
-    return std::tuple(change.object, change.name.first, change.id);
-  });
-  while (at != by_place_.begin()) {
+  const Change before{op(observer).key, {place, {}}, observer};
+  auto at = std::ranges::lower_bound(by_place_, before);
+  while (keeps_time_ && at != by_place_.begin()) {
     --at;
-    if (at->object != op(observer).key || at->name.first != place) break;
+    if (at->object != before.object || at->name != before.name) break;
     if (end_of(at->id) < op(observer).invoke_event) return at->id;
   }
   return kNobody;
@@ -108,94 +133,110 @@ bool WitnessClosure::is_overwritten(OperationId writer, OperationId by) const {
   return by != kNobody && end_of(writer) < op(by).invoke_event;
 }
 
-WitnessClosure::Ids WitnessClosure::closed(std::span<const OperationId> some,
-                                           bool overwritten) const {
-  std::set<OperationId> members(some.begin(), some.end());
-  std::vector<OperationId> left(some.begin(), some.end());
-  const auto add = [&](OperationId id) {
-    if (members.insert(id).second) left.push_back(id);
-  };
-  while (!left.empty()) {
-    const OperationId id = left.back();
-    left.pop_back();
-    for (const Uses::Name& need : uses(id).needs) {
-      const OperationId by = overwritten ? kNobody : overwriter(id, need.first);
-      OperationId closest = kNobody;
-      bool any = false;
-      for (const OperationId source : sources(id, need)) {
-        const bool is_gone = is_overwritten(source, by);
-        any = any || !is_gone;
-        is_gone ? void(closest = source) : add(source);
-      }
-      if (by != kNobody) add(by);
-      if (any || !model_.is_written_over || uses(id).sees_another) continue;
-      if (closest == kNobody) closest = failed_or_late(id, need);
-      if (closest != kNobody) add(closest);
+WitnessClosure::Ids WitnessClosure::needed_for(OperationId observer, const Uses::Name& need,
+                                               bool overwritten) const {
+  const OperationId by = overwritten ? kNobody : overwriter(observer, need.first);
+  Ids needed = sources(observer, need);
+  const OperationId latest = needed.empty() ? kNobody : needed.back();
+  std::erase_if(needed, [&](OperationId source) { return is_overwritten(source, by); });
+  const Uses::Match match = uses(observer).match;
+  // A value without a source: the explanation wants the write that comes closest.
+  if (needed.empty() && keeps_time_ && match != Uses::Match::kAnotherValue) {
+    const std::span<const Change> failed_or_late = changes_of(observer, need);
+    const Value initial = need.first.is_nil() ? semantics_.initial_of(op(observer).key)
+                                              : semantics_.initial_of(need.first);
+    if (match == Uses::Match::kPartOfText) {
+      for (const Change& change : failed_or_late) needed.push_back(change.id);
+    } else if (latest != kNobody) {
+      needed.push_back(latest);
+    } else if (model_.is_written_over && !failed_or_late.empty() && need.second != initial) {
+      needed.push_back(failed_or_late.front().id);
     }
   }
-  return {members.begin(), members.end()};
+  if (by != kNobody) needed.push_back(by);
+  return needed;
 }
 
-// The first write of the value, if only such a one could have explained the observer.
-OperationId WitnessClosure::failed_or_late(OperationId observer, const Uses::Name& need) const {
-  const KeyId object = op(observer).key;
-  const Value initial =
-      need.first.is_nil() ? semantics_.initial_of(object) : semantics_.initial_of(need.first);
-  const auto write = std::ranges::lower_bound(changes_, Change{object, need, 0});
-  const bool is_there = write != changes_.end() && write->object == object && write->name == need;
-  return is_there && write->id != observer && need.second != initial ? write->id : kNobody;
+WitnessClosure::Ids WitnessClosure::closed(std::span<const OperationId> members,
+                                           bool overwritten) const {
+  Ids all;
+  std::vector<bool> is_member(history_.operations().size());
+  const auto add = [&](std::span<const OperationId> ids) {
+    for (const OperationId id : ids) {
+      if (!is_member[id]) all.push_back(id);
+      is_member[id] = true;
+    }
+  };
+  add(members);
+  // Unless values are written over, a name has the same sources for every observer; so many
+  // sources are looked at only once.
+  std::set<std::pair<KeyId, Uses::Name>> added;
+  for (std::size_t next = 0; next < all.size(); ++next) {
+    const OperationId id = all[next];
+    for (const Uses::Name& need : uses(id).needs) {
+      const bool is_known = !model_.is_written_over && changes_of(id, need).size() > 2 &&
+                            !added.emplace(op(id).key, need).second;
+      if (!is_known) add(needed_for(id, need, overwritten));
+    }
+  }
+  std::ranges::sort(all);
+  return all;
 }
 
-bool WitnessClosure::is_proof(std::span<const OperationId> some) const {
-  const WitnessClosure alone(history_, model_, semantics_, some,
-                             keeps_time_ ? Order::kRealTime : Order::kProcess);
+bool WitnessClosure::is_proof(std::span<const OperationId> members) const {
+  const WitnessClosure alone(history_, model_, semantics_, members,
+                             keeps_time_ ? ObjectOrder::kRealTime : ObjectOrder::kProcess);
   EventNumber last_end = keeps_time_ ? 0 : kNever;  // what was invoked after it explains nothing
-  for (const OperationId id : some) {
+  for (const OperationId id : members) {
     if (end_of(id) != kNever) last_end = std::max(last_end, end_of(id));
   }
-  return std::ranges::all_of(some, [&](OperationId id) {
-    return std::ranges::all_of(uses(id).needs, [&](const Uses::Name& need) {
+  for (const OperationId id : members) {
+    for (const Uses::Name& need : uses(id).needs) {
       const OperationId by = alone.overwriter(id, need.first);
-      return std::ranges::all_of(sources(id, need), [&](OperationId source) {
+      for (const OperationId source : sources(id, need)) {
         const bool is_late = !model_.is_written_over && op(source).invoke_event >= last_end;
-        return is_late || is_overwritten(source, by) || std::ranges::binary_search(some, source);
-      });
-    });
-  });
+        if (is_late || is_overwritten(source, by)) continue;
+        if (!std::ranges::binary_search(members, source)) return false;
+      }
+    }
+  }
+  return true;
 }
 
-WitnessClosure::Ids WitnessClosure::units_of(std::span<const OperationId> some) const {
+WitnessClosure::Ids WitnessClosure::units_of(std::span<const OperationId> members) const {
   Ids units;
-  std::set<std::pair<KeyId, Uses::Name>> met;
-  for (const OperationId id : some) {
+  std::set<std::pair<KeyId, Uses::Name>> groups;
+  for (const OperationId id : members) {
     if (!takes_part(id)) continue;
-    const bool is_single = model_.is_written_over || uses(id).changes.empty();
-    if (is_single || met.emplace(op(id).key, uses(id).changes.front()).second) units.push_back(id);
+    if (!is_grouped(id) || groups.emplace(op(id).key, uses(id).changes.front()).second) {
+      units.push_back(id);
+    }
   }
   return units;
 }
 
-WitnessClosure::Ids WitnessClosure::without(std::span<const OperationId> some,
+WitnessClosure::Ids WitnessClosure::without(std::span<const OperationId> members,
                                             OperationId id) const {
-  const auto goes = [&](OperationId other) {
-    const bool is_with_it = !model_.is_written_over && op(other).key == op(id).key &&
-                            std::ranges::find_first_of(uses(other).changes, uses(id).changes) !=
-                                uses(other).changes.end();
-    return other == id || is_with_it;
-  };
+  const auto group =
+      is_grouped(id) ? changes_of(id, uses(id).changes.front()) : std::span<const Change>();
   Ids rest;
-  std::ranges::copy_if(some, std::back_inserter(rest),
-                       [&](OperationId other) { return !goes(other); });
+  std::ranges::copy_if(members, std::back_inserter(rest), [&](OperationId other) {
+    return other != id && !std::ranges::binary_search(group, other, {}, &Change::id);
+  });
   return rest;
 }
 
-bool WitnessClosure::is_needed(std::span<const OperationId> some, OperationId id) const {
-  return std::ranges::any_of(some, [&](OperationId other) {
-    const bool is_late =
-        keeps_time_ && uses(other).sees_another && op(id).invoke_event >= end_of(other);
-    return other != id && op(other).key == op(id).key && !is_late &&
-           std::ranges::any_of(uses(id).changes,
-                               [&](const Uses::Name& name) { return needs(uses(other), name); });
+bool WitnessClosure::is_needed(std::span<const OperationId> members, OperationId id) const {
+  const std::vector<Uses::Name>& changes = uses(id).changes;
+  // Observers mostly come after what they observe.
+  return !changes.empty() && std::any_of(members.rbegin(), members.rend(), [&](OperationId other) {
+    if (other == id || op(other).key != op(id).key) return false;
+    const Uses& theirs = uses(other);
+    return std::ranges::any_of(changes, [&](const Uses::Name& name) {
+      if (theirs.match != Uses::Match::kAnotherValue) return has(theirs.needs, name);
+      const bool is_late = keeps_time_ && op(id).invoke_event >= end_of(other);
+      return !is_late && theirs.needs.front().first == name.first && theirs.needs.front() != name;
+    });
   });
 }
 

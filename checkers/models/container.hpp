@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <functional>
 #include <iterator>
-#include <optional>
 #include <string>
 #include <vector>
 
@@ -45,19 +44,11 @@ struct Container {
     return !is_put(operation) && operation.is_ok() && operation.output.is_nil();
   }
 
-  std::optional<Value> observed(const Operation& operation) const {
-    if (is_put(operation) || !operation.is_ok() || operation.output.is_nil()) return std::nullopt;
-    return operation.output;
-  }
-  std::optional<Value> produced(const Operation& operation) const {
-    if (!is_put(operation)) return std::nullopt;
-    return operation.input;
-  }
   bool skips_unseen() const { return true; }
   // Without its take a value would stay inside. A take in doubt may have taken any.
   Uses uses(const Operation& operation) const {
-    const auto put = produced(operation);
-    const Uses::Name name(Value::nil(), put ? *put : observed(operation).value_or(Value::nil()));
+    const Value taken = operation.is_ok() ? operation.output : Value::nil();
+    const Uses::Name name(Value::nil(), is_put(operation) ? operation.input : taken);
     Uses uses{{name, {}}, {}};
     if (!is_read_only(operation)) uses.changes = {name};
     return uses;

@@ -31,6 +31,13 @@ struct KeyValue {
     return operation.function == Function::kRead;
   }
 
+  // A read needs every write whose text is a part of its result.
+  Uses uses(const Operation& operation) const {
+    if (!is_read_only(operation)) return {{}, {{Value::nil(), operation.input}}};
+    if (!operation.is_ok()) return {};
+    return {{{Value::nil(), operation.output}}, {}, Uses::Match::kPartOfText};
+  }
+
   std::string text(const State& text, const ValuePool& /*pool*/) const { return '"' + text + '"'; }
 
   std::string text_of(Value value) const {

@@ -44,7 +44,10 @@ struct Uses {
   using Name = std::pair<Value, Value>;
   std::vector<Name> needs;
   std::vector<Name> changes;
-  bool sees_another = false;  // of the register that it needs, any value but this one
+  // Which changes it needs: those of its names; those of any other value of the register; or those
+  // of every value whose text is a part of the text that it names.
+  enum class Match : std::uint8_t { kEqual, kAnotherValue, kPartOfText };
+  Match match = Match::kEqual;
   // For locks, where the name is the holder: true if the operation frees the lock. Whoever holds it
   // next has another name.
   std::optional<bool> lets_go = {};
@@ -83,16 +86,15 @@ inline Uses uses_of_elements(const Operation& operation, bool is_read_only,
 //   Part part(const Operation&) const          how an operation takes part; default: by outcome
 //   bool is_read_only(const Operation&) const  it never changes a state, so the search takes it as
 //                                              soon as it is legal
-//   std::optional<Value> observed(op) const    the value that it got from another operation
-//   std::optional<Value> produced(op) const    the value that others can get from it; with both,
-//                                              witnesses keep every writer of an observed value
-//   Uses uses(const Operation&) const          the same for an operation that needs several others;
-//                                              without any of the three it needs all changes
+//   Uses uses(const Operation&) const          which operations it needs, so that witnesses can
+//                                              leave out the others; default: all changes
+//   std::optional<Value> observed(op) const    together a short form of uses(): the value that it
+//   std::optional<Value> produced(op) const    got from another, and the one that others can get
 //   static constexpr bool kIsWrittenOver       a change of a register ends the earlier ones
 //   bool is_anonymous() const                  step() ignores the process: optional operations with
 //                                              equal inputs are interchangeable
-//   bool skips_unseen() const                  an optional operation can be left out if nobody
-//                                              observes the value that it produces
+//   bool skips_unseen() const                  an optional operation can be left out if no other
+//                                              needs what it changes
 //   State initial_of(KeyId) const              the initial state, if it differs between keys
 //   std::string text(State, ValuePool) const   the state in words
 // A member `semantics` receives the switches in force.
@@ -105,6 +107,21 @@ concept Model = requires(const M model, typename M::State state, const Operation
 };
 
 template <class M>
+concept TellsUses = requires(const M model, const Operation& op) {
+  model.uses(op);
+};
+template <class M>
+concept TellsValues = requires(const M model, const Operation& op) {
+  model.observed(op);
+  model.produced(op);
+};
+template <class M>
+inline constexpr bool kIsWrittenOver = requires {
+  requires M::kIsWrittenOver;
+};
+
+// These functions call the optional members of a model, or give their defaults.
+template <class M>
 M model_with(const Semantics& semantics) {
   M model;
   if constexpr (requires { model.semantics = semantics; }) model.semantics = semantics;
@@ -113,20 +130,14 @@ M model_with(const Semantics& semantics) {
 
 template <class M>
 Part part_of(const M& model, const Operation& operation, const Semantics& semantics) {
-  if constexpr (requires { model.part(operation); }) {
-    return model.part(operation);
-  } else {
-    return part_by_completion(operation, semantics.fail);
-  }
+  if constexpr (requires { model.part(operation); }) return model.part(operation);
+  return part_by_completion(operation, semantics.fail);
 }
 
 template <class M>
 bool is_read_only(const M& model, const Operation& operation) {
-  if constexpr (requires { model.is_read_only(operation); }) {
-    return model.is_read_only(operation);
-  } else {
-    return false;
-  }
+  if constexpr (requires { model.is_read_only(operation); }) return model.is_read_only(operation);
+  return false;
 }
 
 template <class M>
@@ -135,9 +146,9 @@ Uses uses_of(const M& model, const Operation& operation) {
   const auto name = [](std::optional<Value> value, std::vector<Uses::Name>& names) {
     if (value) names.emplace_back(Value::nil(), *value);
   };
-  if constexpr (requires { model.uses(operation); }) {
+  if constexpr (TellsUses<M>) {
     return model.uses(operation);
-  } else if constexpr (requires { model.observed(operation), model.produced(operation); }) {
+  } else if constexpr (TellsValues<M>) {
     name(model.observed(operation), uses.needs);
     name(model.produced(operation), uses.changes);
   } else {
@@ -149,11 +160,14 @@ Uses uses_of(const M& model, const Operation& operation) {
 
 template <class M>
 bool is_anonymous(const M& model) {
-  if constexpr (requires { model.is_anonymous(); }) {
-    return model.is_anonymous();
-  } else {
-    return false;
-  }
+  if constexpr (requires { model.is_anonymous(); }) return model.is_anonymous();
+  return false;
+}
+
+template <class M>
+bool skips_unseen(const M& model) {
+  if constexpr (requires { model.skips_unseen(); }) return model.skips_unseen();
+  return false;
 }
 
 }  // namespace ordeal::checkers

@@ -43,7 +43,7 @@ struct Mutex {
   Uses uses(const Operation& operation) const {
     const auto process = static_cast<std::int64_t>(operation.process);
     const Uses::Name name(Value::nil(), Value::integer(process));
-    return {{name}, {name}, false, operation.function == Function::kRelease};
+    return {{name}, {name}, Uses::Match::kEqual, operation.function == Function::kRelease};
   }
 
   std::string text(const State& lock, const ValuePool& /*pool*/) const {

@@ -58,19 +58,13 @@ struct Register {
     return std::nullopt;
   }
 
-  std::optional<Value> produced(const Operation& operation) const {
-    if (operation.function == Function::kRead || is_evidence(operation)) return std::nullopt;
-    return operation.input;
-  }
-
   // A cas from a value to itself changes nothing.
   Uses uses(const Operation& operation) const {
     Uses uses;
-    uses.sees_another = is_evidence(operation);
-    const auto seen = uses.sees_another ? operation.expected : observed(operation);
-    const auto made = produced(operation);
+    if (is_evidence(operation)) uses.match = Uses::Match::kAnotherValue;
+    const auto seen = is_evidence(operation) ? operation.expected : observed(operation);
     if (seen) uses.needs.emplace_back(Value::nil(), *seen);
-    if (made && made != seen) uses.changes.emplace_back(Value::nil(), *made);
+    if (!is_read_only(operation)) uses.changes.emplace_back(Value::nil(), operation.input);
     return uses;
   }
   static constexpr bool kIsWrittenOver = true;

@@ -31,6 +31,8 @@ struct Certificate {
   bool is_causal_order = false;
   // Or the history alone is enough: the model is a condition on single reads.
   bool is_by_definition = false;
+  // The orders or the part are about objects of a model: see verify_linearizability().
+  bool is_of_objects = false;
   // Sessions, valid: reads with several possible sources, each with its source; ~0 for the initial
   // value. Needed where the orders do not show it.
   std::vector<std::pair<OperationId, OperationId>> sources;

@@ -16,21 +16,12 @@ Value value_of(const Operation& operation) {
 }  // namespace
 
 PlainNeeds::PlainNeeds(const History& history, const PlainRules& rules,
-                       const Certificate& certificate)
-    : history_(history), rules_(rules), part_(certificate.part), until_(certificate.until) {
-  look_at_members();
-  for (const Operation* member : members_) {
-    if (end_of(*member) != kNever) last_end_ = std::max(last_end_, end_of(*member));
-  }
-}
-
-PlainNeeds::PlainNeeds(const History& history, const PlainRules& rules,
-                       const std::vector<OperationId>& part)
-    : history_(history), rules_(rules), part_(part), last_end_(kNever) {
-  look_at_members();
-}
-
-void PlainNeeds::look_at_members() {
+                       const Certificate& certificate, bool is_sequential)
+    : history_(history),
+      rules_(rules),
+      part_(certificate.part),
+      until_(is_sequential ? 0 : certificate.until),
+      last_end_(is_sequential ? kNever : 0) {
   for (const OperationId id : part_) {
     const Operation& member = history_.operation(id);
     members_.push_back(&member);
@@ -38,6 +29,7 @@ void PlainNeeds::look_at_members() {
     const auto elements = rules_.elements(member.output);
     values_.insert(elements.begin(), elements.end());
     values_.insert(value_of(member));
+    if (end_of(member) != kNever) last_end_ = std::max(last_end_, end_of(member));
   }
   if (rules_.shape() == PlainRules::Shape::kLock) find_wholes();
 }

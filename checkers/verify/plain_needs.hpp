@@ -18,10 +18,9 @@ namespace ordeal::checkers {
 // that could explain a member. Requires: the part is not empty; the arguments outlive this.
 class PlainNeeds {
  public:
-  // For parts that are judged in real time.
-  PlainNeeds(const History& history, const PlainRules& rules, const Certificate& certificate);
-  // For parts that are judged by process order alone.
-  PlainNeeds(const History& history, const PlainRules& rules, const std::vector<OperationId>& part);
+  // The part is judged in real time, or else by process order alone.
+  PlainNeeds(const History& history, const PlainRules& rules, const Certificate& certificate,
+             bool is_sequential);
 
   // The missing operations, ascending.
   std::vector<OperationId> missing() const;
@@ -32,7 +31,6 @@ class PlainNeeds {
  private:
   using Whole = std::pair<ProcessId, std::size_t>;
 
-  void look_at_members();
   void find_wholes();
   bool is_needed(OperationId id) const;
   bool saw_some(const Operation& observer, const Operation& writer) const;

@@ -95,12 +95,15 @@ Verification verify_sequential_consistency(const History& history, const Claim& 
 // breaks it, and so does the part by itself; for the last three, the part beside all the others.
 Verification verify_workload(const History& history, const Claim& claim,
                              const Certificate& certificate);
-// Verifies Report::proof by the definition that the claim names: of a workload, of a session model,
-// or of an isolation level.
+
+// Verifies Report::proof by the one of these definitions that the claim names.
 Verification verify_proof(const History& history, const Claim& claim, const Certificate& proof);
 
+// Whether the verifier knows this model of an object. If not, see verify_own_model().
+bool is_plain_object(const History& history, std::string_view model);
+
 // Returns what a part lacks before it proves anything: operations that could explain a member.
-// Ascending. Requires: the part is not empty, its ids are valid and of one key.
+// Ascending. Requires: the part is not empty, its ids are valid, and in real time of one key.
 std::vector<OperationId> missing_from_part(const History& history, const Claim& claim,
                                            const Certificate& certificate);
 

@@ -97,15 +97,16 @@ Verification verify_part(const History& history, const PlainRules& rules, bool i
     if (is_of_two && !is_sequential) return refused("the part is of two keys");
     if (rules.fate(member) == Fate::kSaysNothing) return refused(name(id) + " did not happen");
   }
-  const PlainNeeds needs = is_sequential ? PlainNeeds(history, rules, certificate.part)
-                                         : PlainNeeds(history, rules, certificate);
+  const bool adds_up = !is_sequential && rules.shape() == PlainRules::Shape::kCounter;
+  const auto too_large = [] { return not_tried("the part is too large to try all its orders"); };
+  if (part.size() > kPartMax && !adds_up) return too_large();
+  const PlainNeeds needs(history, rules, certificate, is_sequential);
   if (const auto all = needs.missing(); !all.empty()) {
     return refused(name(all.front()) + " could explain a member of the part, and is missing");
   }
   PlainObjects objects(history, rules);
-  const bool adds_up = !is_sequential && rules.shape() == PlainRules::Shape::kCounter;
   if (adds_up) add_up_what_was_first(history, rules, needs, part, objects);
-  if (part.size() > kPartMax) return not_tried("the part is too large to try all its orders");
+  if (part.size() > kPartMax) return too_large();
   const auto end_of = [&](OperationId id) {
     const Operation& member = history.operation(id);
     if (!is_sequential) return needs.end_of(member);
@@ -151,7 +152,12 @@ Verification verify_sequential_consistency(const History& history, const Claim& 
 std::vector<OperationId> missing_from_part(const History& history, const Claim& claim,
                                            const Certificate& certificate) {
   const PlainRules rules(history, claim.model, claim.switches);
-  return PlainNeeds(history, rules, certificate).missing();
+  return PlainNeeds(history, rules, certificate, claim.checker == "sequential-consistency")
+      .missing();
+}
+
+bool is_plain_object(const History& history, std::string_view model) {
+  return PlainRules(history, model, {}).shape() != PlainRules::Shape::kUnknown;
 }
 
 }  // namespace ordeal::checkers

@@ -45,6 +45,8 @@ Judgement judgement_of(const PlainWorkload& workload, const History& history, co
 }  // namespace
 
 Verification verify_proof(const History& history, const Claim& claim, const Certificate& proof) {
+  if (claim.checker == "linearizable") return verify_linearizability(history, claim, proof);
+  if (proof.is_of_objects) return verify_sequential_consistency(history, claim, proof);
   if (plain_workload(claim.checker) != nullptr) return verify_workload(history, claim, proof);
   if (plain_model(claim.checker)) return verify_sessions(history, claim, proof);
   return verify_isolation(history, claim, proof);

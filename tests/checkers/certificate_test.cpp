@@ -11,6 +11,7 @@
 #include "checkers/linearizability/linearizable.hpp"
 #include "checkers/registry.hpp"
 #include "checkers/verify/verify.hpp"
+#include "tests/checkers/history_text.hpp"
 #include "tests/checkers/interleave.hpp"
 #include "tests/checkers/random_objects.hpp"
 #include "tests/checkers/read_text.hpp"
@@ -284,6 +285,20 @@ TEST_CASE(
     early.until = 6'000;
     CHECK(verify_linearizability(history, claim, early).outcome == Outcome::kRefused);
   }
+}
+
+TEST_CASE("with keep_order a verdict on objects comes with its proof") {
+  CheckOptions options;
+  options.keep_order = true;
+  const Report valid = check_linearizable(history_of("1 write 3 0 1\n2 read 3 2 3\n"), options);
+  REQUIRE(valid.proof);
+  CHECK(valid.proof->orders == std::vector<std::vector<OperationId>>{{0, 1}});
+  // The write that failed is in the witness for the explanation, and has no part in the proof.
+  const History denied = history_of("1 write 3 0 1 fail\n2 read 3 2 3\n");
+  const Report invalid = check_linearizable(denied, options);
+  REQUIRE(invalid.proof);
+  CHECK(invalid.proof->part == std::vector<OperationId>{1});
+  CHECK_FALSE(check_linearizable(denied, {}).proof);
 }
 
 }  // namespace ordeal::checkers::testing

@@ -92,4 +92,38 @@ TEST_CASE("what was taken in doubt is no proof that something was left inside") 
             .verdict == Verdict::kValid);
 }
 
+TEST_CASE("a witness of a string leaves out the writes that no read shows, though texts repeat") {
+  std::string text;
+  for (int round = 0; round < 20; ++round) {
+    text += "0 write nil \"a\" nil ok\n0 append nil \"ab\" nil ok\n";
+  }
+  CheckOptions options;
+  options.model = "kv";
+  const Report report = check_linearizable(one_by_one(text + "1 read nil nil nil ok\n"), options);
+  CHECK(report.verdict == Verdict::kInvalid);
+  CHECK(report.witness.size() == 2);
+}
+
+TEST_CASE("a set whose elements come and go again is judged element by element") {
+  // Twenty clients at a time, each with an element of its own; the last read is wrong.
+  HistoryBuilder builder;
+  for (const Function function :
+       {Function::kAdd, Function::kRemove, Function::kAdd, Function::kRead}) {
+    for (std::int64_t client = 0; client < 20; ++client) {
+      const Value name = Value::integer(client);
+      builder.invoke({.process = name, .function = function, .input = name});
+    }
+    for (std::int64_t client = 0; client < 20; ++client) {
+      const bool lies = function == Function::kRead && client == 19;
+      builder.complete({.process = Value::integer(client), .output = Value::integer(lies ? 0 : 1)});
+    }
+  }
+  CheckOptions options;
+  options.model = "set";
+  options.steps_max = 10'000;
+  const Report report = check_linearizable(builder.finish(), options);
+  CHECK(report.verdict == Verdict::kInvalid);
+  CHECK(report.witness == std::vector<OperationId>{19, 39, 59, 79});
+}
+
 }  // namespace ordeal::checkers::testing

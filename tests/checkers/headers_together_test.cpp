@@ -3,7 +3,7 @@
 #include <doctest/doctest.h>
 
 #include "checkers/certify.hpp"
-#include "checkers/linearizability/search_plan.hpp"
+#include "checkers/linearizability/search.hpp"
 #include "checkers/verify/verify_isolation.hpp"
 #include "checkers/verify/verify_sessions.hpp"
 

@@ -214,7 +214,7 @@ TEST_CASE("verdicts, orders and witnesses agree with brute force on random small
     const SearchOutcome outcome =
         model.search(history.operations(), ids, options.semantics, SearchLimits{});
     REQUIRE(outcome.verdict == (expect_invalid ? Verdict::kInvalid : Verdict::kValid));
-    if (refute_register(history.operations(), ids, options.semantics)) {
+    if (refute_register(model.task(history.operations(), ids, options.semantics))) {
       ++refuted;
       REQUIRE(expect_invalid);
     }

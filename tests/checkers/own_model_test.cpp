@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
-#include "checkers/certify.hpp"
 #include "checkers/linearizability/linearizable.hpp"
+#include "checkers/linearizability/proof.hpp"
 #include "checkers/sessions/sequential_objects.hpp"
 #include "checkers/verify/verify.hpp"
 #include "tests/checkers/history_text.hpp"
@@ -22,9 +22,10 @@ struct Judged {
   Judged(const History& of, const ModelRow& by, bool sequential, FailMeaning fail)
       : history(of), model(by) {
     options.semantics.fail = fail;
-    options.model = by.name;
+    options.keep_order = true;
     options.semantics.values = &of.values();
-    report = sequential ? check_sequential_objects(of, options) : check_linearizable(of, options);
+    report = sequential ? check_sequential_objects(of, options, &by)
+                        : check_linearizable(of, options, by);
     claim = {report.checker, report.model, options.semantics, report.verdict, {}};
     own.can_do = [this](std::span<const OperationId> order) {
       return model.replay(history.operations(), order, options.semantics, history.values())
@@ -126,6 +127,8 @@ TEST_CASE("a model of the caller's own certifies what it judged, and accepts not
   for (const ModelRow& model : linearizability_models()) {
     CAPTURE(model.name);
     if (model.functions[0] == Function::kTxn) continue;  // not what RandomObjects makes
+    ModelRow own = model;
+    own.name = "own";  // a name that the verifier does not know
     for (std::uint64_t seed = 0; seed < histories_wanted(400); ++seed) {
       CAPTURE(seed);
       Splitmix luck(seed);
@@ -133,13 +136,14 @@ TEST_CASE("a model of the caller's own certifies what it judged, and accepts not
       const std::string text = text_of(history);
       CAPTURE(text);
       const FailMeaning fail = seed % 5 == 0 ? FailMeaning::kInDoubt : FailMeaning::kNeverHappened;
-      const Judged judged(history, model, seed % 4 < 2, fail);
+      const Judged judged(history, own, seed % 4 < 2, fail);
       if (!judged.report.refusal.empty()) continue;
-      const Certification made = certify_by_model(history, judged.options, judged.report, model);
-      CAPTURE(made.verification.why);
-      REQUIRE(made.verification.outcome == Verification::Outcome::kVerified);
+      REQUIRE(judged.report.proof);
+      const Verification answer = verify_by_model(history, judged.claim, *judged.report.proof, own);
+      CAPTURE(answer.why);
+      REQUIRE(answer.outcome == Verification::Outcome::kVerified);
       ++(judged.report.verdict == Verdict::kValid ? valid : invalid);
-      tamper_with_orders(judged, made.certificate, luck);
+      tamper_with_orders(judged, *judged.report.proof, luck);
       offer_parts(judged, luck);
     }
   }

@@ -32,7 +32,9 @@ std::vector<OperationId> all_of(const History& history) {
 template <Model M>
 Verdict by_state(const History& history, const Semantics& semantics) {
   const auto ids = all_of(history);
-  return model_functions::search<M>(history.operations(), ids, semantics, {}).verdict;
+  return model_row<M>("without shortcuts", "", {})
+      .search(history.operations(), ids, semantics, {})
+      .verdict;
 }
 
 // As registers may have them.

@@ -234,7 +234,7 @@ TEST_CASE("a write that nobody saw may be left out, one that was seen may not") 
   const std::vector<OperationId> all = {0, 1, 2};
   const Semantics semantics;
   const WitnessClosure closure(history, *find_model("cas-register"), semantics, all,
-                               WitnessClosure::Order::kProcess);
+                               ObjectOrder::kProcess);
   CHECK(closure.is_proof(std::vector<OperationId>{1}));
   CHECK_FALSE(closure.is_proof(std::vector<OperationId>{2}));
   CHECK(closure.closed(std::vector<OperationId>{2}) == std::vector<OperationId>{0, 2});
@@ -305,6 +305,16 @@ TEST_CASE("sequential consistency: steps that run out are an honest unknown") {
                                     options);
   CHECK(report.verdict == Verdict::kUnknown);
   REQUIRE(report.exhausted.has_value());
+}
+
+TEST_CASE("sequential consistency: a part has all that the verifier wants of each of its objects") {
+  // Two keys have the same elements, and the verifier does not tell them apart.
+  const History history = RandomObjects(20, "set").history(10, 25);
+  CheckOptions options;
+  options.model = "set";
+  const Report report = check_sequential_objects(history, options);
+  CHECK(report.verdict == Verdict::kInvalid);
+  CHECK(certify(history, options, report).verification.outcome == Verification::Outcome::kVerified);
 }
 
 }  // namespace ordeal::checkers::testing

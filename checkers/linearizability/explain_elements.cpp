@@ -1,0 +1,356 @@
+#include <algorithm>
+#include <map>
+
+#include "checkers/codes.hpp"
+#include "checkers/linearizability/explain.hpp"
+#include "checkers/models/counter.hpp"
+
+namespace ordeal::checkers {
+namespace {
+
+// What the members of a witness do with the elements of a container, a set or a list.
+class Elements {
+ public:
+  using Ids = std::vector<OperationId>;
+
+  explicit Elements(const ObjectWitness& witness) : witness_(witness) {
+    if (witness.members.size() > kMembersMax) return;
+    for (const OperationId id : witness.members) add(id);
+    for (const OperationId id : members) {
+      if (is_source(id) && of(op(id).input).sources.size() == 1) sole_sources.push_back(id);
+    }
+  }
+
+  struct Element {
+    Ids sources;  // puts, adds, appends
+    Ids failed_sources;
+    Ids takes;  // that returned it; for nil, those that returned nothing
+    bool may_be_removed = false;
+  };
+
+  Ids members;       // those that take part
+  Ids observers;     // ok reads, and ok takes that returned a value
+  Ids sole_sources;  // sources whose element has no other source
+  // From this event on, a take in doubt may have taken any value.
+  EventNumber doubt_begins = kNever;
+
+  Element& of(Value element) { return elements_[element]; }
+  const Operation& op(OperationId id) const { return witness_.op(id); }
+
+  bool is_source(OperationId id) const {
+    const Function function = op(id).function;
+    return function == Function::kEnqueue || function == Function::kPush ||
+           function == Function::kAdd || function == Function::kAppend;
+  }
+  bool is_read(OperationId id) const { return op(id).function == Function::kRead; }
+  bool reads_all(OperationId id) const { return is_read(id) && op(id).input.is_nil(); }
+  bool precedes(OperationId a, OperationId b) const {
+    return op(a).is_ok() && op(a).complete_event < op(b).invoke_event;
+  }
+
+  // The elements that an observer returned.
+  std::span<const Value> seen_by(OperationId id) const {
+    const Value& output = op(id).output;
+    if (!is_read(id)) return {&output, 1};
+    if (!reads_all(id)) return {&op(id).input, output == Value::integer(1) ? 1U : 0U};
+    return output.is_list() ? witness_.history.values().elements_of(output)
+                            : std::span<const Value>();
+  }
+
+  // Whether an ok read proves that the element is absent, although nobody removes it.
+  bool misses(OperationId read, Value element) {
+    const bool is_absent = reads_all(read)
+                               ? std::ranges::count(seen_by(read), element) == 0
+                               : op(read).input == element && op(read).output == Value::integer(0);
+    return is_absent && !of(element).may_be_removed;
+  }
+
+ private:
+  static constexpr std::size_t kMembersMax = 2'000;
+
+  void add(OperationId id) {
+    const Operation& operation = op(id);
+    if (!witness_.takes_part(id)) {
+      if (is_source(id)) of(operation.input).failed_sources.push_back(id);
+      return;
+    }
+    members.push_back(id);
+    const bool takes =
+        operation.function == Function::kDequeue || operation.function == Function::kPop;
+    if (is_source(id)) of(operation.input).sources.push_back(id);
+    if (operation.function == Function::kRemove) of(operation.input).may_be_removed = true;
+    if (takes && !operation.is_ok()) doubt_begins = std::min(doubt_begins, operation.invoke_event);
+    if (!operation.is_ok()) return;
+    if (takes) of(operation.output).takes.push_back(id);
+    if (is_read(id) || (takes && !operation.output.is_nil())) observers.push_back(id);
+  }
+
+  const ObjectWitness& witness_;
+  std::map<Value, Element> elements_;
+};
+
+// Finds a take that returned the value of put {1}, while that of put {0} was certainly inside and
+// had to come out first. {2} is the take.
+ObjectExplanation out_of_turn(const ObjectWitness& witness,
+                              bool (*is_ahead)(const Elements&, OperationId, OperationId,
+                                               OperationId),
+                              const char* why_ahead, const char* what_came) {
+  Elements all(witness);
+  for (const OperationId left : all.sole_sources) {
+    const Elements::Ids& later = all.of(all.op(left).input).takes;
+    const EventNumber stays_until =
+        later.empty() ? all.doubt_begins : all.op(later[0]).invoke_event;
+    for (const OperationId taken : all.sole_sources) {
+      const Elements::Ids& takes = all.of(all.op(taken).input).takes;
+      if (left == taken || takes.size() != 1 || !is_ahead(all, left, taken, takes[0])) continue;
+      if (stays_until < all.op(takes[0]).complete_event) continue;
+      return {kOutOfTurn,
+              takes[0],
+              {{why_ahead, {left, taken, takes[0]}},
+               {what_came, {left, taken, takes[0]}},
+               {later.empty() ? "Nobody took {0:input}."
+                              : "{0:input} was taken later, by {1} ({1:began}).",
+                {left, later.empty() ? left : later[0]}}}};
+    }
+  }
+  return {};
+}
+
+// Finds two reads of the whole object, neither of which can come first.
+ObjectExplanation reads_disagree(const ObjectWitness& witness,
+                                 bool (*may_precede)(Elements&, OperationId, OperationId),
+                                 const char* why) {
+  Elements all(witness);
+  for (const OperationId a : all.observers) {
+    for (const OperationId b : all.observers) {
+      if (a >= b || !all.reads_all(a) || !all.reads_all(b)) continue;
+      if (may_precede(all, a, b) || may_precede(all, b, a)) continue;
+      constexpr const char* kReturned = "{0} returned {0:output} ({0:ended}).";
+      return {kReadsDisagree, b, {{kReturned, {a}}, {kReturned, {b}}, {why}}};
+    }
+  }
+  return {};
+}
+
+}  // namespace
+
+ObjectExplanation object_rules::from_nowhere(const ObjectWitness& witness) {
+  Elements all(witness);
+  for (const OperationId id : all.observers) {
+    for (const Value value : all.seen_by(id)) {
+      const Elements::Element& element = all.of(value);
+      if (!element.sources.empty() && !all.precedes(id, element.sources[0])) continue;
+      std::vector<ObjectReason> reasons = {{"{0} returned {1} ({0:ended}).", {id, value}}};
+      for (const OperationId late : element.sources) {
+        reasons.push_back({"{0} began only after that ({0:began}).", {late}});
+      }
+      for (const OperationId failed : element.failed_sources) {
+        reasons.push_back({"{0} failed: it did not happen.", {failed}});
+      }
+      if (reasons.size() == 1) reasons.push_back({"Nobody ever put {0} there.", {value}});
+      return {kElementFromNowhere, id, reasons};
+    }
+  }
+  return {};
+}
+
+ObjectExplanation object_rules::seen_twice(const ObjectWitness& witness) {
+  Elements all(witness);
+  for (const OperationId id : all.observers) {
+    for (const Value value : all.seen_by(id)) {
+      const Elements::Ids& sources = all.of(value).sources;
+      const Elements::Ids& takes = all.of(value).takes;
+      const bool is_of_set = !sources.empty() && all.op(sources[0]).function == Function::kAdd;
+      const std::int64_t put = is_of_set ? 1 : std::ssize(sources);
+      const std::int64_t seen =
+          std::max(std::ranges::count(all.seen_by(id), value), std::ssize(takes));
+      if (seen <= put) continue;
+      std::vector<ObjectReason> reasons = {
+          {"{0} was put there {1:#time}.", {value, as_number(put)}}};
+      for (const OperationId take : takes)
+        reasons.push_back({"{0} returned it ({0:ended}).", {take}});
+      if (takes.empty()) reasons.push_back({"{0} returned it {1:#time}.", {id, as_number(seen)}});
+      return {kElementTwice, takes.empty() ? id : takes.back(), reasons};
+    }
+  }
+  return {};
+}
+
+// A take found nothing, although one value after another was inside the whole time.
+ObjectExplanation object_rules::never_empty(const ObjectWitness& witness) {
+  Elements all(witness);
+  for (const OperationId id : all.of(Value::nil()).takes) {
+    const EventNumber end = all.op(id).complete_event;
+    std::vector<ObjectReason> reasons;
+    EventNumber covered = all.op(id).invoke_event;
+    for (EventNumber from = kNever; from != covered && covered < end;) {
+      from = covered;
+      ObjectReason longest;  // of the values that are inside at `from`
+      for (const OperationId put : all.sole_sources) {
+        const Elements::Ids& takes = all.of(all.op(put).input).takes;
+        const EventNumber until = takes.empty() ? kNever : all.op(takes[0]).invoke_event;
+        if (!all.op(put).is_ok() || all.op(put).complete_event >= from || until <= covered)
+          continue;
+        covered = until;
+        longest = {takes.empty() ? "{0:input} was inside from the end of {0} ({0:ended}) on, and "
+                                   "nobody took it."
+                                 : "{0:input} was inside from the end of {0} ({0:ended}) to the "
+                                   "beginning of {1} ({1:began}).",
+                   {put, takes.empty() ? put : takes[0]}};
+      }
+      reasons.push_back(longest);
+    }
+    if (covered < end || all.doubt_begins < end) continue;
+    reasons.push_back(
+        {"So something was inside at every moment of {0}, which returned nothing ({0:ended}).",
+         {id}});
+    return {kEmptyWithSomething, id, reasons};
+  }
+  return {};
+}
+
+ObjectExplanation object_rules::overtaken(const ObjectWitness& witness) {
+  const auto is_ahead = [](const Elements& all, OperationId left, OperationId taken, OperationId) {
+    return all.precedes(left, taken);
+  };
+  return out_of_turn(
+      witness, is_ahead,
+      "{0} returned ({0:ended}) before {1} began ({1:began}), so {0:input} went in first.",
+      "{2} returned {1:input} ({2:ended}).");
+}
+
+ObjectExplanation object_rules::buried(const ObjectWitness& witness) {
+  const auto is_ahead = [](const Elements& all, OperationId left, OperationId taken,
+                           OperationId take) {
+    return all.precedes(taken, left) && all.precedes(left, take);
+  };
+  return out_of_turn(
+      witness, is_ahead,
+      "{1} returned ({1:ended}) before {0} began ({0:began}), so {0:input} lay above.",
+      "{2} began ({2:began}) after that, and returned {1:input}.");
+}
+
+ObjectExplanation object_rules::smaller_left(const ObjectWitness& witness) {
+  const auto is_ahead = [](const Elements& all, OperationId left, OperationId taken,
+                           OperationId take) {
+    return all.op(left).input < all.op(taken).input && all.precedes(left, take);
+  };
+  return out_of_turn(
+      witness, is_ahead,
+      "{0} returned ({0:ended}) before {2} began ({2:began}), so {0:input} was inside.",
+      "{2} returned {1:input}, which is greater.");
+}
+
+// A read misses an element that was added before it began, or that an earlier read returned.
+ObjectExplanation object_rules::missed(const ObjectWitness& witness) {
+  Elements all(witness);
+  for (const OperationId read : all.observers) {
+    for (const OperationId other : all.members) {
+      const bool is_read = all.is_read(other);
+      if (!all.precedes(other, read) || (!is_read && !all.is_source(other))) continue;
+      for (const Value element :
+           is_read ? all.seen_by(other) : std::span(&all.op(other).input, 1)) {
+        if (!all.misses(read, element)) continue;
+        return {kElementMissing,
+                read,
+                {{is_read ? "{0} returned {2} ({0:ended}) before {1} began ({1:began})."
+                          : "{0} returned ({0:ended}) before {1} began ({1:began}).",
+                  {other, read, element}},
+                 {"{0} returned something without {1}.", {read, element}}}};
+      }
+    }
+  }
+  return {};
+}
+
+ObjectExplanation object_rules::listed_out_of_turn(const ObjectWitness& witness) {
+  Elements all(witness);
+  for (const OperationId read : all.observers) {
+    const std::span<const Value> list = all.seen_by(read);
+    std::vector<std::ptrdiff_t> places;  // by sole source: its place in the list, or the end
+    for (const OperationId append : all.sole_sources) {
+      places.push_back(std::ranges::find(list, all.op(append).input) - list.begin());
+    }
+    for (std::size_t a = 0; a < places.size(); ++a) {
+      for (std::size_t b = a + 1; b < places.size(); ++b) {
+        const OperationId first = all.sole_sources[a];
+        const OperationId second = all.sole_sources[b];
+        if (places[a] <= places[b] || !all.precedes(first, second)) continue;
+        return {kOutOfTurn,
+                read,
+                {{"{0} returned ({0:ended}) before {1} began ({1:began}).", {first, second}},
+                 {"{2} returned a list in which {1:input} comes before {0:input}.",
+                  {first, second, read}}}};
+      }
+    }
+  }
+  return {};
+}
+
+ObjectExplanation object_rules::lists_disagree(const ObjectWitness& witness) {
+  const auto is_prefix = [](Elements& all, OperationId a, OperationId b) {
+    return std::ranges::mismatch(all.seen_by(a), all.seen_by(b)).in1 == all.seen_by(a).end();
+  };
+  return reads_disagree(witness, is_prefix, "Neither list is the beginning of the other.");
+}
+
+ObjectExplanation object_rules::sets_disagree(const ObjectWitness& witness) {
+  const auto is_subset = [](Elements& all, OperationId a, OperationId b) {
+    return std::ranges::none_of(all.seen_by(a), [&](Value seen) { return all.misses(b, seen); });
+  };
+  return reads_disagree(witness, is_subset,
+                        "Neither saw all that the other saw, and nothing was removed.");
+}
+
+ObjectExplanation object_rules::impossible_sum(const ObjectWitness& witness) {
+  constexpr std::int64_t kSafe = std::int64_t{1} << 40;  // 2,000 such numbers do not wrap around
+  const Elements all(witness);
+  const std::int64_t initial = Counter::number_of(witness.task.semantics.initial);
+  for (const OperationId read : all.observers) {
+    if (!all.op(read).output.is_integer() || initial > kSafe || initial < -kSafe) continue;
+    std::int64_t least = initial;
+    std::int64_t most = initial;
+    for (const OperationId id : all.members) {
+      const std::int64_t delta = Counter::delta_of(all.op(id));
+      if (delta > kSafe || delta < -kSafe) return {};
+      if (all.precedes(read, id)) continue;
+      if (all.precedes(id, read) || delta < 0) least += delta;
+      if (all.precedes(id, read) || delta > 0) most += delta;
+    }
+    const std::int64_t sum = all.op(read).output.as_integer();
+    if (sum >= least && sum <= most) continue;
+    return {kImpossibleSum,
+            read,
+            {{"{0} returned {0:output} ({0:ended}).", {read}},
+             {"What was added for certain before it began, and what may have been added before it "
+              "was over, make at least {0} and at most {1}.",
+              {as_number(least), as_number(most)}}}};
+  }
+  return {};
+}
+
+ObjectExplanation object_rules::held_twice(const ObjectWitness& witness) {
+  const Elements all(witness);
+  const auto acquires = [&](OperationId id) {
+    return all.op(id).function == Function::kAcquire && all.op(id).is_ok();
+  };
+  for (const OperationId first : all.members) {
+    const auto release = std::ranges::find_if(all.members, [&](OperationId id) {
+      return all.op(id).function == Function::kRelease &&
+             all.op(id).process == all.op(first).process &&
+             all.op(id).effect_before() > all.op(first).invoke_event;
+    });
+    for (const OperationId second : all.members) {
+      if (!acquires(first) || !acquires(second) || !all.precedes(first, second)) continue;
+      if (release != all.members.end() && !all.precedes(second, *release)) continue;
+      return {kHeldTwice,
+              second,
+              {{"{0} got the lock ({0:ended}).", {first}},
+               {"Its process did not begin to release it before {0} got it too ({0:ended}).",
+                {second}}}};
+    }
+  }
+  return {};
+}
+
+}  // namespace ordeal::checkers

@@ -1,0 +1,149 @@
+#include <algorithm>
+
+#include "checkers/codes.hpp"
+#include "checkers/linearizability/explain.hpp"
+#include "checkers/linearizability/text_states.hpp"
+#include "checkers/models/key_value.hpp"
+
+namespace ordeal::checkers {
+namespace {
+
+// Finds the reasons why the texts of a witness are impossible. Its arguments are positions.
+class TextReasons {
+ public:
+  TextReasons(const ObjectWitness& witness, const TextStates& states)
+      : witness_(witness), task_(witness.task), states_(states) {}
+
+  ObjectExplanation find() const {
+    const auto impossible = states_.impossible();
+    if (impossible.size() == 1) return unwritten(impossible[0]);
+    if (impossible.size() == 2) return disagreeing(impossible[0], impossible[1]);
+    std::vector<OperationId> order;
+    const auto conflict = order_zones(task_, states_.places(), order);
+    if (!conflict) return {};
+    const std::uint32_t chain = states_.places()[conflict->earlier].chain;
+    if (chain == states_.places()[conflict->later].chain) {
+      return backwards(conflict->earlier, conflict->later);
+    }
+    const Zone a = conflict->of_earlier;
+    const Zone b = conflict->of_later;
+    if (chain == ZonePlace::kInitialChain) return came_back(a, b, true);
+    // The text that came back is the one whose last operation began later.
+    return a.last_to_begin > b.last_to_begin ? came_back(a, b, false) : came_back(b, a, false);
+  }
+
+ private:
+  using Position = std::uint32_t;
+
+  OperationId id(Position position) const { return task_.id(position); }
+  bool is_read(Position position) const {
+    return task_.operation(position).function == Function::kRead;
+  }
+  // The read itself, or the first read that shows the write; kNobody if there is none.
+  Position read_of(Position position) const {
+    return is_read(position) ? position : states_.places()[position].shown_by;
+  }
+
+  ObjectReason returned(Position read) const {
+    return {"{0} returned {0:text} ({0:ended}).", {id(read)}};
+  }
+  ObjectReason precedes(Position first, Position second) const {
+    return {"{0} was over ({0:ended}) before {1} began ({1:began}).", {id(first), id(second)}};
+  }
+
+  ObjectExplanation unwritten(Position read) const {
+    ObjectExplanation found{kUnwrittenValue, id(read), {returned(read)}};
+    const auto say = [&](const ObjectReason& reason) {
+      return found.reasons.push_back(reason), found;
+    };
+    const KeyValue model{task_.semantics};
+    const TextStates::Making making = states_.making_of(read);
+    const std::string rest = model.text_of(task_.operation(read).output).substr(making.size);
+    for (auto at = making.writes.begin(); rest.empty() && at != making.writes.end(); ++at) {
+      if (std::find(making.writes.begin(), at, *at) != at) {
+        found.code = kElementTwice;
+        return say({"{0} happened once, and is there twice.", {id(*at)}});
+      }
+      if (at != making.writes.begin() && task_.operation(*at).function == Function::kWrite) {
+        return say({"{0} leaves nothing of what was there before it.", {id(*at)}});
+      }
+    }
+    say({making.size == 0 ? "Nothing that was put or appended begins like {0:rest}."
+                          : "Nothing that was put or appended begins like {0:rest}, which comes "
+                            "after the first {1:#character}.",
+         {id(read), as_number(making.size)}});
+    for (const OperationId failed : witness_.members) {
+      const std::string written = model.text_of(witness_.op(failed).input);
+      if (witness_.takes_part(failed) || written.empty() || !rest.starts_with(written)) continue;
+      say({"{0} failed: it did not happen.", {failed}});
+    }
+    return found;
+  }
+
+  ObjectExplanation disagreeing(Position a, Position b) const {
+    ObjectExplanation found{kReadsDisagree, id(b), {returned(a), returned(b)}};
+    const std::vector<Position> first = states_.making_of(a).writes;
+    const std::vector<Position> second = states_.making_of(b).writes;
+    const auto [in_first, in_second] = std::ranges::mismatch(first, second);
+    if (in_first == first.end() || in_second == second.end()) return found;
+    const bool has_moved =
+        in_first != first.begin() && std::find(in_second, second.end(), *in_first) != second.end();
+    found.reasons.push_back({has_moved ? "{0} happened once, and stands at two places."
+                                       : "Each part of them was put or appended once, so neither "
+                                         "text can have become the other, or come back.",
+                             {id(*in_first)}});
+    return found;
+  }
+
+  // The text that was read puts `x` before `y`, but `y` completed before `x` was invoked.
+  ObjectExplanation backwards(Position x, Position y) const {
+    if (!is_read(x)) {
+      return {is_read(y) ? kUnwrittenValue : kOutOfTurn,
+              id(read_of(y)),
+              {precedes(y, x),
+               returned(read_of(y)),
+               {is_read(y) ? "{0} is in it all the same." : "{0} stands before {1} there.",
+                {id(x), id(y)}}}};
+    }
+    std::vector<ObjectReason> reasons = {precedes(y, x), returned(x)};
+    if (!is_read(y)) reasons.push_back({"{0} is not in it.", {id(y)}});
+    reasons.push_back(returned(read_of(y)));
+    reasons.push_back({"The one text grew into the other, so it had to be read before that."});
+    return {kStaleRead, id(x), reasons};
+  }
+
+  // The text of zone `a` was there after that of `b`; and before it, or from the beginning.
+  ObjectExplanation came_back(Zone a, Zone b, bool is_initial) const {
+    std::vector<ObjectReason> reasons;
+    if (!is_initial) reasons.push_back(precedes(a.first_to_end, b.last_to_begin));
+    reasons.push_back(precedes(b.first_to_end, a.last_to_begin));
+    std::vector<Position> told;
+    for (const Position end : {a.last_to_begin, a.first_to_end, b.first_to_end, b.last_to_begin}) {
+      if (is_initial && end != a.last_to_begin && end != b.first_to_end) continue;
+      if (read_of(end) == kNobody || std::ranges::count(told, read_of(end)) > 0) continue;
+      reasons.push_back(returned(told.emplace_back(read_of(end))));
+    }
+    reasons.push_back(
+        {!is_initial ? "Each of them was put or appended once: what was replaced, or had something "
+                       "appended that is not in it, never comes back."
+         : is_read(b.first_to_end)
+             ? "That is what was there before any put, and what {0} returned is not in it."
+             : "That is what was there before any put, and {0} is not in it.",
+         {id(b.first_to_end)}});
+    return {b.first_to_end == b.last_to_begin ? kStaleRead : kValueCameBack,
+            id(told.empty() ? a.last_to_begin : told.front()), reasons};
+  }
+
+  const ObjectWitness& witness_;
+  const SearchTask& task_;
+  const TextStates& states_;
+};
+
+}  // namespace
+
+ObjectExplanation object_rules::impossible_text(const ObjectWitness& witness) {
+  const auto states = TextStates::of(witness.task);
+  return states ? TextReasons(witness, *states).find() : ObjectExplanation();
+}
+
+}  // namespace ordeal::checkers

@@ -1,0 +1,105 @@
+#include "checkers/linearizability/frontier.hpp"
+
+#include <algorithm>
+
+#include "checkers/linearizability/model_row.hpp"
+
+namespace ordeal::checkers {
+namespace {
+
+void flip(std::vector<std::uint64_t>& bits, std::uint32_t at) {
+  bits[at / 64] ^= std::uint64_t{1} << (at % 64);
+}
+
+}  // namespace
+
+Frontier::Frontier(const SearchTask& task) {
+  arrivals_.resize(task.size(), kNobody);
+  for (const std::uint32_t position : task.by_completion()) {
+    entries_.push_back(task.participants[position]);
+    arrivals_[position] = required_count_++;
+  }
+  std::erase(arrivals_, kNobody);
+  for (const Participant& participant : task.participants) {
+    if (!participant.is_required()) entries_.push_back(participant);
+  }
+  assign_slots();
+  find_twins(task);
+  taken_.resize((occupant_.size() + 63) / 64);
+  used_.resize((earlier_twin_.size() + 63) / 64);
+  seat_arrivals(true);
+}
+
+// Gives each required operation a slot that no overlapping operation has.
+void Frontier::assign_slots() {
+  slots_.resize(required_count_);
+  std::vector<std::uint32_t> free_slots;
+  std::uint32_t next = 0;
+  for (std::uint32_t rank = 0; rank < required_count_; ++rank) {
+    arrived_.push_back(next);
+    for (; next < required_count_; ++next) {
+      if (entries_[arrivals_[next]].invoked > entries_[rank].completed) break;
+      if (free_slots.empty()) {
+        free_slots.push_back(slot_count());
+        occupant_.push_back(kNobody);
+      }
+      slots_[arrivals_[next]] = free_slots.back();
+      free_slots.pop_back();
+    }
+    free_slots.push_back(slots_[rank]);
+  }
+  arrived_.resize(required_count_ + 2, next);
+}
+
+void Frontier::find_twins(const SearchTask& task) {
+  const bool is_anonymous = task.model.is_anonymous(task.semantics);
+  InternIndex requests;
+  std::vector<std::uint32_t> latest(size() - required_count_, kNobody);  // by the first of twins
+  const auto optional = [&](std::uint32_t at) -> const Operation& {
+    return task.operations[entries_[required_count_ + at].id];
+  };
+  for (std::uint32_t at = 0; at < latest.size(); ++at) {
+    const Operation& a = optional(at);
+    const std::uint64_t asker = is_anonymous ? 0 : static_cast<std::uint64_t>(a.process);
+    const std::uint64_t hash = mix64(a.input.hash() ^ mix64(a.expected.hash() ^ asker));
+    const std::uint32_t first = requests.find_or_claim(hash, at, [&](std::uint32_t other) {
+      const Operation& b = optional(other);
+      return a.function == b.function && a.input == b.input && a.expected == b.expected &&
+             (is_anonymous || a.process == b.process);
+    });
+    earlier_twin_.push_back(latest[first]);
+    latest[first] = at;
+  }
+}
+
+// Seats, or removes, the operations that were invoked since the completion before that of rank_.
+void Frontier::seat_arrivals(bool are_there) {
+  for (std::uint32_t at = arrived_[rank_]; at < arrived_[rank_ + 1]; ++at) {
+    occupant_[slots_[arrivals_[at]]] = are_there ? arrivals_[at] : kNobody;
+  }
+}
+
+void Frontier::take(std::uint32_t entry) {
+  if (entry >= required_count_) return flip(used_, entry - required_count_);
+  flip(taken_, slots_[entry]);
+  while (!is_done() && test(taken_, slots_[rank_])) {
+    flip(taken_, slots_[rank_]);
+    occupant_[slots_[rank_++]] = kNobody;
+    seat_arrivals(true);
+  }
+}
+
+// If the entry is below the current rank, it was the rank when it was taken, and the ranks that it
+// passed had been taken before.
+void Frontier::take_back(std::uint32_t entry) {
+  if (entry >= required_count_) return flip(used_, entry - required_count_);
+  while (rank_ > entry) {
+    seat_arrivals(false);
+    --rank_;
+    occupant_[slots_[rank_]] = rank_;
+    flip(taken_, slots_[rank_]);
+  }
+  flip(taken_, slots_[entry]);
+}
+
+}  // namespace ordeal::checkers

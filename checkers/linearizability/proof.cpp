@@ -1,0 +1,84 @@
+#include "checkers/linearizability/proof.hpp"
+
+#include <algorithm>
+#include <iterator>
+#include <memory>
+#include <utility>
+
+namespace ordeal::checkers {
+namespace {
+
+// The verifier cannot know which operations of a model of the caller's own see which. So it wants
+// all that changes an object of the part, unless it was invoked after the end of the part.
+std::vector<OperationId> changes_beside(const History& history, const ModelRow& model,
+                                        const Semantics& semantics, const Certificate& proof) {
+  std::vector<bool> is_of_part(history.key_count());
+  const auto object_of = [&](OperationId id) {
+    return static_cast<std::size_t>(history.operation(id).key);
+  };
+  for (const OperationId id : proof.part) is_of_part[object_of(id)] = true;
+  std::vector<OperationId> changes;
+  for (OperationId id = 0; id < history.operations().size(); ++id) {
+    const Operation& other = history.operation(id);
+    if (other.invoke_event >= proof.until) break;
+    if (!is_of_part[object_of(id)] || model.part(other, semantics) == Part::kNone) continue;
+    const bool is_member = std::ranges::binary_search(proof.part, id);
+    if (!is_member && !model.read_only(other, semantics)) changes.push_back(id);
+  }
+  return changes;
+}
+
+// The witness, without what never happened (it is there for the words), and with what the verifier
+// wants to see beside it.
+void fill_part(const History& history, const ModelRow& model, const Semantics& semantics,
+               ObjectOrder order, const Report& report, Certificate& proof) {
+  EventNumber last_end = 0;
+  for (const Participant& member :
+       model.task(history.operations(), report.witness, semantics).participants) {
+    proof.part.push_back(member.id);
+    if (member.is_required()) last_end = std::max(last_end, member.completed);
+  }
+  if (order == ObjectOrder::kRealTime) proof.until = last_end;
+  const Claim claim{report.checker, report.model, semantics, report.verdict};
+  // What is added may need more. A part beyond kPartMax is not tried, unless it can be added up.
+  for (std::size_t size = 0; size != proof.part.size();) {
+    if (proof.part.size() > kPartMax && model.tells_uses) return;
+    size = proof.part.size();
+    const std::vector<OperationId> missing = is_plain_object(history, model.name)
+                                                 ? missing_from_part(history, claim, proof)
+                                                 : changes_beside(history, model, semantics, proof);
+    proof.part.insert(proof.part.end(), missing.begin(), missing.end());
+    std::ranges::sort(proof.part);
+  }
+}
+
+}  // namespace
+
+void attach_proof(const History& history, const ModelRow& model, const CheckOptions& options,
+                  ObjectOrder order, std::vector<std::vector<OperationId>> orders, Report& report) {
+  if (!options.keep_order || report.verdict == Verdict::kUnknown) return;
+  Certificate proof;
+  proof.is_of_objects = true;
+  if (report.verdict == Verdict::kValid) {
+    proof.orders = std::move(orders);
+  } else {
+    fill_part(history, model, options.semantics, order, report, proof);
+  }
+  report.proof = std::make_shared<const Certificate>(std::move(proof));
+}
+
+Verification verify_by_model(const History& history, const Claim& claim,
+                             const Certificate& certificate, const ModelRow& model) {
+  const Semantics& switches = claim.switches;
+  const auto part = [&](OperationId id) { return model.part(history.operation(id), switches); };
+  OwnModel own;
+  own.can_do = [&](std::span<const OperationId> order) {
+    return model.replay(history.operations(), order, switches, history.values()).has_value();
+  };
+  own.must_happen = [&](OperationId id) { return part(id) == Part::kRequired; };
+  own.may_happen = [&](OperationId id) { return part(id) != Part::kNone; };
+  own.changes = [&](OperationId id) { return !model.read_only(history.operation(id), switches); };
+  return verify_own_model(history, claim, certificate, own);
+}
+
+}  // namespace ordeal::checkers

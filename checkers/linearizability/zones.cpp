@@ -1,0 +1,99 @@
+#include "checkers/linearizability/zones.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace ordeal::checkers {
+namespace {
+
+std::vector<Zone> zones_of(const SearchTask& task, std::span<const ZonePlace> places) {
+  std::vector<Zone> zones(places.size() + 1);
+  for (std::uint32_t position = 0; position < places.size(); ++position) {
+    if (places[position].chain == kNobody) continue;
+    Zone& zone = zones[places[position].chain];
+    zone.last_to_begin = position;
+    if (zone.first_to_end == kNobody ||
+        task.participants[position].completed < task.participants[zone.first_to_end].completed) {
+      zone.first_to_end = position;
+    }
+  }
+  return zones;
+}
+
+// The positions by zone, block and invocation.
+std::vector<std::uint32_t> sorted_by_zone(const SearchTask& task, std::span<const ZonePlace> places,
+                                          std::span<const Zone> zones) {
+  std::vector<std::uint64_t> chains;  // the earlier event of the zone, and the chain
+  for (std::uint32_t chain = 1; chain < zones.size(); ++chain) {
+    if (zones[chain].first_to_end == kNobody) continue;
+    const EventNumber event = std::min(task.participants[zones[chain].first_to_end].completed,
+                                       task.participants[zones[chain].last_to_begin].invoked);
+    chains.push_back(keyed(event, chain));
+  }
+  std::ranges::sort(chains);
+  chains.insert(chains.begin(), ZonePlace::kInitialChain);
+  std::vector<std::uint32_t> next(zones.size());  // by chain: its size, then where it goes on
+  for (const ZonePlace& place : places) {
+    if (place.chain != kNobody) ++next[place.chain];
+  }
+  std::uint32_t count = 0;
+  for (const std::uint64_t chain : chains) {
+    count += std::exchange(next[item_of(chain)], count);
+  }
+  std::vector<std::uint64_t> keys(count);  // the block, and the position
+  for (std::uint32_t position = 0; position < places.size(); ++position) {
+    const ZonePlace& place = places[position];
+    if (place.chain == kNobody) continue;
+    keys[next[place.chain]++] = keyed(place.block, position);
+  }
+  std::uint32_t begin = 0;
+  for (const std::uint64_t chain : chains) {
+    const std::uint32_t end = next[item_of(chain)];
+    std::ranges::sort(keys.begin() + std::exchange(begin, end), keys.begin() + end);
+  }
+  return {keys.begin(), keys.end()};
+}
+
+}  // namespace
+
+std::optional<ZoneConflict> order_zones(const SearchTask& task, std::span<const ZonePlace> places,
+                                        std::vector<OperationId>& order) {
+  const std::vector<Zone> zones = zones_of(task, places);
+  order = sorted_by_zone(task, places, zones);
+  std::uint32_t latest = 0;  // the position that was invoked last, so far
+  for (OperationId& position : order) {
+    latest = std::max(latest, position);
+    if (task.participants[position].completed < task.participants[latest].invoked) {
+      return ZoneConflict{latest, position, zones[places[latest].chain],
+                          zones[places[position].chain]};
+    }
+    position = task.id(position);
+  }
+  return std::nullopt;
+}
+
+SearchOutcome decide_by_zones(const SearchTask& task, std::span<const ZonePlace> places) {
+  SearchOutcome valid{.verdict = Verdict::kValid};
+  const auto conflict = order_zones(task, places, valid.order);
+  if (!conflict) return valid;
+  std::vector<std::uint32_t> positions = {conflict->earlier, conflict->later};
+  const std::uint32_t chain = places[conflict->earlier].chain;
+  if (chain != ZonePlace::kInitialChain && chain != places[conflict->later].chain) {
+    positions.push_back(conflict->of_earlier.first_to_end);
+    positions.push_back(conflict->of_later.last_to_begin);
+  }
+  return refuted_at(task, places, positions);
+}
+
+SearchOutcome refuted_at(const SearchTask& task, std::span<const ZonePlace> places,
+                         std::span<const std::uint32_t> positions) {
+  std::vector<OperationId> suspects;
+  for (std::uint32_t position : positions) {
+    for (; position != kNobody; position = places[position].shown_by) {
+      suspects.push_back(task.id(position));
+    }
+  }
+  return refuted_by(std::move(suspects));
+}
+
+}  // namespace ordeal::checkers

@@ -1,0 +1,124 @@
+#include <algorithm>
+#include <functional>
+#include <queue>
+#include <vector>
+
+#include "checkers/models/counter.hpp"
+#include "checkers/shortcuts/shortcuts.hpp"
+
+namespace ordeal::checkers::shortcuts {
+namespace {
+
+// Goes through the completions, and lets as few adds take effect as each of them needs: the count
+// only grows, so the lowest one leaves most room. A *count* is a number of adds.
+class LateAdds {
+ public:
+  LateAdds(const SearchTask& task, std::int64_t step)
+      : task_(task),
+        told_(task.size(), kUntold),
+        is_placed_(task.size()),
+        add_of_count_(task.size() + 2, kNobody),
+        first_read_(task.size() + 2, kNobody),
+        next_read_(task.size()) {
+    for (std::uint32_t at = 0; at < task.size(); ++at) {
+      if (!Counter::tells(task.operation(at))) continue;
+      told_[at] = count_of(Counter::number_after(task.operation(at)), step);
+      if (is_add(at)) add_of_count_[told_[at]] = at;
+      adds_are_told_ |= is_add(at);
+    }
+  }
+
+  SearchOutcome decide() {
+    for (const std::uint32_t at : task_.by_completion()) {
+      const EventNumber now = task_.participants[at].completed;
+      while (arrived_ < task_.size() && task_.participants[arrived_].invoked < now)
+        admit(arrived_++);
+      while (!is_placed_[at]) {
+        if (told_[at] <= count_ || !place_add()) return refuted_until(now);
+      }
+    }
+    return {.verdict = Verdict::kValid, .order = std::move(order_)};
+  }
+
+ private:
+  static constexpr std::uint32_t kUntold = kNobody;
+
+  bool is_add(std::uint32_t at) const { return Counter::delta_of(task_.operation(at)) != 0; }
+
+  // How many adds make this number; more than there are, if none do.
+  std::uint32_t count_of(std::optional<std::int64_t> number, std::int64_t step) const {
+    const std::uint32_t too_many = task_.size() + 1;
+    if (!number) return too_many;
+    const std::int64_t added = Counter::minus(*number, Counter::number_of(task_.semantics.initial));
+    const std::int64_t most = std::abs(step) * task_.size();
+    const bool fits = added >= -most && added <= most && added % step == 0 && added / step >= 0;
+    return fits ? static_cast<std::uint32_t>(added / step) : too_many;
+  }
+
+  void place(std::uint32_t at) {
+    is_placed_[at] = true;
+    order_.push_back(task_.id(at));
+  }
+
+  void admit(std::uint32_t at) {
+    if (is_add(at)) {
+      if (told_[at] == kUntold) untold_adds_.push(keyed(task_.participants[at].completed, at));
+    } else if (told_[at] == kUntold || told_[at] == count_) {
+      place(at);
+    } else {
+      next_read_[at] = std::exchange(first_read_[told_[at]], at);
+    }
+  }
+
+  // Places the next add, and the reads that wait for it. Returns false if no add can come now.
+  bool place_add() {
+    std::uint32_t add = add_of_count_[++count_];
+    if (add == kNobody && !untold_adds_.empty()) {
+      add = item_of(untold_adds_.top());
+      untold_adds_.pop();
+    }
+    if (add >= arrived_) return false;
+    place(add);
+    for (std::uint32_t read = first_read_[count_]; read != kNobody; read = next_read_[read])
+      place(read);
+    return true;
+  }
+
+  // The reads up to this event, and all adds that they or an add may have counted.
+  SearchOutcome refuted_until(EventNumber now) const {
+    std::vector<OperationId> suspects;
+    for (std::uint32_t at = 0; at < task_.size(); ++at) {
+      const bool is_early = is_add(at) ? at < arrived_ : task_.participants[at].completed <= now;
+      if (is_early || (adds_are_told_ && is_add(at))) suspects.push_back(task_.id(at));
+    }
+    return refuted_by(std::move(suspects));
+  }
+
+  const SearchTask& task_;
+  std::vector<std::uint32_t> told_;  // by position: the count that its result tells
+  bool adds_are_told_ = false;
+  std::vector<bool> is_placed_;
+  std::vector<std::uint32_t> add_of_count_;  // the add whose result tells this count
+  std::vector<std::uint32_t> first_read_;    // by count: a list of the reads that wait for it
+  std::vector<std::uint32_t> next_read_;     // by position
+  std::priority_queue<std::uint64_t, std::vector<std::uint64_t>, std::greater<>> untold_adds_;
+  std::uint32_t arrived_ = 0;
+  std::uint32_t count_ = 0;
+  std::vector<OperationId> order_;
+};
+
+}  // namespace
+
+std::optional<SearchOutcome> decide_counter(const SearchTask& task) {
+  constexpr std::int64_t kStepMax = std::int64_t{1} << 30;  // beyond it the model might wrap around
+  std::int64_t step = 0;
+  for (const Participant& participant : task.participants) {
+    const std::int64_t delta = Counter::delta_of(task.operations[participant.id]);
+    if (delta == 0) continue;
+    if ((step != 0 && delta != step) || delta > kStepMax || delta < -kStepMax) return std::nullopt;
+    step = delta;
+  }
+  return LateAdds(task, step == 0 ? 1 : step).decide();
+}
+
+}  // namespace ordeal::checkers::shortcuts

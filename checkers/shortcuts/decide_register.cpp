@@ -1,0 +1,125 @@
+#include <array>
+#include <vector>
+
+#include "checkers/linearizability/register_refutation.hpp"
+#include "checkers/linearizability/zones.hpp"
+#include "checkers/models/register.hpp"
+#include "checkers/shortcuts/shortcuts.hpp"
+
+namespace ordeal::checkers::shortcuts {
+namespace {
+
+// Finds the chains of a register: a write, the cas that replaces its value, the cas that replaces
+// that one, each followed by the reads of its value. The initial value has the number 0.
+class RegisterChains {
+ public:
+  explicit RegisterChains(const SearchTask& task) : task_(task), places_(task.size()) {}
+
+  std::optional<SearchOutcome> decide() {
+    if (!number_values() || !keep_what_was_seen()) return std::nullopt;
+    for (std::uint32_t cas = 0; cas < task_.size(); ++cas) {
+      if (!is_kept(cas) || seen_[cas] == kNobody || written_[cas] == kNobody) continue;
+      const std::uint32_t rival = std::exchange(values_[seen_[cas]].replacer, cas);
+      if (rival != kNobody) return refuted_at(task_, places_, std::array{rival, cas});
+    }
+    follow(ZonePlace::kInitialChain, 0);
+    for (std::uint32_t write = 0; write < task_.size(); ++write) {
+      if (!is_kept(write) || seen_[write] != kNobody) continue;
+      places_[write].chain = write + 1;
+      follow(write + 1, written_[write]);
+    }
+    for (std::uint32_t observer = 0; observer < task_.size(); ++observer) {
+      if (!is_kept(observer) || places_[observer].chain != kNobody) continue;
+      const Written& value = values_[seen_[observer]];
+      // Nobody wrote the value, or cas's observe each other in a cycle.
+      if (value.chain == kNobody) return refuted_at(task_, places_, std::array{observer});
+      places_[observer] = {value.chain, value.block + 1};
+    }
+    return decide_by_zones(task_, places_);
+  }
+
+ private:
+  static constexpr std::uint32_t kSeveral = kNobody - 1;
+
+  struct Written {
+    std::uint32_t writer = kNobody;  // or kSeveral; the initial value counts as written once
+    std::uint32_t replacer = kNobody;
+    std::uint32_t chain = kNobody;
+    std::uint32_t block = 0;
+  };
+
+  bool is_kept(std::uint32_t position) const {
+    return task_.participants[position].is_required() || places_[position].shown_by != kNobody;
+  }
+
+  // Returns false if a failed cas counts as evidence.
+  bool number_values() {
+    const Register model{task_.semantics};
+    ValueIndex numbers;
+    numbers.id_of(model.initial());
+    for (std::uint32_t position = 0; position < task_.size(); ++position) {
+      const Operation& operation = task_.operation(position);
+      if (model.is_evidence(operation)) return false;
+      const auto seen = model.observed(operation);
+      seen_.push_back(seen ? numbers.id_of(*seen) : kNobody);
+      written_.push_back(model.is_read_only(operation) ? kNobody : numbers.id_of(operation.input));
+    }
+    values_.resize(numbers.size());
+    for (std::uint32_t position = 0; position < task_.size(); ++position) {
+      if (written_[position] == kNobody) continue;
+      std::uint32_t& writer = values_[written_[position]].writer;
+      writer = writer != kNobody || written_[position] == 0 ? kSeveral : position;
+    }
+    return true;
+  }
+
+  // Keeps the operations in doubt that must have happened, since others observed their values.
+  // Returns false if an observed value has several writers.
+  bool keep_what_was_seen() {
+    for (std::uint32_t position = 0; position < task_.size(); ++position) {
+      for (std::uint32_t at = position; is_kept(at) && seen_[at] != kNobody;) {
+        const std::uint32_t writer = values_[seen_[at]].writer;
+        if (writer == kSeveral) return false;
+        if (writer == kNobody || is_kept(writer)) break;
+        places_[writer].shown_by = std::exchange(at, writer);
+      }
+    }
+    return true;
+  }
+
+  // Places the first value of a chain, and the cas's that follow it.
+  void follow(std::uint32_t chain, std::uint32_t value) {
+    for (std::uint32_t block = 0;; block += 2) {
+      values_[value].chain = chain;
+      values_[value].block = block;
+      const std::uint32_t cas = values_[value].replacer;
+      if (cas == kNobody) return;
+      places_[cas] = {chain, block + 2, places_[cas].shown_by};
+      value = written_[cas];
+    }
+  }
+
+  const SearchTask& task_;
+  std::vector<ZonePlace> places_;
+  std::vector<std::uint32_t> seen_;  // by position: the number of a value, or kNobody
+  std::vector<std::uint32_t> written_;
+  std::vector<Written> values_;
+};
+
+}  // namespace
+
+std::optional<SearchOutcome> decide_register(const SearchTask& task) {
+  std::optional<SearchOutcome> outcome = RegisterChains(task).decide();
+  if (outcome && outcome->verdict == Verdict::kValid) return outcome;
+  // A pattern makes the better witness, and may be there if values repeat.
+  std::optional<Refutation> pattern = refute_register(task);
+  if (!pattern) return outcome;
+  std::vector<OperationId> suspects = std::move(pattern->replacers);
+  suspects.insert(suspects.end(), {pattern->culprit, pattern->overwriter.value_or(pattern->culprit),
+                                   pattern->sighting.value_or(pattern->culprit)});
+  outcome = refuted_by(std::move(suspects));
+  outcome->pattern = pattern->code;
+  return outcome;
+}
+
+}  // namespace ordeal::checkers::shortcuts

@@ -1,0 +1,111 @@
+#include "checkers/shortcuts/pair_takes.hpp"
+
+#include <algorithm>
+#include <functional>
+#include <queue>
+
+namespace ordeal::checkers::shortcuts {
+namespace {
+
+// A put or a take, and the last gap in which it is of use.
+struct Window {
+  std::uint32_t end = 0;
+  Span span;
+
+  bool operator>(const Window& other) const {
+    return end != other.end ? end > other.end : span.id > other.span.id;
+  }
+};
+
+class Pairing {
+ public:
+  explicit Pairing(Manner manner) : manner_(manner) {}
+
+  Pairs pairs;
+  // The puts and takes that can come now, and the puts whose value is inside.
+  std::priority_queue<Window, std::vector<Window>, std::greater<>> putters, takers, inside;
+
+  // Does all that must be done in gap `now`, as nothing new can come before gap `next`.
+  void advance(std::uint32_t now, std::uint32_t next) {
+    while (!inside.empty() && !takers.empty()) pair(inside);
+    while (!putters.empty() && putters.top().end == now) {
+      if (!takers.empty()) {
+        pair(putters);
+        continue;
+      }
+      owed_ > 0 ? void(--owed_) : inside.push(putters.top());
+      putters.pop();
+    }
+    while (pairs.has_all_puts && !takers.empty() && takers.top().end < next) end_take(next);
+  }
+
+ private:
+  struct Taken {
+    Window take;
+    Span put;
+    std::size_t stay = 0;
+  };
+
+  void pair(decltype(putters)& from) {
+    taken_.push_back({takers.top(), from.top().span, pairs.stays.size()});
+    pairs.stays.emplace_back(from.top().span, takers.top().span);
+    from.pop();
+    takers.pop();
+  }
+
+  // The first waiting take must end before gap `next`. Gives it a put that can come now, or the
+  // value of the latest take that can wait again.
+  void end_take(std::uint32_t next) {
+    std::erase_if(taken_, [&](const Taken& taken) { return taken.take.end < next; });
+    pairs.has_guessed |= !taken_.empty() && (taken_.size() > 1 || !putters.empty());
+    if (taken_.empty() && putters.empty()) {
+      pairs.has_all_puts = false;
+    } else if (taken_.empty() || (manner_ == Manner::kPutSooner && !putters.empty())) {
+      pair(putters);
+    } else if (manner_ == Manner::kGenerous) {
+      takers.pop();
+      ++owed_;
+    } else {
+      pairs.stays[taken_.back().stay] = Stay(taken_.back().put, takers.top().span);
+      takers.pop();
+      takers.push(taken_.back().take);
+      taken_.pop_back();
+    }
+  }
+
+  Manner manner_;
+  std::size_t owed_ = 0;  // kGenerous: takes that still have no put of their own
+  std::vector<Taken> taken_;
+};
+
+}  // namespace
+
+Pairs pair_takes(const Traffic& traffic, std::span<const Span> puts, std::span<const Span> takes,
+                 Cover& cover, Manner manner) {
+  const auto begin_of = [&](const Span& span) { return cover.open_gap(gap_of(span.first)); };
+  const auto end_of = [&](const Span& put) { return cover.open_gap(gap_of(put.last) + 1); };
+  std::vector<std::uint32_t> gaps = {kNobody};
+  for (const Span& put : puts) gaps.insert(gaps.end(), {begin_of(put), end_of(put)});
+  for (const Span& take : takes) {
+    if (gaps.emplace_back(begin_of(take)) > gap_of(take.last)) return {{}, false};
+  }
+  std::ranges::sort(gaps);
+  gaps.erase(std::unique(gaps.begin(), gaps.end()), gaps.end());
+  Pairing pairing(manner);
+  for (std::size_t at = 0; gaps[at] != kNobody && pairing.pairs.has_all_puts; ++at) {
+    for (; !puts.empty() && begin_of(puts[0]) <= gaps[at]; puts = puts.subspan(1)) {
+      pairing.putters.push({end_of(puts[0]), puts[0]});
+    }
+    for (; !takes.empty() && begin_of(takes[0]) <= gaps[at]; takes = takes.subspan(1)) {
+      pairing.takers.push({gap_of(takes[0].last), takes[0]});
+    }
+    pairing.advance(gaps[at], gaps[at + 1]);
+  }
+  for (; !pairing.inside.empty(); pairing.inside.pop()) {
+    const Span& put = pairing.inside.top().span;
+    if (put.last != traffic.never) pairing.pairs.stays.emplace_back(put, traffic.no_take);
+  }
+  return pairing.pairs;
+}
+
+}  // namespace ordeal::checkers::shortcuts

@@ -1,0 +1,35 @@
+#pragma once
+
+#include <algorithm>
+#include <cstdint>
+#include <vector>
+
+#include "checkers/history/operation.hpp"
+
+namespace ordeal::checkers::shortcuts {
+
+// An operation and the moment at which it takes effect. Of several at one moment, the lower turn
+// comes first.
+struct Placed {
+  Placed(std::uint32_t moment, std::uint64_t turn, OperationId operation)
+      : at(moment), id(operation), turn_(turn) {}
+
+  std::uint32_t at;
+  OperationId id;
+
+  bool operator<(const Placed& other) const {
+    return at != other.at ? at < other.at : turn_ < other.turn_;
+  }
+
+ private:
+  std::uint64_t turn_;
+};
+
+inline std::vector<OperationId> in_order(std::vector<Placed> placed) {
+  std::sort(placed.begin(), placed.end());
+  std::vector<OperationId> order(placed.size());
+  std::ranges::transform(placed, order.begin(), &Placed::id);
+  return order;
+}
+
+}  // namespace ordeal::checkers::shortcuts

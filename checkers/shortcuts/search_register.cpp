@@ -1,0 +1,206 @@
+#include <algorithm>
+#include <vector>
+
+#include "checkers/linearizability/depth_first.hpp"
+#include "checkers/shortcuts/placed.hpp"
+#include "checkers/shortcuts/register_uses.hpp"
+#include "checkers/shortcuts/shortcuts.hpp"
+
+namespace ordeal::checkers::shortcuts {
+namespace {
+
+class RegisterSearch {
+ public:
+  explicit RegisterSearch(const SearchTask& task)
+      : frontier_(task),
+        used_(frontier_.taken().size() + frontier_.used().size()),
+        budget_(task.limits, frontier_.taken().size(), used_.size()),
+        uses_(task, frontier_, budget_.steps) {}
+
+  struct Choice {
+    std::uint32_t entry = 0;
+    std::uint32_t seen_by = 0;  // the rank of its first observer
+    bool is_unseen = false;     // a write that takes effect right before the latest one
+  };
+
+  SearchBudget& budget() { return budget_; }
+  bool is_done() const { return frontier_.is_done(); }
+  std::size_t taken() const { return taken_.size(); }
+
+  // An operation that changes nothing takes effect as soon as it is legal.
+  void settle() {
+    const std::uint32_t passes = frontier_.take_greedily([&](std::uint32_t rank) {
+      if (!uses_[rank].changes() && uses_[rank].sees(now_.held)) move({rank, rank, false});
+    });
+    budget_.steps += passes * (1 + frontier_.slot_count() / 8);
+    deepest_ = std::max(deepest_, frontier_.rank());
+  }
+
+  bool take(const Choice& choice) {
+    const std::uint32_t missed = choice.is_unseen ? uses_[choice.entry].made : now_.held;
+    move(choice);
+    settle();
+    const std::uint32_t hopeless = is_done() ? kNobody : hopeless_observer(missed);
+    if (hopeless != kNobody) deepest_ = std::max(deepest_, hopeless);
+    return hopeless == kNobody;
+  }
+
+  void undo_to(std::size_t count) {
+    for (; taken_.size() > count; taken_.pop_back()) {
+      frontier_.take_back(taken_.back().choice.entry);
+      now_ = taken_.back().before;
+    }
+  }
+
+  // Sorted by completion. Of one write, to leave it out and keep the current value comes first.
+  void add_choices(std::vector<Choice>& choices) {
+    const auto begin = std::ssize(choices);
+    budget_.steps += frontier_.slot_count();
+    frontier_.each_waiting([&](std::uint32_t rank) { consider(rank, choices); });
+    frontier_.each_optional([&](std::uint32_t entry) { consider(entry, choices); });
+    const std::span<Choice> found(choices.begin() + begin, choices.end());
+    if (const Choice* forced = forced_among(found)) {
+      found.front() = *forced;
+      return choices.resize(choices.size() - found.size() + 1);
+    }
+    std::ranges::sort(found, {},
+                      [](const Choice& choice) { return keyed(choice.entry, !choice.is_unseen); });
+  }
+
+  // A configuration is worse if more writes must still count or more optional ones are used.
+  bool is_new() {
+    std::ranges::fill(used_, 0);
+    for (std::uint32_t slot = 0; slot < frontier_.slot_count(); ++slot) {
+      const std::uint32_t rank = frontier_.waiting_in(slot);
+      if (rank == kNobody || !uses_[rank].writes() || is_replaceable(rank)) continue;
+      used_[slot / 64] |= std::uint64_t{1} << (slot % 64);
+    }
+    std::ranges::copy(frontier_.used(), used_.begin() + std::ssize(frontier_.taken()));
+    budget_.bytes = taken_.size() * sizeof(Taken);
+    return budget_.is_new(frontier_.rank(), 2 * now_.held + now_.is_owed, frontier_.taken(), used_);
+  }
+
+  void tell(SearchOutcome& outcome) const {
+    if (!is_done()) return void(outcome.stuck_at = frontier_[deepest_].id);
+    std::vector<Placed> placed;
+    std::uint32_t latest_write = 0;
+    for (std::uint32_t at = 0; at < taken_.size(); ++at) {
+      const Choice& choice = taken_[at].choice;
+      if (!choice.is_unseen && uses_[choice.entry].writes()) latest_write = at;
+      placed.push_back({choice.is_unseen ? latest_write : at, choice.is_unseen ? at : kNobody,
+                        frontier_[choice.entry].id});
+    }
+    outcome.order = in_order(std::move(placed));
+  }
+
+ private:
+  struct State {
+    std::uint32_t held = 0;
+    EventNumber written_at = 0;  // the latest write took effect right before this event
+    bool is_owed = false;        // the value still waits for the observer that it was written for
+  };
+
+  struct Taken {
+    Choice choice;
+    State before;
+  };
+
+  // Whether it can come right before the latest write, which then overwrites it.
+  bool is_replaceable(std::uint32_t rank) const {
+    return frontier_[rank].invoked < now_.written_at;
+  }
+
+  // Whether it can take effect without replacing the current value.
+  bool has_time(std::uint32_t rank) const {
+    if (uses_[rank].writes()) return is_replaceable(rank);
+    return !uses_[rank].changes() && uses_[rank].sees(now_.held);
+  }
+
+  void move(const Choice& choice) {
+    taken_.push_back({choice, now_});
+    const RegisterUses::Entry& entry = uses_[choice.entry];
+    if (!choice.is_unseen) {
+      const bool must_come = choice.entry == frontier_.rank() && !is_replaceable(choice.entry);
+      if (entry.writes()) now_.written_at = frontier_[frontier_.rank()].completed;
+      now_.is_owed = entry.writes() ? !must_come : !frontier_[choice.entry].is_required();
+      if (entry.changes()) now_.held = entry.made;
+    }
+    frontier_.take(choice.entry);
+  }
+
+  // A remaining operation that observes a value that is gone for good; or the current one, but only
+  // after it must have been replaced; or kNobody. `missed` was just replaced or left out.
+  std::uint32_t hopeless_observer(std::uint32_t missed) {
+    const auto is_last_chance = [&](std::uint32_t value, std::uint32_t observer) {
+      return observer != kNobody && !uses_.may_come_again(value, frontier_[observer].completed);
+    };
+    if (missed != now_.held) {
+      const std::uint32_t next = uses_.next_observer(missed, frontier_.rank());
+      if (is_last_chance(missed, next)) return next;
+    }
+    EventNumber held_until = 0;
+    std::uint32_t last = 0;
+    for (std::uint32_t next = uses_.next_observer(now_.held, frontier_.rank());
+         is_last_chance(now_.held, next); next = uses_.next_observer(now_.held, next + 1)) {
+      held_until = std::max(held_until, frontier_[next].invoked);
+      last = next;
+    }
+    for (std::uint32_t rank = frontier_.rank(); frontier_[rank].completed < held_until; ++rank) {
+      ++budget_.steps;
+      if (!has_time(rank) && !frontier_.has_taken(rank)) return last;
+    }
+    return kNobody;
+  }
+
+  void consider(std::uint32_t entry, std::vector<Choice>& choices) {
+    const RegisterUses::Entry& change = uses_[entry];
+    if (!change.changes() || (!change.writes() && change.seen != now_.held)) return;
+    const bool is_at_rank = entry == frontier_.rank();
+    if (change.writes() && is_at_rank && is_replaceable(entry))
+      choices.push_back({entry, entry, true});
+    if (change.writes() && now_.is_owed) return;
+    bool has_twin = false;  // an identical operation that must complete first, and so goes first
+    std::uint32_t seen_by = kNobody;
+    frontier_.each_waiting([&](std::uint32_t rank) {
+      has_twin |= rank < entry && uses_[rank] == change;
+      if (rank < seen_by && uses_[rank].sees(change.made)) seen_by = rank;
+    });
+    if (has_twin) return;
+    budget_.steps += frontier_.slot_count() / 8;
+    bool is_of_use =
+        seen_by != kNobody || (change.writes() ? is_at_rank : frontier_[entry].is_required());
+    if (!is_of_use) {  // but for a cas in doubt
+      frontier_.each_optional(
+          [&](std::uint32_t cas) { is_of_use |= uses_[cas].sees(change.made); });
+    }
+    if (is_of_use) choices.push_back({entry, seen_by, false});
+  }
+
+  // The only choice that has to be tried, if there is one: a write that all its observers can read
+  // now. Nobody is left to read the current value, which must be replaced before more begin.
+  const Choice* forced_among(std::span<const Choice> choices) const {
+    const auto writes = [&](const Choice& choice) { return uses_[choice.entry].writes(); };
+    if (uses_.sees_otherwise() || has_time(frontier_.rank())) return nullptr;
+    if (!std::ranges::all_of(choices, writes)) return nullptr;
+    for (const Choice& choice : choices) {
+      if (uses_.is_seen_by_all_now(choice.entry, choice.seen_by)) return &choice;
+    }
+    return nullptr;
+  }
+
+  Frontier frontier_;
+  std::vector<std::uint64_t> used_;
+  SearchBudget budget_;
+  RegisterUses uses_;
+  State now_;
+  std::vector<Taken> taken_;
+  std::uint32_t deepest_ = 0;  // the highest rank that was reached, or found hopeless
+};
+
+}  // namespace
+
+SearchOutcome search_register(const SearchTask& task) {
+  return search_depth_first(RegisterSearch(task));
+}
+
+}  // namespace ordeal::checkers::shortcuts
