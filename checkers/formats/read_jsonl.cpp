@@ -2,6 +2,7 @@
 //   {"format":"sim-history","version":1,"operations":1204}
 // and every other line is one event, in order:
 //   {"index":7,"time":12004000000,"process":1,"type":"invoke","f":"cas","key":"x","value":[3,7]}
+// An invoke with "final":true is a read that the workload makes when all is healed and at rest.
 // What was done to the system meanwhile is no event of the history, and has no index:
 //   {"time":12004000000,"process":"nemesis","type":"info","f":"fault","value":"kill 71"}
 //   {"time":15004000000,"process":"nemesis","type":"info","f":"heal","value":"start n1"}
@@ -53,9 +54,20 @@ class JsonlReader {
   }
 
  private:
-  enum Name : std::uint8_t { kIndex, kTime, kProcess, kType, kF, kKey, kValue, kError, kNode };
+  enum Name : std::uint8_t {
+    kIndex,
+    kTime,
+    kProcess,
+    kType,
+    kF,
+    kKey,
+    kValue,
+    kError,
+    kNode,
+    kFinal
+  };
   static constexpr std::string_view kNames[] = {"index", "time",  "process", "type", "f",
-                                                "key",   "value", "error",   "node"};
+                                                "key",   "value", "error",   "node", "final"};
   static constexpr std::uint64_t kShortestEventBytes = 48;
 
   void read_header() {
@@ -194,6 +206,7 @@ class JsonlReader {
       invocation.input = pair[1];
     }
     invocation.served_by = text_of(kNode);
+    invocation.is_final = event_[kFinal].text == "true";
     refuse_if(builder_.invoke(invocation));
   }
 

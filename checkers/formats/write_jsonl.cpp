@@ -45,6 +45,7 @@ void add_event_line(std::string& out, const History& history, const Operation& o
   if ((is_completion || operation.is_pending()) && operation.served_by != TextId::kNone) {
     add_json_text(out += ",\"node\":", history.text(operation.served_by));
   }
+  if (!is_completion && operation.is_final) out += ",\"final\":true";
   out += "}\n";
 }
 

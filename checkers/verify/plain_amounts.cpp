@@ -58,7 +58,8 @@ struct FinalReads {
       const bool is_read = operation.function == Function::kRead;
       if (is_read) last[operation.process] = operation.invoke_event;
       if (operation.is_final) named.insert(operation.invoke_event);
-      if (!is_read && operation.is_ok()) added = std::max(added, operation.complete_event);
+      if (!is_read) added = std::max(added, operation.invoke_event);
+      if (!is_read && !operation.is_pending()) added = std::max(added, operation.complete_event);
     }
     for (const auto& [process, event] : last) last_ones.insert(event);
   }

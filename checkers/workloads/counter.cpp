@@ -55,7 +55,8 @@ class CounterCheck : WorkloadCheck {
 
  private:
   // Final reads are the marked ones or, if there are none, the last of each process, provided that
-  // it began after the last add was over.
+  // it began after the last add was over. Adds that failed or are in doubt count: while they were
+  // tried, the faults may have been at work.
   void find_final_reads() {
     is_final_.resize(history_.operations().size());
     bool is_any_marked = false;
@@ -67,8 +68,9 @@ class CounterCheck : WorkloadCheck {
       is_any_marked = is_any_marked || operation.is_final;
       if (operation.function == Function::kRead) {
         last[static_cast<std::size_t>(operation.process)] = id;
-      } else if (operation.is_ok()) {
-        added = std::max(added, operation.complete_event);
+      } else {
+        added = std::max(
+            added, operation.is_pending() ? operation.invoke_event : operation.complete_event);
       }
     }
     for (const OperationId id : last) {

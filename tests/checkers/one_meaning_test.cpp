@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "checkers/formats/write_jsonl.hpp"
 #include "checkers/registry.hpp"
 #include "tests/checkers/read_text.hpp"
 
@@ -332,6 +333,18 @@ TEST_CASE("where only final reads must know everything, others may be behind") {
   CHECK(judged(unmarked, "counter", "eventual") == "counter eventual: valid");
   CHECK(judged(unmarked + read(1, "3", false), "counter", "eventual") ==
         "counter eventual: invalid CNT002");
+  // Process 1 reads, and its next add times out: the faults were not over.
+  const std::string cut_off = adds + read(1, "3", false) + in_doubt + read(0, "-2", false);
+  CHECK(judged(cut_off, "counter", "eventual") == "counter eventual: valid");
+  // Replicas have to agree in the marked reads, and in no others.
+  const std::string behind = adds + read(1, "3", false) + read(0, "-2", true);
+  CHECK(judged(behind + read(2, "-2", true), "convergence") == "convergence: valid");
+  CHECK(judged(behind + read(2, "3", true), "convergence") == "convergence: invalid CVG001");
+  // Our own JSON lines keep the marks.
+  std::ostringstream lines;
+  write_jsonl(*read_text(behind).history, lines);
+  CHECK(judged(lines.str()) == "counter eventual: valid");
+  CHECK(judged(replaced(lines.str(), "true", "false")) == "counter: invalid CNT002");
 }
 
 }  // namespace ordeal::checkers::testing

@@ -267,6 +267,18 @@ TEST_CASE("in the end nobody, one process or every process reads each key once")
   }
 }
 
+TEST_CASE("final reads are marked where a scenario asks for no more than agreement in the end") {
+  const auto marked = [](const std::string& checks) {
+    const RunResult result =
+        run(scenario("counter, keys: 2, final_reads: one", "check: " + checks));
+    return std::ranges::count_if(result.history.operations(), &Operation::is_final);
+  };
+  CHECK(marked("[{counter: {model: eventual}}]") == 2);
+  CHECK(marked("[convergence]") == 2);
+  CHECK(marked("[counter]") == 0);
+  CHECK(marked("[counter, convergence]") == 0);
+}
+
 // What a machine's process asked for, in order.
 std::vector<std::string> asked(const RunResult& result, const std::string& machine) {
   std::vector<std::string> texts;

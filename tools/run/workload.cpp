@@ -17,6 +17,19 @@ void require_recorded(const std::optional<checkers::HistoryProblem>& problem) {
   sim::require(!problem.has_value(), "the workload records a well-formed history");
 }
 
+// A history that marks final reads says, as Maelstrom's do, that its other reads may be behind. So
+// they are marked where a scenario asks for agreement in the end, and for no more than that.
+bool marks_final_reads(const Scenario& scenario) {
+  const auto is_of_the_end = [](const Check& check) {
+    return check.model == "eventual" || check.name == "convergence";
+  };
+  const auto counts_every_read = [](const Check& check) {
+    return check.name == "counter" && check.model != "eventual";
+  };
+  return std::ranges::any_of(scenario.checks, is_of_the_end) &&
+         std::ranges::none_of(scenario.checks, counts_every_read);
+}
+
 }  // namespace
 
 WorkloadDriver::WorkloadDriver(const protocols::Cluster& cluster, const protocols::Room& room,
@@ -99,6 +112,7 @@ void WorkloadDriver::read_everything() {
     if (who == FinalReads::none || (who == FinalReads::one && client > 0)) return;
     processes_[client].machine->spawn("final reads", [this, client] {
       while (is_busy(client)) machine(client).sleep(std::chrono::milliseconds(10));
+      processes_[client].is_at_final_reads = true;
       for (const Operation& read : generator_->final_reads()) {
         while (generator_->leaves_more(perform(client, read))) {
         }
@@ -177,6 +191,7 @@ void WorkloadDriver::record_invocation(const Process& process, const Operation& 
   checkers::Invocation invocation = generator_->invocation(history_, operation);
   invocation.time_ns = world_.now().time_since_epoch().count();
   invocation.process = checkers::Value::integer(process.number);
+  invocation.is_final = process.is_at_final_reads && marks_final_reads(scenario_);
   require_recorded(history_.invoke(invocation));
 }
 

@@ -81,6 +81,7 @@ class WorkloadDriver {
     bool busy = false;
     bool is_down = false;
     bool is_held_back = false;
+    bool is_at_final_reads = false;
     std::optional<sim::Time> waits_since;  // with an operation, and with its machine at work
   };
 
