@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "checkers/evidence.hpp"
+#include "checkers/exhaustion.hpp"
 #include "checkers/history/describe.hpp"
 #include "checkers/linearizability/explain.hpp"
 #include "checkers/linearizability/proof.hpp"

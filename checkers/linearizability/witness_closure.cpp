@@ -79,7 +79,8 @@ std::vector<Uses::Name> WitnessClosure::parts_of(Value text) const {
       };
       if (next < next_of(fitting.front()) || next > next_of(fitting.back())) break;
       if (next_of(fitting.front()) == next_of(fitting.back())) continue;
-      fitting = std::ranges::equal_range(fitting, next, {}, next_of);
+      fitting = {std::ranges::lower_bound(fitting, next, {}, next_of),
+                 std::ranges::upper_bound(fitting, next, {}, next_of)};
     }
   }
   return {names.begin(), names.end()};

@@ -8,6 +8,7 @@
 
 #include "checkers/codes.hpp"
 #include "checkers/evidence.hpp"
+#include "checkers/exhaustion.hpp"
 #include "checkers/history/describe.hpp"
 #include "checkers/linearizability/linearizable.hpp"
 #include "checkers/linearizability/proof.hpp"
