@@ -5,7 +5,6 @@
 // the acceptor's disk is the coordinator's log, and while it is down everybody waits.
 
 #include <cstdint>
-#include <map>
 #include <vector>
 
 #include "protocols/atomic_commit/messages.hpp"
@@ -38,7 +37,7 @@ class Acceptor {
   sim::Node& node_;
   const Options options_;
   RecordFile<Accepted> file_;
-  std::map<TransactionId, Accepted> words_;
+  ByTransaction<Accepted> words_;
 };
 
 }  // namespace ordeal::protocols::atomic_commit

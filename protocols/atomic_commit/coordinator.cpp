@@ -39,7 +39,9 @@ Coordinator::Coordinator(sim::Node& machine, int process, const ClientOptions& c
 
 Outcome Coordinator::perform(const Operation& operation) {
   sim::require(operation.function == Function::transaction, "the nodes execute transactions");
-  return try_until_done(machine_, client_, options_.answer_timeout,
+  // A lock whose transaction is in doubt stays until somebody has lost patience and taken over.
+  // Attempts that come much sooner only take other locks, and turn other clients away.
+  return try_until_done(machine_, client_, options_.patience,
                         [&](sim::Duration deadline) { return attempt(operation.parts, deadline); });
 }
 
@@ -72,6 +74,9 @@ Attempted Coordinator::attempt(const std::vector<MicroOperation>& parts, sim::Du
 
 Decision Coordinator::decide(Leader& leader, const Round<Prepare>& votes, const Prepare& asked,
                              sim::Inbox<Phase2b>& accepted) {
+  for (const auto& [from, vote] : votes.answers()) {
+    if (vote.answer != Answer::yes) leader.leave_out(from);
+  }
   if (answer_of(votes) != Answer::yes) return leader.tell(false);
   if (!votes.silent().empty() && options_.rules.silence_is_no) {
     // Trap: in Paxos Commit the others may have the vote that did not come here, and commit.

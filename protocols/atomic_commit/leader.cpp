@@ -109,6 +109,7 @@ Decision Leader::end_by_quorum(const Round<Inquire>& answers) {
 // the last of them counts.
 std::optional<Phase1b> Leader::ask_for_promises() {
   ballot_ = highest_ballot_ + 1;
+  is_outbid_ = false;
   const auto round = ask_all(machine_, options_.acceptors, Phase1a{transaction_, ballot_},
                              options_.answer_timeout);
   round->wait_for(options_.acceptor_majority());
@@ -116,6 +117,7 @@ std::optional<Phase1b> Leader::ask_for_promises() {
   Phase1b latest;
   for (const auto& [from, reply] : round->answers()) {
     highest_ballot_ = std::max(highest_ballot_, reply.promised);
+    is_outbid_ = is_outbid_ || !reply.promises;
     if (!reply.promises) continue;
     ++promises;
     if (reply.accepted > latest.accepted) latest = reply;
@@ -133,7 +135,7 @@ std::optional<Phase1b> Leader::ask_for_promises() {
 // nobody in a majority has accepted cannot be chosen, and becomes a no.
 Decision Leader::end_by_ballot() {
   auto found = ask_for_promises();
-  if (!found) found = ask_for_promises();  // above the ballots that it has heard of now
+  if (!found && is_outbid_) found = ask_for_promises();  // above the ballots that it knows now
   if (!found) return std::nullopt;
   std::vector<sim::NodeId> yes = found->yes;
   if (!options_.rules.accepted_is_taken) yes.clear();

@@ -30,6 +30,8 @@ class Leader {
   Decision commit();
   /// Finds out how it ends, or decides it. Blocks.
   Decision take_over();
+  /// A participant that has voted no has aborted already, and is told nothing more.
+  void leave_out(sim::NodeId participant) { std::erase(participants_, participant); }
   /// Tells everybody.
   bool tell(bool commit);
 
@@ -45,8 +47,9 @@ class Leader {
   sim::Node& machine_;
   const Options& options_;
   const TransactionId transaction_;
-  const std::vector<sim::NodeId> participants_;
+  std::vector<sim::NodeId> participants_;
   bool takes_over_ = false;
+  bool is_outbid_ = false;            // an acceptor has refused to promise ballot_
   std::uint64_t ballot_ = 0;          // ours, for now
   std::uint64_t highest_ballot_ = 0;  // of which any acceptor has told
 };

@@ -3,6 +3,7 @@
 // (1981, 1982), and those of Gray and Lamport (2006) for what Paxos adds. Every message may come
 // late, twice or never.
 
+#include <boost/unordered/unordered_flat_map.hpp>
 #include <compare>
 #include <cstdint>
 #include <string>
@@ -24,6 +25,13 @@ struct TransactionId {
   auto operator<=>(const TransactionId&) const = default;
 };
 BOOST_DESCRIBE_STRUCT(TransactionId, (), (coordinator, process, number))
+
+inline std::size_t hash_value(const TransactionId& id) { return id.process << 32 ^ id.number; }
+
+/// Holds what is remembered of every transaction of a run. It is never iterated, and an insertion
+/// may move its elements.
+template <class Known>
+using ByTransaction = boost::unordered_flat_map<TransactionId, Known>;
 
 // --- votes ---------------------------------------------------------------------------------------
 

@@ -51,7 +51,7 @@ struct Options {
   sim::Duration answer_timeout = std::chrono::milliseconds(50);
   /// The first participant in doubt takes over after this time without news, the second after twice
   /// this time, and so on. It must be longer than three times answer_timeout, in which the
-  /// coordinator may still decide.
+  /// coordinator may still decide. A client's pauses between attempts follow from it, too.
   sim::Duration patience = std::chrono::milliseconds(200);
   Rules rules;
 

@@ -15,7 +15,7 @@ bool is_final(State state) { return state == State::committed || state == State:
 
 Participant::Participant(sim::Node& node, const Options& options)
     : node_(node), options_(options), file_(node, "participant") {
-  file_.recover([this](const Record& record) { recover(record); });
+  file_.recover([this](Record record) { recover(std::move(record)); });
   for (auto& [transaction, branch] : branches_) {
     branch.was_down = true;
     branch.heard = node_.clock().monotonic();
@@ -25,13 +25,13 @@ Participant::Participant(sim::Node& node, const Options& options)
   node_.note(Recovered{in_doubt()});
 }
 
-void Participant::recover(const Record& record) {
+void Participant::recover(Record record) {
   Branch& branch = branches_[record.transaction];
   branch.state = record.state;
   if (record.state == State::waiting) {
-    branch.participants = record.participants;
-    branch.reads = record.reads;
-    branch.writes = record.writes;
+    branch.participants = std::move(record.participants);
+    branch.reads = std::move(record.reads);
+    branch.writes = std::move(record.writes);
   }
   if (is_final(record.state)) settle(record.transaction);
 }
@@ -61,16 +61,16 @@ std::optional<Vote> Participant::on(const Prepare& request, sim::NodeId) {
     file_.append({transaction, State::waiting, branch.participants, branch.reads, branch.writes});
     branches_.emplace(transaction, std::move(branch));
   }
-  const std::vector<Value> seen = branches_.at(transaction).seen;
+  std::vector<Value> seen = branches_.at(transaction).seen;
   if (options_.rules.state_is_synced) file_.sync();
   VotedYes fact{transaction, {}};
   for (const auto& [key, holders] : locks_.held()) {
     if (holders.contains(transaction)) fact.keys.push_back(key);
   }
-  node_.note(fact);
+  node_.note(std::move(fact));
   node_.reached("voted_yes");
   if (options_.protocol == Protocol::paxos_commit) ask_for_acceptance(request);
-  return Vote{Answer::yes, seen};
+  return Vote{Answer::yes, std::move(seen)};
 }
 
 // Does all the work, and keeps its locks if it can be done.
@@ -85,9 +85,9 @@ Answer Participant::perform(const Prepare& request, Branch& branch) {
                                                  : Value{};
     if (is_read) {
       branch.reads.push_back(part.key);
-      branch.seen.push_back(value);
+      branch.seen.push_back(std::move(value));
     } else if (apply_part(part, value)) {
-      branch.writes[part.key] = value;
+      branch.writes[part.key] = std::move(value);
     } else {
       locks_.release(request.transaction);
       return Answer::overdrawn;
@@ -133,7 +133,7 @@ void Participant::on(const Abort& decision, sim::NodeId) {
 // does.
 void Participant::on(const Phase2b& accepted, sim::NodeId from) {
   const auto found = branches_.find(accepted.transaction);
-  if (found == branches_.end()) return;
+  if (found == branches_.end() || is_final(found->second.state)) return;
   found->second.acceptors.insert(from);
   if (found->second.acceptors.size() < options_.acceptor_majority()) return;
   move(accepted.transaction, State::committed);
@@ -184,7 +184,7 @@ State Participant::settle(const TransactionId& transaction) {
   const auto branch = branches_.extract(transaction);
   const State end = ended_[transaction] = branch.mapped().state;
   if (end == State::committed) {
-    for (const auto& [key, value] : branch.mapped().writes) store_[key] = value;
+    for (auto& [key, value] : branch.mapped().writes) store_[key] = std::move(value);
   }
   return end;
 }
@@ -195,14 +195,20 @@ State Participant::settle(const TransactionId& transaction) {
 // coordinator wherever some can reach each other, and after a cut is mended they begin again.
 void Participant::watch_for_ever() {
   while (true) {
-    node_.sleep(options_.patience / 4);
+    sim::Duration pause = options_.patience;  // no doubt that begins meanwhile is due earlier
     for (auto& [transaction, branch] : branches_) {
+      if (branch.is_taken_over) continue;
       const auto place = std::ranges::find(branch.participants, node_.id());
       const auto patience = options_.patience * (1 + (place - branch.participants.begin()));
-      if (branch.is_taken_over || node_.clock().monotonic() - branch.heard < patience) continue;
+      const sim::Duration left = branch.heard + patience - node_.clock().monotonic();
+      if (left > sim::Duration::zero()) {
+        pause = std::min(pause, left);
+        continue;
+      }
       branch.is_taken_over = true;
       node_.spawn("take over", [this, abandoned = transaction] { take_over(abandoned); });
     }
+    node_.sleep(pause);
   }
 }
 

@@ -59,7 +59,7 @@ class Participant {
     std::set<sim::NodeId> acceptors;  // who have everybody's yes
   };
 
-  void recover(const Record& record);
+  void recover(Record record);
   Answer perform(const Prepare& request, Branch& branch);
   bool lock(const TransactionId& transaction, const std::string& key, bool exclusive);
   void ask_for_acceptance(const Prepare& request);
@@ -75,7 +75,7 @@ class Participant {
   RecordFile<Record> file_;
   std::map<std::string, Value> store_;
   std::map<TransactionId, Branch> branches_;
-  std::map<TransactionId, State> ended_;  // committed or aborted
+  ByTransaction<State> ended_;  // committed or aborted
   LockTable<TransactionId> locks_;
 };
 

@@ -30,10 +30,10 @@ CommitProperties::CommitProperties(sim::World& world)
       several_took_over_(declare("several-took-over", PropertyKind::sometimes)),
       somebody_was_blocked_(declare("somebody-was-blocked", PropertyKind::sometimes)) {
   world.watch<Began>([this](const Began& fact, sim::Node&) {
-    transactions_[fact.transaction].participants = fact.participants;
+    shadow_of(fact.transaction).participants = fact.participants;
   });
   world.watch<VotedYes>([this](const VotedYes& fact, sim::Node& node) {
-    Shadow& its = transactions_[fact.transaction];
+    Shadow& its = shadow_of(fact.transaction);
     its.yes.insert(node.id());
     if (its.ends.contains(node.id())) return;  // its vote was late
     its.doubts.try_emplace(node.id(), Doubt{world_.now(), std::nullopt, fact.keys, {}});
@@ -41,17 +41,16 @@ CommitProperties::CommitProperties(sim::World& world)
   world.watch<Recovered>([this](const Recovered& fact, sim::Node& node) {
     // Its record may have come to the disk though its vote was not told yet.
     for (const TransactionId& transaction : fact.in_doubt) {
-      transactions_[transaction].doubts.try_emplace(node.id(), Doubt{world_.now(), {}, {}, {}});
+      shadow_of(transaction).doubts.try_emplace(node.id(), Doubt{world_.now(), {}, {}, {}});
     }
   });
   world.watch<Conflicted>([this](const Conflicted& fact, sim::Node& node) {
-    const auto doubt = transactions_[fact.holder].doubts.find(node.id());
-    if (doubt != transactions_[fact.holder].doubts.end()) {
-      doubt->second.turned_away.insert(fact.transaction);
-    }
+    auto& doubts = shadow_of(fact.holder).doubts;
+    const auto doubt = doubts.find(node.id());
+    if (doubt != doubts.end()) doubt->second.turned_away.insert(fact.transaction);
   });
   world.watch<TookOver>([this](const TookOver& fact, sim::Node& node) {
-    Shadow& its = transactions_[fact.transaction];
+    Shadow& its = shadow_of(fact.transaction);
     its.leaders.insert(node.id());
     if (its.leaders.size() > 1) held(several_took_over_);
   });
@@ -61,7 +60,7 @@ CommitProperties::CommitProperties(sim::World& world)
     if (node.id() == fact.transaction.coordinator) on_end(fact.transaction, fact.commit, node);
   });
   world.watch<Concluded>([this](const Concluded& fact, sim::Node& node) {
-    Shadow& its = transactions_[fact.transaction];
+    Shadow& its = shadow_of(fact.transaction);
     const auto doubt = its.doubts.find(node.id());
     if (doubt != its.doubts.end() && !doubt->second.until) {
       doubt->second.until = world_.now();
@@ -71,9 +70,15 @@ CommitProperties::CommitProperties(sim::World& world)
   });
 }
 
+CommitProperties::Shadow& CommitProperties::shadow_of(const TransactionId& transaction) {
+  const auto [place, is_new] = places_.try_emplace(transaction, shadows_.size());
+  if (is_new) shadows_.emplace_back().transaction = transaction;
+  return shadows_[place->second];
+}
+
 void CommitProperties::on_end(const TransactionId& transaction, bool commit,
                               const sim::Node& node) {
-  Shadow& its = transactions_[transaction];
+  Shadow& its = shadow_of(transaction);
   const auto name = [&] { return transaction_name(world_, transaction); };
   const bool earlier = its.ends.emplace(node.id(), commit).first->second;
   expect(no_reversal_, earlier == commit, [&] {
@@ -103,8 +108,8 @@ void CommitProperties::finish() {
     const Site* site = node.program<Site>();
     if (site == nullptr) continue;
     for (const TransactionId& transaction : site->in_doubt()) {
-      const auto doubt = transactions_[transaction].doubts.find(node.id());
-      const bool is_old = doubt != transactions_[transaction].doubts.end() &&
+      const auto doubt = shadow_of(transaction).doubts.find(node.id());
+      const bool is_old = doubt != shadow_of(transaction).doubts.end() &&
                           world_.now() - doubt->second.since >= kSettling;
       expect(everybody_comes_to_an_end_, !is_old, [&] {
         return node.name() + " still does not know how " + transaction_name(world_, transaction) +
@@ -120,12 +125,13 @@ std::vector<Finding> CommitProperties::findings() const {
     std::string line;
   };
   std::vector<Row> rows;
-  for (const auto& [transaction, its] : transactions_) {
+  for (const Shadow& its : shadows_) {
     for (const auto& [participant, doubt] : its.doubts) {
       const sim::Duration length = doubt.until.value_or(world_.now()) - doubt.since;
       if (length < kLong) continue;
       std::string line = world_.node(participant).name() + " did not know how " +
-                         transaction_name(world_, transaction) + " ends from " + at(doubt.since);
+                         transaction_name(world_, its.transaction) + " ends from " +
+                         at(doubt.since);
       if (doubt.until) line += " to " + at(*doubt.until);
       line += ", with";
       for (const std::string& key : doubt.keys) line += " " + key;

@@ -3,7 +3,10 @@
 // 7.3), watched from outside all machines: everybody comes to the same end, nobody changes it,
 // nobody commits without every yes, and everybody comes to an end. And who was blocked meanwhile.
 
-#include <map>
+#include <boost/container/flat_map.hpp>
+#include <boost/container/flat_set.hpp>
+#include <boost/container/small_vector.hpp>
+#include <deque>
 #include <optional>
 #include <set>
 #include <string>
@@ -35,6 +38,10 @@ class CommitProperties final : public WatchingProperties {
   static constexpr sim::Duration kSettling = std::chrono::seconds(2);
   static constexpr std::size_t kTold = 6;  ///< doubts that are told
 
+  static constexpr std::size_t kFew = 4;  ///< machines of one transaction, as a rule
+  template <class Known>
+  using ByNode = boost::container::small_flat_map<sim::NodeId, Known, kFew>;
+
   struct Doubt {
     sim::Time since;
     std::optional<sim::Time> until;
@@ -43,13 +50,15 @@ class CommitProperties final : public WatchingProperties {
   };
   /// One transaction, as a record that no machine can lose.
   struct Shadow {
+    TransactionId transaction;
     std::vector<sim::NodeId> participants;
-    std::set<sim::NodeId> yes;
-    std::map<sim::NodeId, bool> ends;  // what each came to first, the coordinator too
-    std::map<sim::NodeId, Doubt> doubts;
+    boost::container::small_flat_set<sim::NodeId, kFew> yes;
+    ByNode<bool> ends;  // what each came to first, the coordinator too
+    ByNode<Doubt> doubts;
     std::set<sim::NodeId> leaders;  // who have taken over
   };
 
+  Shadow& shadow_of(const TransactionId& transaction);
   void on_end(const TransactionId& transaction, bool commit, const sim::Node& node);
 
   std::size_t agreement_;
@@ -61,7 +70,8 @@ class CommitProperties final : public WatchingProperties {
   std::size_t abort_was_found_;
   std::size_t several_took_over_;
   std::size_t somebody_was_blocked_;
-  std::map<TransactionId, Shadow> transactions_;
+  std::deque<Shadow> shadows_;         // in the order in which the transactions began
+  ByTransaction<std::size_t> places_;  // in shadows_
   sim::Time mended_{};
 };
 
