@@ -15,8 +15,9 @@
 //                                            recipes.cpp    groups, barriers, watches
 //
 // Simpler than ZooKeeper: only sequential znodes have a parent, and their numbers count those
-// alone; a watch is a read that waits. Not built: snapshots of the tree; several proposals under
-// way to one follower; observers, and changes of the list of servers.
+// alone, not every change of the parent; a watch is a read that waits; clients are not shown the
+// numbers of transactions. Not built: snapshots of the tree; several proposals under way to one
+// follower; observers, and changes of the list of servers; etcd's leases and revisions.
 
 #include <cstdint>
 #include <map>

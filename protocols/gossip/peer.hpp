@@ -11,6 +11,10 @@
 // partitions, pauses, and clocks that are wrong. Not built: sets without the names of removed
 // elements (A. Bieniusa and others, 2012), nodes that join or leave.
 //
+// Simpler than real libraries: the only map is that of the keys, so nothing is nested or moved (as
+// in Loro); a stamp is taken however far ahead it is (not in TinyBase); a write that changes
+// nothing still is one (not in Automerge); and registers go by stamps (in Yjs by their writers).
+//
 //   value     counters, sets and registers that merge   (Shapiro and others 2011)
 //   sequence  lists that merge                          (Roh and others 2011)
 //   replica   clients, rumours, anti-entropy            (Demers and others 1987)

@@ -10,6 +10,9 @@
 // queries over many keys. An operation has a range where its key holds a list: each append inserts
 // a row there, and a read asks for all of them.
 //
+// The levels are those of the papers, and no product's. What makes real databases differ is not
+// here: savepoints, indexes, columns, prepared transactions, statements that fail in part.
+//
 //   store.cpp     a transaction from its beginning to its end, and what a crash leaves of it
 //   locking.cpp   who has to wait, and who gives up      validation.cpp   who may commit
 //   versions.hpp  what each key holds and has held       properties.hpp   what must hold

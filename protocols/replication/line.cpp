@@ -27,8 +27,8 @@ std::vector<sim::NodeId> Server::behind() const {
   return others;
 }
 
+// Once in a view, and hear_of() has forgotten the followers of the last one.
 void Server::begin_line() {
-  followers_.clear();
   for (const sim::NodeId server : behind()) {
     followers_[server].counts = is_member(view_, server);
     node_.spawn("tell", [this, server, view = view_.number] { tell(server, view); });

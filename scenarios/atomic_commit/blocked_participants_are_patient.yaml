@@ -1,0 +1,18 @@
+# Participants that cannot reach an acceptor make one attempt at a time, with a pause between two.
+sim: 1
+scenario: blocked_participants_are_patient
+about: >-
+  An attempt lasts longer than their patience. The run ends after as many events as it should have.
+nodes: {count: 4, run: atomic_commit, settings: {acceptors: 1, answer_timeout: 300ms}}
+clients: {count: 1, timeout: 1s, retries: false}
+workload: {kind: rw-register}
+time: {run: 30s, recover: 0s}
+limits: {events: 1400}
+steps:
+  - {wait: 1s}
+  - {crash: n4}
+  - {perform: [write x = 1, write y = 2, write z = 3], client: c1, result: info}
+check:
+  - invariants
+expect: pass
+seeds: 1..10

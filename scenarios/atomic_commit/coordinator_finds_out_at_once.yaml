@@ -1,0 +1,24 @@
+# A coordinator that misses the acceptors' word asks them, and answers its client without a pause.
+sim: 1
+scenario: coordinator_finds_out_at_once
+about: >-
+  The run ends soon after one answer_timeout and two rounds.
+nodes: {count: 4, run: atomic_commit}
+clients: {count: 1, timeout: 1s, retries: false}
+network: {latency: 1ms}
+disk: {sync: 1ms}
+workload: {kind: rw-register}
+time: {run: 1080ms, recover: 0s}
+steps:
+  - {wait: 1s}
+  - {drop: Phase2b, to: c1, nth: all, id: news}
+  - {begin: [write x = 1, write y = 2], client: c1}
+  - {until: {sent: Phase1a, from: c1}}
+  - {end: news}
+  - {await: c1}
+check:
+  - strict-serializable
+  - invariants
+  - invariant: commit-was-found
+expect: pass
+seeds: 1..10

@@ -1,0 +1,20 @@
+# A client that waits for a transfer is answered as soon as the other node has consented.
+sim: 1
+scenario: consent_ends_the_wait
+about: >-
+  No timer runs out while the client is patient.
+nodes: {count: 3, run: calvin, settings: {answer_timeout: 2s}}
+clients: {count: 1, timeout: 100ms}
+workload: {kind: bank}
+time: {run: 3s, recover: 0s}
+steps:
+  - {wait: 1500ms}
+  - {hold: Consent, id: late}
+  - {begin: [add a1 -1, add a2 1], client: c1}
+  - {wait: 30ms}
+  - {end: late}
+  - {await: c1}
+check:
+  - invariants
+expect: pass
+seeds: 1..10

@@ -1,0 +1,17 @@
+# A client that did not hear its place in the log asks again, and is told the same one.
+sim: 1
+scenario: lost_place_is_told_again
+nodes: {count: 3, run: calvin}
+clients: {count: 1, timeout: 1s}
+workload: {kind: list-append}
+time: {run: 3s, recover: 0s}
+steps:
+  - {wait: 1s}
+  - {drop: Ordered, nth: 1}
+  - {perform: [append x 1], client: c1}
+  - {perform: [read x], client: c1, result: [[1]]}
+check:
+  - strict-serializable
+  - invariants
+expect: pass
+seeds: 1..10

@@ -1,0 +1,23 @@
+# A holder whose lease has passed on neither writes, though the files restart, nor frees the lock.
+sim: 1
+scenario: late_holder_stays_out
+about: >-
+  The steps of fence_without_sync, with every rule.
+nodes: {count: 2, run: lease_lock, settings: {lease: 1s}}
+clients: {count: 2, timeout: 5s}
+time: {run: 10s, recover: 1s}
+steps:
+  - {perform: acquire x, client: c1, result: 1}
+  - {pause: c1, clocks: freeze, id: suspended}
+  - {perform: acquire x, client: c2, result: 2}
+  - {perform: write x = 2, client: c2}
+  - {crash: n2, disk: lose-unsynced, restart_after: 10ms}
+  - {wait: 100ms}
+  - {end: suspended}
+  - {perform: write x = 1, client: c1, result: {fail: fenced off}}
+  - {perform: release x, client: c1, result: {fail: the lease has run out}}
+check:
+  - mutex
+  - invariants
+expect: pass
+seeds: 1..10

@@ -1,0 +1,24 @@
+# The controller refuses a late request to change who is in sync, though the leader is the same.
+sim: 1
+scenario: late_change_is_refused
+about: >-
+  The request names n1 and n2. When it arrives, n2 has fallen behind and lacks what was
+  acknowledged.
+nodes: {count: 3, run: partitioned_log, settings: {partitions: 1, flush: always}}
+clients: {count: 1, timeout: 3s}
+time: {run: 10s, recover: 3s}
+steps:
+  - {perform: send x 1, client: c1, through: n1}
+  - {hold: AlterPartition, from: n1, nth: 1, id: late}
+  - {drop: Fetch, from: n3, nth: all}
+  - {perform: send x 2, client: c1, through: n1}
+  - {drop: Fetch, from: n2, nth: all}
+  - {perform: send x 3, client: c1, through: n1}
+  - {perform: send x 4, client: c1, through: n1}
+  - {crash: n1}
+  - {end: late}
+  - {wait: 1s}
+check:
+  - invariants
+expect: pass
+seeds: 1..10

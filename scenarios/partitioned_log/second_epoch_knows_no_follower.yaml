@@ -1,0 +1,26 @@
+# A broker that leads again has forgotten how far its followers were in its earlier epoch.
+sim: 1
+scenario: second_epoch_knows_no_follower
+about: >-
+  n3 had the second record, and dropped it under n2. It never fetches the one that takes its offset.
+nodes: {count: 3, run: partitioned_log, settings: {partitions: 1}}
+clients: {count: 2, timeout: 1s, retries: false}
+time: {run: 10s, recover: 3s}
+steps:
+  - {perform: send x 1, client: c1, through: n1}
+  - {drop: Fetched, from: n1, to: n2, nth: all}
+  - {begin: send x 2, client: c1, through: n1}
+  - {wait: 50ms}
+  - {pause: n1, id: away}
+  - {until: {role: leader, node: n2}}
+  - {end: away}
+  - {wait: 1s}
+  - {drop: Fetch, from: n3, to: n1, nth: all}
+  - {drop: AlterPartition, from: n1, nth: all}
+  - {crash: n2}
+  - {until: {role: leader, node: n1}}
+  - {perform: send x 3, client: c2, through: n1, result: info}
+check:
+  - invariants
+expect: pass
+seeds: 1..10

@@ -1,0 +1,20 @@
+# A record is not acknowledged if too few are in sync by the time that the leader's disk has it.
+sim: 1
+scenario: too_few_after_the_append
+about: >-
+  The first sync of n1 is slow, and its second one covers both records. Then n3 leaves.
+nodes: {count: 3, run: partitioned_log, settings: {partitions: 1, min_insync: 3, flush: always}}
+clients: {count: 2, timeout: 3s, retries: false}
+time: {run: 4s, recover: 3s}
+override: {n1/disk/sync/1/delay: 2s}
+steps:
+  - {wait: 200ms}
+  - {begin: send x 1, client: c1, through: n1}
+  - {until: {mark: appended, node: n1}}
+  - {perform: send x 2, client: c2, through: n1}
+  - {crash: n3}
+  - {await: c1, result: info}
+check:
+  - invariants
+expect: pass
+seeds: 1..10

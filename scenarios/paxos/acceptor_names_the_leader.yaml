@@ -1,0 +1,17 @@
+# A server that does not lead says that it did nothing, so even a client that never retries asks on.
+sim: 1
+scenario: acceptor_names_the_leader
+about: >-
+  c1 turns to n2 first.
+nodes: {count: 3, run: paxos}
+clients: {count: 1, timeout: 1s, retries: false}
+time: {run: 2s, recover: 0s}
+override: {n1/random/leader_timeout/1: 100ms}
+steps:
+  - {wait: 500ms}
+  - {perform: write x = 1, client: c1}
+check:
+  - linearizable
+  - invariants
+expect: pass
+seeds: 1..10

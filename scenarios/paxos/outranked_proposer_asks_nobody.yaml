@@ -1,0 +1,27 @@
+# A proposer that is outranked while its disk is at work asks nobody for a promise.
+sim: 1
+scenario: outranked_proposer_asks_nobody
+about: >-
+  The fault is a trap: if n1 asked, the leader would crash, and the last step would fail.
+nodes: {count: 3, run: paxos}
+clients: {count: 1, timeout: 100ms}
+time: {run: 2s, recover: 0s}
+override:
+  n1/random/leader_timeout/1: 100ms
+  n1/random/leader_timeout/2: 9s
+  n2/random/leader_timeout/1: 300ms
+  n3/random/leader_timeout/1: 9s
+faults:
+  - {at: {sent: Prepare, from: n1}, crash: n2}
+steps:
+  - {stall: n1, id: busy}
+  - {until: {role: leader, node: n2}}
+  - {end: busy}
+  - {wait: 100ms}
+  - {perform: write x = 1, client: c1, through: n2}
+check:
+  - linearizable
+  - invariants
+  - invariant: proposer-outranked
+expect: pass
+seeds: 1..10

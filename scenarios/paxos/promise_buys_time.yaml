@@ -1,0 +1,23 @@
+# A server that has promised a ballot gives its proposer a whole timeout before it stands itself.
+sim: 1
+scenario: promise_buys_time
+about: >-
+  n2 would stand at 1.2 s. It hears nothing of n1 but the request for its promise, at 1 s.
+nodes: {count: 3, run: paxos}
+clients: {count: 1, timeout: 50ms}
+time: {run: 2s, recover: 0s}
+override:
+  n1/random/leader_timeout/1: 1s
+  n1/random/leader_timeout/2: 9s
+  n2/random/leader_timeout/1: 1200ms
+  n3/random/leader_timeout/1: 9s
+steps:
+  - {drop: Learn, nth: all}
+  - {until: {role: leader, node: n1}}
+  - {wait: 600ms}
+  - {perform: write x = 1, client: c1, through: n1}
+check:
+  - linearizable
+  - invariants
+expect: pass
+seeds: 1..10

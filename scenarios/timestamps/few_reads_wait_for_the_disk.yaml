@@ -1,0 +1,20 @@
+# The disk hears far ahead how far reads may come, so a read soon after another waits for no sync.
+sim: 1
+scenario: few_reads_wait_for_the_disk
+about: >-
+  The run ends before a second sync could.
+nodes: {count: 1, run: timestamps}
+clients: {count: 1, timeout: 1s}
+network: {latency: 1ms}
+disk: {sync: 40ms}
+workload: {kind: rw-register}
+time: {run: 1060ms, recover: 0s}
+steps:
+  - {wait: 1s}
+  - {perform: [read x], client: c1, result: [nil]}
+  - {perform: [read y], client: c1, result: [nil]}
+check:
+  - strict-serializable
+  - invariants
+expect: pass
+seeds: 1..10
