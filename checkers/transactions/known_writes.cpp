@@ -260,7 +260,13 @@ class KnownWrites {
       return {
           {known.writer, reader, known.known_by != kNone ? Dependency::kWr : Dependency::kProcess}};
     }
-    const auto path = shortest_path(known_, node_of(known.writer), node_of(reader), {});
+    auto path = shortest_path(known_, node_of(known.writer), node_of(reader), {});
+    for (PathStep& step : path) {  // steps within a process become one, even if they are reads
+      const bool is_direct = step.from < step.to && step.to < members_.size();
+      if (is_direct && table_.process(members_[step.from]) == table_.process(members_[step.to])) {
+        step.kind = EdgeKind::kProcess;
+      }
+    }
     return steps_between_operations(path, original_, table_.size());
   }
 

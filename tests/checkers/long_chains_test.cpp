@@ -87,6 +87,13 @@ TEST_CASE("a process that did much between two transactions is one step") {
   }
 }
 
+TEST_CASE("a process that read its own write on the way is still one step") {
+  const History history = transactions_of("1 0 1: w x 1\n1 2 3: r x 1\n1 4 5: r x nil\n");
+  const Report report = find_checker("transactional-causal")->check(history, {});
+  CHECK(report.code == "TXN019");
+  CHECK(report.named == std::vector<OperationId>{2, 0});
+}
+
 TEST_CASE("where real time says the same in fewer steps than what was read, it is told") {
   Lines lines;
   lines.add(1, "w x 0, w y 1");
