@@ -66,7 +66,7 @@ std::vector<LatticeRow> all_rows() {
   return rows;
 }
 
-// Of some models those that no other of them makes redundant.
+// Keeps the models that none of the others makes redundant.
 template <class IsRedundantBeside>
 std::vector<std::string_view> without_redundant(std::span<const std::string_view> some,
                                                 const IsRedundantBeside& is_redundant_beside) {

@@ -58,7 +58,7 @@ struct HistoryFormat {
 };
 
 std::span<const HistoryFormat> history_formats();
-// Whether read_history() accepts this name: that of a row or, for `plume`, AWDIT's own, `test`.
+// Whether read_history() accepts this name. `test` is AWDIT's name for `plume`, and accepted too.
 bool is_history_format(std::string_view name);
 
 // Reads a whole history. Without a format name it takes the first row that recognises the

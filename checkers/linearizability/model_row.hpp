@@ -50,8 +50,8 @@ struct ModelRow {
   bool tells_uses = false;
   bool is_written_over = false;
 
-  // These require: ids ascending; all of one object, but for search_sequential().
   using Operations = std::span<const Operation>;
+  // Ids are ascending. They are all of one object, except in search_sequential().
   using Ids = std::span<const OperationId>;
   SearchTask task(Operations operations, Ids ids, const Semantics& semantics,
                   const SearchLimits& limits = {}) const;

@@ -40,12 +40,12 @@ std::uint64_t hash_of(const std::vector<Element>& state) {
 //   write 1, read -> 1: the read needs whatever changes 1, so the write.
 //   enqueue 1, dequeue -> 1: both change 1 and need it, so neither is there without the other.
 struct Uses {
-  // A register and a value in it; or nil, and a value that comes and goes by itself.
+  // A register and a value in it. An element of a collection is named (nil, element).
   using Name = std::pair<Value, Value>;
   std::vector<Name> needs;
   std::vector<Name> changes;
-  // Which changes it needs: those of its names; those of any other value of the register; or those
-  // of every value whose text is a part of the text that it names.
+  // A needed name matches the change of an equal name (kEqual), of any other value of the register
+  // (kAnotherValue), or of every value whose text is a part of its own (kPartOfText).
   enum class Match : std::uint8_t { kEqual, kAnotherValue, kPartOfText };
   Match match = Match::kEqual;
   // For locks, where the name is the holder: true if the operation frees the lock. Whoever holds it
@@ -83,7 +83,7 @@ inline Uses uses_of_elements(const Operation& operation, bool is_read_only,
 // must accept any. The state is discarded after `false`.
 //
 // Optional members make checks faster or explanations better:
-//   Part part(const Operation&) const          how an operation takes part; default: by outcome
+//   Part part(const Operation&) const          whether it must, may or cannot have taken effect
 //   bool is_read_only(const Operation&) const  it never changes a state, so the search takes it as
 //                                              soon as it is legal
 //   Uses uses(const Operation&) const          which operations it needs, so that witnesses can

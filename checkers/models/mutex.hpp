@@ -38,8 +38,8 @@ struct Mutex {
     return true;
   }
 
-  // All that a process did up to a release belongs together: it did not hold the lock before, nor
-  // after.
+  // The operations of a process from one release to its next belong together, since it holds no
+  // lock at either end.
   Uses uses(const Operation& operation) const {
     const auto process = static_cast<std::int64_t>(operation.process);
     const Uses::Name name(Value::nil(), Value::integer(process));

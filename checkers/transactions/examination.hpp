@@ -51,7 +51,7 @@ class TransactionExamination {
   const TransactionFacts& certain() const { return certain_ ? *certain_ : *facts_; }
   const Subgraph& dependencies() const { return dependencies_; }
 
-  // Of `options` it uses keep_order and the budget.
+  // Uses only keep_order and the budget of `options`.
   LevelJudgement judged_by(Level level, const CheckOptions& options);
   // Whether process order binds the level, and all that it forbids.
   bool binds_processes(Level level) const;

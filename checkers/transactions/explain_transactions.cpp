@@ -81,8 +81,10 @@ class FindingTeller : TransactionWords {
       case Anomaly::kCyclicVersions:
         return "T1 read the initial version of " + it +
                ", and comes after T2, which had to do with a later one";
-      default:
+      case Anomaly::kInternal:
         return "T1 read " + it + ", and it is not what T1 itself had seen or made of it";
+      default:
+        return "T1 shows it at " + it;
     }
   }
 
@@ -97,9 +99,11 @@ class FindingTeller : TransactionWords {
                " itself replaced before it was done";
       case Anomaly::kDuplicateElements:
         return observed + " twice; it was " + (writer == kNone ? "not done at all" : "done once");
-      default:
+      case Anomaly::kGarbageRead:
         return "T1 observed " + write_text(table_, finding_.write) +
                ", which no transaction of the history wrote";
+      default:
+        return observed;
     }
   }
 

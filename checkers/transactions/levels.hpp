@@ -46,8 +46,8 @@ AnomalySet forbidden_by(Level level, bool sessions);
 // Whether every history that satisfies `a` satisfies `b`.
 bool implies(Level a, Level b, bool sessions);
 
-// Whether the level needs an order of the transactions. Where the version order is unknown, no set
-// of anomalies can stand for it.
+// Whether the level needs an order of the transactions. Where the version order is unknown, such a
+// level can be violated without any named anomaly.
 bool asks_for_order(Level level);
 
 // Whether reads may be stale. An order of commits proves such a level.

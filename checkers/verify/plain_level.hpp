@@ -10,10 +10,14 @@ struct PlainLevel {
   enum class Cycle { kWrites, kFlow, kOneMiss, kMissesApart, kAny };
   // The order that it keeps besides dependencies.
   enum class Order { kFree, kProcess, kRealtime };
-  // The moments of a transaction in an order: one, at which it reads and writes; two, one for each;
-  // two, between which others may write its keys; the one at which it commits, while its reads may
-  // be stale; or the one at which its writes take effect, whatever it read.
-  enum class Moments { kOne, kTwo, kOverlapping, kCommit, kVersions };
+  // Where a transaction stands in an order.
+  enum class Moments {
+    kOne,          // where it reads and writes
+    kTwo,          // where it reads, and later where it writes
+    kOverlapping,  // the same, and others may write its keys in between
+    kCommit,       // where it commits; its reads may be stale
+    kVersions,     // where its writes take effect, whatever it read
+  };
   // Families of anomalies that need no cycle; verify_anomaly.cpp has their members.
   enum Family : unsigned {
     kShape = 1,         // the versions of a key make no sense, or an own write is missed

@@ -48,7 +48,7 @@ class PlainSteps {
   const History& history() const { return history_; }
   Value initial_of(Value key) const { return switches_.initial_of(key); }
   bool are_lists() const { return kind_ == Kind::kListTransactions; }
-  // Whether process order binds every isolation level, and an earlier read the later ones.
+  // Whether every isolation level keeps process order, and the order of a transaction's reads.
   bool bind_every_level() const {
     return !are_lists() && switches_.sessions == Sessions::kBindEveryLevel;
   }
@@ -68,7 +68,7 @@ class PlainSteps {
     return is_seen_by_any(id, asked);
   }
 
-  // For an order that has each operation that happened `count` times.
+  // How often each operation has to be in an order: `count` times if it happened.
   std::vector<Turns> turns(std::size_t count) const;
 
   // Includes the reads with a known result.
