@@ -20,6 +20,7 @@ class ListReads {
     find_longest_lists();
     facts_.place.assign(table_.write_count(), kNone);
     for (std::uint32_t key = 0; key < table_.key_count(); ++key) lay_out_versions(key);
+    for (std::uint32_t key = 0; key < table_.key_count(); ++key) examine_versions(key);
     find_turned_appends();
     for (TxnId txn = 0; txn < table_.size(); ++txn) {
       if (table_.is_ok(txn)) examine(txn);
@@ -57,30 +58,36 @@ class ListReads {
   }
 
   // Logs an element that no transaction appended, or a failed one. Otherwise its writer happened.
-  WriteId examine_element(TxnId reader, std::uint32_t key, Value element) {
-    const WriteId write = table_.write_of(key, element);
-    const TxnId writer = table_.writer(write);
+  void examine_element(TxnId reader, WriteId write) {
+    const auto [writer, key, value] = table_.write(write);
     if (table_.is_written(write)) {
       facts_.happened[writer] = true;
     } else {
       log_.add(writer == kNone ? Anomaly::kGarbageRead : Anomaly::kG1a, {reader, writer}, key,
                write);
     }
-    return write;
   }
 
   void lay_out_versions(std::uint32_t key) {
-    const TxnId reader = facts_.longest_reader[key];
-    WriteId aborted = kNone;
     for (std::uint32_t place = 0; place < longest_[key].size(); ++place) {
-      const WriteId write = examine_element(reader, key, longest_[key][place]);
-      const TxnId writer = table_.writer(write);
+      const WriteId write = table_.write_of(key, longest_[key][place]);
       facts_.versions.add(write);
       facts_.place.resize(table_.write_count(), kNone);
       if (facts_.place[write] != kNone) {
-        log_.add(Anomaly::kDuplicateElements, {reader, writer}, key, write);
+        log_.add(Anomaly::kDuplicateElements, {facts_.longest_reader[key], table_.writer(write)},
+                 key, write);
       }
       facts_.place[write] = std::min(facts_.place[write], place);
+    }
+    facts_.versions.end_row();
+  }
+
+  void examine_versions(std::uint32_t key) {
+    const TxnId reader = facts_.longest_reader[key];
+    WriteId aborted = kNone;
+    for (const WriteId write : facts_.versions[key]) {
+      examine_element(reader, write);
+      const TxnId writer = table_.writer(write);
       if (writer == kNone) continue;
       if (table_.is_failed(writer)) aborted = write;
       if (aborted == kNone || !table_.is_ok(writer)) continue;
@@ -88,7 +95,6 @@ class ListReads {
                write);
       aborted = kNone;
     }
-    facts_.versions.end_row();
   }
 
   // Finds appends of one transaction to one list that the list shows in another order.
@@ -215,7 +221,8 @@ class ListReads {
   void report_misfit(TxnId txn, std::uint32_t key, Elements elements) {
     log_.add(Anomaly::kIncompatibleOrder, {txn, facts_.longest_reader[key]}, key);
     std::vector<WriteId> seen;
-    for (const Value element : elements) seen.push_back(examine_element(txn, key, element));
+    for (const Value element : elements) seen.push_back(table_.write_of(key, element));
+    for (const WriteId write : seen) examine_element(txn, write);
     std::ranges::sort(seen);
     const auto twice = std::ranges::adjacent_find(seen);
     if (twice == seen.end()) return;

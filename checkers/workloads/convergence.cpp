@@ -24,6 +24,9 @@ class ConvergenceCheck : WorkloadCheck {
                        "which reads came last is not known"}) {}
 
   Report run() {
+    if (!history_.operations().empty() && !has_any(history_, Function::kRead)) {
+      refuse("this model compares reads of keys, and the history has none");
+    }
     judge_keys([&](const Ids& ids) { judge_reads(ids, updates_of(ids)); });
     report_.evidence = {{"keys compared", compared_}};
     if (doubtful_ == 0)

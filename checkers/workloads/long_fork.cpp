@@ -16,15 +16,27 @@ bool is_micro_operation(const History& history, Value part, std::string_view kin
   return words.size() >= 2 && is_the_word(history, words[0], kind);
 }
 
+bool is_read_or_write(const History& history, Value part) {
+  return is_micro_operation(history, part, "r") || is_micro_operation(history, part, "w");
+}
+
 bool reads_or_writes_one(const History& history, const Operation& txn) {
   const auto is_read = [&](Value part) { return is_micro_operation(history, part, "r"); };
-  const auto is_part = [&](Value part) {
-    return is_read(part) || is_micro_operation(history, part, "w");
-  };
   const auto parts = list_items(history, txn.input);
   return txn.function == Function::kTxn && !parts.empty() &&
-         (parts.size() == 1 ? is_part(parts[0]) : std::ranges::all_of(parts, is_read)) &&
-         std::ranges::all_of(list_items(history, txn.output), is_part);
+         (parts.size() == 1 ? is_read_or_write(history, parts[0])
+                            : std::ranges::all_of(parts, is_read));
+}
+
+// Why a transaction cannot be judged, or "". Adds the key that it writes to `written`.
+std::string fault_of(const History& history, const Operation& txn, std::set<Value>& written) {
+  for (const Value part : list_items(history, txn.output)) {
+    if (!is_read_or_write(history, part)) return "its parts are no reads or writes";
+  }
+  const Value first = list_items(history, txn.input)[0];
+  const Value key = list_items(history, first)[1];
+  if (!is_micro_operation(history, first, "w") || written.insert(key).second) return "";
+  return "key " + history.values().plain(key) + " is written twice";
 }
 
 struct ForkRead {
@@ -69,10 +81,9 @@ Report check_long_fork(const History& history, const CheckOptions& options) {
   std::map<std::vector<Value>, std::vector<ForkRead>> groups;  // by the keys that they read
   for (const OperationId id : check.ids()) {
     const Operation& txn = history.operation(id);
-    const Value first = check.items(txn.input)[0];
-    if (is_micro_operation(history, first, "w") && !written.insert(check.items(first)[1]).second) {
-      check.refuse(operation_text(history, txn) + " (operation " + std::to_string(id) + "): key " +
-                   history.values().plain(check.items(first)[1]) + " is written twice");
+    if (const std::string fault = fault_of(history, txn, written); !fault.empty()) {
+      check.refuse(operation_text(history, txn) + " (operation " + std::to_string(id) +
+                   "): " + fault);
       return check.finish();
     }
     const auto parts = check.items(txn.output);
