@@ -85,7 +85,8 @@ std::vector<DependencyStep> steps_between_operations(std::vector<PathStep> cycle
                                                      std::span<const NodeId> original,
                                                      std::uint32_t operation_count) {
   const auto is_operation = [&](NodeId node) { return original[node] < operation_count; };
-  std::ranges::rotate(cycle, std::ranges::find_if(cycle, is_operation, &PathStep::from));
+  std::rotate(cycle.begin(), std::ranges::find_if(cycle, is_operation, &PathStep::from),
+              cycle.end());
   std::vector<DependencyStep> steps;
   OperationId from = 0;
   for (const PathStep& step : cycle) {

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <tuple>
 
+#include "checkers/graphs/components.hpp"
 #include "checkers/graphs/session_clocks.hpp"
 #include "checkers/sessions/deciders.hpp"
 #include "checkers/sessions/forced_order.hpp"

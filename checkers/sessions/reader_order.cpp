@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "checkers/graphs/components.hpp"
 #include "checkers/sessions/deciders.hpp"
 #include "checkers/sessions/forced_order.hpp"
 #include "checkers/stop.hpp"

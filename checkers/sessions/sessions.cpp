@@ -5,6 +5,7 @@
 
 #include "checkers/codes.hpp"
 #include "checkers/evidence.hpp"
+#include "checkers/graphs/components.hpp"
 #include "checkers/leave_out.hpp"
 #include "checkers/linearizability/linearizable.hpp"
 #include "checkers/linearizability/model_row.hpp"

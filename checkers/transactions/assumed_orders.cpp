@@ -121,7 +121,9 @@ void assume_orders(TransactionFacts& facts, const Semantics& semantics, FindingL
     return std::tuple(order.from, order.to, order.key);
   };
   std::ranges::stable_sort(facts.assumed, {}, place);
-  facts.assumed.erase(std::ranges::unique(facts.assumed, {}, place).begin(), facts.assumed.end());
+  const auto is_same = [&](const auto& a, const auto& b) { return place(a) == place(b); };
+  facts.assumed.erase(std::unique(facts.assumed.begin(), facts.assumed.end(), is_same),
+                      facts.assumed.end());
 }
 
 }  // namespace ordeal::checkers

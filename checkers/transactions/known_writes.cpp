@@ -154,8 +154,8 @@ class KnownWrites {
     const auto writes = facts_.writes[writer];
     if (writes.size() < by_key_.size()) {
       for (const FinalWrite& write : writes) {
-        std::ranges::for_each(std::ranges::equal_range(by_key_, write.key, {}, &ExternalRead::key),
-                              visit);
+        auto read = std::ranges::lower_bound(by_key_, write.key, {}, &ExternalRead::key);
+        for (; read != by_key_.end() && (*read)->key == write.key; ++read) visit(*read);
       }
       return;
     }
