@@ -48,10 +48,10 @@ class SequentialObjects {
 
   static constexpr std::uint64_t kStepsEach = 200;        // for an operation, in real time
   static constexpr std::uint64_t kStepsPerTry = 200'000;  // for a small part
+  static constexpr std::uint64_t kStepsOfLastTries = 16;  // for an operation of a small part
   static constexpr std::size_t kSmallMax = 1'000;         // operations of a small part
-  static constexpr std::size_t kUnitsMax =
-      10'000;                                  // the largest history whose small parts are tried
-  static constexpr std::size_t kToldMax = 12;  // operations that a sentence lists
+  static constexpr std::size_t kUnitsMax = 10'000;  // of a history whose small parts are tried
+  static constexpr std::size_t kToldMax = 12;       // operations that a sentence lists
 
   SearchOutcome search(std::span<const OperationId> ids, std::uint64_t steps_max) const {
     return model_.search_sequential(history_.operations(), ids, options_.semantics,
@@ -62,10 +62,16 @@ class SequentialObjects {
   // value, or those of one object, although another object is too hard to search.
   bool finds_small_part() {
     const WitnessClosure closure(history_, model_, options_.semantics, all_, ObjectOrder::kProcess);
+    // The tries share one budget. When it is used up, each gets only a few steps an operation.
+    std::uint64_t steps_left = options_.steps_max;
     const auto fails = [&](std::span<const OperationId> members) {
       const Ids part = closure.closed(closure.units_of(members));
       if (part.empty() || part.size() > kSmallMax) return false;
-      if (search(part, kStepsPerTry).verdict != Verdict::kInvalid) return false;
+      const std::uint64_t allowed =
+          std::max<std::uint64_t>(steps_left, kStepsOfLastTries * part.size());
+      const SearchOutcome outcome = search(part, std::min(allowed, kStepsPerTry));
+      steps_left -= std::min(steps_left, outcome.steps);
+      if (outcome.verdict != Verdict::kInvalid) return false;
       return report_violation(part), true;
     };
     CheckOptions quick = options_;
@@ -84,7 +90,10 @@ class SequentialObjects {
     if (parts.size() > 1) parts.push_back(all_);
     SearchOutcome outcome{.verdict = Verdict::kValid};
     for (const Ids& ids : parts) {
-      outcome = search(ids, options_.steps_max);
+      // When single objects have used up the budget, those that are left share a second one.
+      const bool is_used_up = whole.steps >= options_.steps_max;
+      outcome = search(
+          ids, options_.steps_max / (is_used_up && &ids != &parts.back() ? parts.size() : 1));
       whole.steps += outcome.steps;
       whole.configurations += outcome.configurations;
       if (outcome.verdict == Verdict::kInvalid) return report_violation(ids), Ids();
