@@ -18,6 +18,9 @@ namespace {
 // A witness that was found without a search can be too large for one; its explanation is then
 // short.
 constexpr std::uint64_t kStepsToExplain = 1'000'000;
+// The first look at one of several keys with few operations: some milliseconds.
+constexpr std::uint64_t kStepsOfFirstLook = 20'000;
+constexpr std::size_t kFewOperations = 1'000;
 
 void report_violation(const History& history, const ModelRow& model, const CheckOptions& options,
                       std::span<const OperationId> ids, const SearchOutcome& outcome,
@@ -48,14 +51,15 @@ std::string advice_for(const History& history, const KeyReport& key, OperationId
 }
 
 // Judges one key: by a shortcut if one applies, else by the search. Requires: options.semantics has
-// the initial value of this key.
-void check_key(const History& history, const ModelRow& model, const CheckOptions& options,
-               std::span<const OperationId> ids, Report& report) {
-  KeyReport& key = report.keys.emplace_back();
+// the initial value of this key. A search with fewer steps than the options allow is only a first
+// look.
+KeyReport check_key(const History& history, const ModelRow& model, const CheckOptions& options,
+                    std::span<const OperationId> ids, std::uint64_t steps_max, Report& report) {
+  KeyReport key;
   key.key = history.key_text(history.operation(ids.front()).key);
   key.operations = ids.size();
   for (const OperationId id : ids) key.in_doubt += history.operation(id).is_info();
-  const SearchLimits limits{options.steps_max, options.memory_max};
+  const SearchLimits limits{steps_max, options.memory_max};
   auto outcome = model.decide(history.operations(), ids, options.semantics, limits);
   key.method = !outcome ? "search" : outcome->pattern.empty() ? "decided" : "pattern";
   if (!outcome) outcome = model.search(history.operations(), ids, options.semantics, limits);
@@ -63,6 +67,7 @@ void check_key(const History& history, const ModelRow& model, const CheckOptions
   key.steps = outcome->steps;
   key.configurations = outcome->configurations;
   if (key.verdict == Verdict::kValid && options.keep_order) key.order = std::move(outcome->order);
+  if (key.verdict == Verdict::kUnknown && steps_max < options.steps_max) return key;
   if (key.verdict == Verdict::kUnknown && !report.exhausted) {
     report.exhausted = exhaustion_of(outcome->exhausted, options, key,
                                      advice_for(history, key, outcome->stuck_at));
@@ -72,6 +77,29 @@ void check_key(const History& history, const ModelRow& model, const CheckOptions
     report_violation(history, model, options, ids, *outcome, report);
   }
   report.verdict = worse(report.verdict, key.verdict);
+  return key;
+}
+
+// Looks at all keys briefly first, so that a hard key does not hold up the violation of an easy
+// one. Once the history is invalid, hard keys stay unknown.
+void check_keys(const History& history, const ModelRow& model, CheckOptions options,
+                Report& report) {
+  const Semantics semantics = options.semantics;
+  const auto all = history.by_key();
+  const auto check = [&](std::size_t key, std::uint64_t steps_max) {
+    options.semantics.initial = semantics.initial_of(history.operation(all[key].front()).key);
+    return check_key(history, model, options, all[key], steps_max, report);
+  };
+  std::vector<std::size_t> hard;
+  for (std::size_t key = 0; key < all.size(); ++key) {
+    const bool is_brief = all.size() > 1 && all[key].size() <= kFewOperations &&
+                          kStepsOfFirstLook < options.steps_max;
+    report.keys.push_back(check(key, is_brief ? kStepsOfFirstLook : options.steps_max));
+    if (is_brief && report.keys.back().verdict == Verdict::kUnknown) hard.push_back(key);
+  }
+  for (const std::size_t key : hard) {
+    if (report.verdict != Verdict::kInvalid) report.keys[key] = check(key, options.steps_max);
+  }
 }
 
 // The functions of the history, in order of first appearance: "add, pop".
@@ -101,11 +129,10 @@ Report check_linearizable(const History& history, const CheckOptions& options,
   if (!report.refusal.empty()) return report.verdict = Verdict::kUnknown, report;
   CheckOptions own = options;
   own.semantics.values = &history.values();
+  check_keys(history, model, own, report);
   std::vector<std::vector<OperationId>> orders;
-  for (const auto& ids : history.by_key()) {
-    own.semantics.initial = options.semantics.initial_of(history.operation(ids.front()).key);
-    check_key(history, model, own, ids, report);
-    if (options.keep_order) orders.push_back(report.keys.back().order);
+  for (const KeyReport& key : report.keys) {
+    if (options.keep_order) orders.push_back(key.order);
   }
   count_evidence(history, report, options.semantics.failed_cas == FailedCas::kValueDiffered);
   attach_proof(history, model, own, ObjectOrder::kRealTime, std::move(orders), report);

@@ -61,6 +61,35 @@ Report judged(const History& history, std::string_view checker, const CheckOptio
 
 }  // namespace
 
+// As in Porcupine's c50-bad, whose first key took forty seconds and a gigabyte.
+TEST_CASE("a hard key does not hold up the violation of an easy one") {
+  HistoryBuilder builder;
+  const auto text = [&](const std::string& characters) {
+    return builder.values().string(characters);
+  };
+  constexpr std::int64_t kClients = 30;
+  for (std::int64_t client = 0; client < kClients; ++client) {
+    builder.invoke({.process = Value::integer(client),
+                    .function = Function::kAppend,
+                    .key = text("hard"),
+                    .input = text(std::to_string(client))});
+  }
+  for (std::int64_t client = 0; client < kClients; ++client)
+    builder.complete({.process = Value::integer(client)});
+  for (const char* key : {"hard", "easy"}) {
+    builder.invoke({.process = Value::integer(0), .key = text(key)});
+    builder.complete({.process = Value::integer(0), .output = text("never written")});
+  }
+  CheckOptions options;
+  options.model = "kv";
+  options.steps_max = 1'000'000;
+  const Report report = judged(builder.finish(), "linearizable", options);
+  CHECK(report.verdict == Verdict::kInvalid);
+  CHECK(report.key == "easy");
+  CHECK(report.keys.front().steps < 100'000);
+  CHECK_FALSE(report.exhausted);
+}
+
 TEST_CASE("whoever says stop gets an unknown that is about time") {
   CheckOptions options;
   options.steps_max = 20'000;
