@@ -1,6 +1,7 @@
 #include "checkers/lattice.hpp"
 
 #include <algorithm>
+#include <array>
 #include <iterator>
 #include <utility>
 
@@ -66,23 +67,50 @@ std::vector<LatticeRow> all_rows() {
   return rows;
 }
 
+// A set of models: bit i stands for row i of the lattice.
+using Models = std::uint64_t;
+
+std::size_t index_of(std::string_view name) {
+  const auto row = std::ranges::find(lattice(), name, &LatticeRow::name);
+  return static_cast<std::size_t>(row - lattice().begin());
+}
+
+// By row: the models that it implies, itself too. They all come later in the lattice. One more row,
+// which implies nothing, stands for unknown names.
+std::vector<Models> transitive_closure(bool sessions) {
+  std::vector<Models> implied(lattice().size() + 1);
+  for (std::size_t row = lattice().size(); row-- > 0;) {
+    implied[row] = Models{1} << row;
+    for (const std::string_view next : lattice()[row].implies)
+      implied[row] |= implied[index_of(next)];
+    if (row >= kLevelCount) continue;
+    const Level level = levels()[kLevelCount - 1 - row].level;
+    for (const LevelRow& other : levels()) {
+      if (implies(level, other.level, sessions)) implied[row] |= implied[index_of(other.name)];
+    }
+  }
+  return implied;
+}
+
+bool row_implies(std::size_t stronger, std::size_t weaker, bool sessions) {
+  static const std::array implied = {transitive_closure(false), transitive_closure(true)};
+  return (implied[sessions ? 1 : 0][stronger] >> weaker & 1) != 0;
+}
+
 // Keeps the models that none of the others makes redundant.
 template <class IsRedundantBeside>
 std::vector<std::string_view> without_redundant(std::span<const std::string_view> some,
                                                 const IsRedundantBeside& is_redundant_beside) {
+  std::vector<std::size_t> rows(some.size());
+  std::ranges::transform(some, rows.begin(), index_of);
   std::vector<std::string_view> left;
-  for (const std::string_view model : some) {
-    const bool is_redundant = std::ranges::any_of(some, [&](std::string_view other) {
-      return other != model && is_redundant_beside(model, other);
+  for (std::size_t i = 0; i < rows.size(); ++i) {
+    const bool is_redundant = std::ranges::any_of(rows, [&](std::size_t other) {
+      return other != rows[i] && is_redundant_beside(rows[i], other);
     });
-    if (!is_redundant) left.push_back(model);
+    if (!is_redundant) left.push_back(some[i]);
   }
   return left;
-}
-
-const LevelRow* level_of(std::string_view name) {
-  const auto row = std::ranges::find(levels(), name, &LevelRow::name);
-  return row == levels().end() ? nullptr : &*row;
 }
 
 }  // namespace
@@ -93,42 +121,25 @@ std::span<const LatticeRow> lattice() {
 }
 
 const LatticeRow* find_in_lattice(std::string_view name) {
-  const auto row = std::ranges::find(lattice(), name, &LatticeRow::name);
-  return row == lattice().end() ? nullptr : &*row;
+  const std::size_t row = index_of(name);
+  return row == lattice().size() ? nullptr : &lattice()[row];
 }
 
 bool model_implies(std::string_view stronger, std::string_view weaker, bool sessions) {
-  const LatticeRow* row = find_in_lattice(stronger);
-  if (row == nullptr || find_in_lattice(weaker) == nullptr) return false;
-  if (stronger == weaker) return true;
-  const LevelRow* above = level_of(stronger);
-  const LevelRow* below = level_of(weaker);
-  if (above != nullptr && below != nullptr) return implies(above->level, below->level, sessions);
-  const auto leads_there = [&](std::string_view next) {
-    return model_implies(next, weaker, sessions);
-  };
-  if (above == nullptr) return std::ranges::any_of(row->implies, leads_there);
-  // From levels to models of single operations: by any level that is implied.
-  return std::ranges::any_of(levels(), [&](const LevelRow& level) {
-    if (!implies(above->level, level.level, sessions)) return false;
-    const LatticeRow* middle = find_in_lattice(level.name);
-    return std::ranges::any_of(middle->implies, [&](std::string_view next) {
-      return level_of(next) == nullptr && leads_there(next);
-    });
-  });
+  return row_implies(index_of(stronger), index_of(weaker), sessions);
 }
 
 std::vector<std::string_view> weakest_models(std::span<const std::string_view> some,
                                              bool sessions) {
-  return without_redundant(some, [&](std::string_view model, std::string_view other) {
-    return model_implies(model, other, sessions);
+  return without_redundant(some, [&](std::size_t model, std::size_t other) {
+    return row_implies(model, other, sessions);
   });
 }
 
 std::vector<std::string_view> strongest_models(std::span<const std::string_view> some,
                                                bool sessions) {
-  return without_redundant(some, [&](std::string_view model, std::string_view other) {
-    return model_implies(other, model, sessions);
+  return without_redundant(some, [&](std::size_t model, std::size_t other) {
+    return row_implies(other, model, sessions);
   });
 }
 

@@ -77,6 +77,19 @@ constexpr std::array<AnomalySet, kLevelCount> kForbidden = {
     kRu, kRc,  kMav, kCs,   kRa,       kUa,  kCc,    kCv,    kPc,
     kRr, kPsi, kSi,  kSsSi, kStrongSi, kSer, kSsSer, kStrict};
 
+// What each level forbids where process order binds it.
+constexpr auto kForbiddenInSessions = [] {
+  std::array<AnomalySet, kLevelCount> sets = kForbidden;
+  for (AnomalySet& set : sets) {
+    for (const Anomaly plain : {kG0, kG1c, kGSingle, kGNonadjacent, kG2}) {
+      if (set.has(plain)) set = set | cycle_anomaly(plain, CycleVariant::kProcess);
+    }
+    if (set.has(kG1c)) set = set | kNonMonotonicRead;
+    if (set.has(kGSingle) || set.has(kPrefixViolation)) set = set | kCausalityViolation;
+  }
+  return sets;
+}();
+
 }  // namespace
 
 std::span<const LevelRow> levels() { return kLevelRows; }
@@ -84,14 +97,7 @@ std::span<const LevelRow> levels() { return kLevelRows; }
 const LevelRow& row_of(Level level) { return kLevelRows[static_cast<std::size_t>(level)]; }
 
 AnomalySet forbidden_by(Level level, bool sessions) {
-  AnomalySet set = kForbidden[static_cast<std::size_t>(level)];
-  if (!sessions) return set;
-  for (const Anomaly plain : {kG0, kG1c, kGSingle, kGNonadjacent, kG2}) {
-    if (set.has(plain)) set = set | cycle_anomaly(plain, CycleVariant::kProcess);
-  }
-  if (set.has(kG1c)) set = set | kNonMonotonicRead;
-  if (set.has(kGSingle) || set.has(kPrefixViolation)) set = set | kCausalityViolation;
-  return set;
+  return (sessions ? kForbiddenInSessions : kForbidden)[static_cast<std::size_t>(level)];
 }
 
 bool asks_for_order(Level level) { return level >= kConsistentView; }
