@@ -8,9 +8,7 @@
 namespace ordeal::checkers {
 
 Judge::Judge(const History& history, CheckOptions options)
-    : history_(history),
-      options_(std::move(options)),
-      is_transactional_(is_transactional(history)) {}
+    : history_(history), options_(std::move(options)) {}
 
 Judge::~Judge() = default;
 
@@ -21,7 +19,7 @@ Report Judge::ask(const CheckerRow& checker, const CheckOptions& options) {
 }
 
 Report Judge::report_of(const CheckerRow& checker, const CheckOptions& options) {
-  if (!checker.level || !is_transactional_) return checker.check(history_, options);
+  if (!checker.level || !history_.is_transactional()) return checker.check(history_, options);
   const auto model =
       options.model.empty() ? txn_model_of(history_) : txn_model_named(options.model);
   if (!model) return checker.check(history_, options);

@@ -37,7 +37,6 @@ class Judge {
 
   const History& history_;
   CheckOptions options_;
-  bool is_transactional_;
   std::unique_ptr<TransactionExamination> transactions_;
 };
 

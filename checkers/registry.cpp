@@ -25,7 +25,7 @@ bool is_of_rows(const History& history) {
 }
 
 bool fits_sequential_consistency(const History& history) {
-  return !is_transactional(history) && !is_of_rows(history) && model_that_fits(history) != nullptr;
+  return !history.is_transactional() && !is_of_rows(history) && model_that_fits(history) != nullptr;
 }
 
 bool fits_registers(const History& history) {
@@ -54,7 +54,7 @@ std::vector<std::string_view> causal_models() {
 }
 template <Level level>
 bool fits_level(const History& history) {
-  return is_transactional(history) && (history.has_real_time() || !needs_real_time(level));
+  return history.is_transactional() && (history.has_real_time() || !needs_real_time(level));
 }
 
 template <Level level>
@@ -66,7 +66,7 @@ constexpr CheckerRow level_row(std::string_view name, std::string_view about) {
 // transactions means the level of that name.
 Report check_causal(const History& history, const CheckOptions& options) {
   const bool registers =
-      options.model.empty() ? !is_transactional(history)
+      options.model.empty() ? !history.is_transactional()
                             : options.model.ends_with("register") && options.model != "rw-register";
   return registers ? check_sessions(history, options, SessionModel::kCausal)
                    : check_level(history, options, Level::kCausal);
@@ -134,7 +134,7 @@ constexpr std::array kCheckers = {
     level_row<Level::kReadUncommitted>("read-uncommitted",
                                        "writes of transactions do not form a circle"),
     CheckerRow{"long-fork", "of two reads of the same keys, one saw all that the other saw",
-               &no_models, &is_transactional, &check_long_fork},
+               &no_models, &fits_level<Level::kReadCommitted>, &check_long_fork},
     CheckerRow{"sequential-consistency", "one order of all, keeping that of every process",
                &names_of_linearizability_models, &fits_sequential_consistency, &check_sequential},
     CheckerRow{"causal-convergence", "causal, and all see concurrent writes in one order",

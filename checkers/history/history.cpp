@@ -9,6 +9,13 @@
 namespace ordeal::checkers {
 namespace {
 
+constexpr std::size_t kFewValues = 16;  // their index is small enough
+
+bool are_transactions(std::span<const Operation> operations) {
+  const auto is_one = [](const Operation& each) { return each.function == Function::kTxn; };
+  return !operations.empty() && std::ranges::all_of(operations, is_one);
+}
+
 constexpr std::array<std::string_view, static_cast<std::size_t>(Function::kOther)> kFunctionNames =
     {"read", "write", "cas",     "append",  "add",       "remove",    "enqueue",       "dequeue",
      "push", "pop",   "acquire", "release", "increment", "decrement", "fetch-and-add", "txn"};
@@ -50,11 +57,19 @@ std::string_view completion_name(Completion completion) {
 }
 
 std::uint32_t ValueIndex::id_of(Value value) {
+  constexpr std::uint64_t kNotSmall = ~std::uint64_t{0};
+  const auto number =
+      value.is_integer() ? static_cast<std::uint64_t>(value.as_integer()) : kNotSmall;
+  if (number < of_integer_.size() && of_integer_[number] != 0) return of_integer_[number] - 1;
   if (latest_ < values_.size() && values_[latest_] == value) return latest_;
   const auto next = static_cast<std::uint32_t>(values_.size());
   const std::uint32_t id = index_.find_or_claim(
       value.hash(), next, [&](std::uint32_t other) { return values_[other] == value; });
   if (id == next) values_.push_back(value);
+  if (number < 2 * values_.size() && values_.size() > kFewValues) {
+    if (number >= of_integer_.size()) of_integer_.resize(number + 1);
+    of_integer_[number] = id + 1;
+  }
   return latest_ = id;
 }
 
@@ -90,6 +105,7 @@ History History::select(std::span<const OperationId> ids) const {
   chosen.partial_ = partial_ || sorted.size() != operations_.size();
   chosen.operations_.reserve(sorted.size());
   for (const OperationId id : sorted) chosen.operations_.push_back(operations_[id]);
+  chosen.transactional_ = are_transactions(chosen.operations_);
   return chosen;
 }
 
@@ -249,6 +265,7 @@ const Operation* HistoryBuilder::open_operation(Value process) {
 History HistoryBuilder::finish() {
   settle_words(history_.operations_, names_->values, names_->other_functions);
   history_.names_ = std::move(names_);
+  history_.transactional_ = are_transactions(history_.operations_);
   History done = std::move(history_);
   *this = HistoryBuilder();
   return done;

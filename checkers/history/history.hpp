@@ -23,6 +23,9 @@ class ValueIndex {
   std::vector<Value> values_;
   InternIndex index_;
   std::uint32_t latest_ = 0;  // often asked for again
+  // By small integer: its id + 1, or 0. Keys mostly count up, and this is far smaller than the
+  // index.
+  std::vector<std::uint32_t> of_integer_;
 };
 
 // What single keys held before the history began, for operations by id, for transactions by value.
@@ -57,6 +60,8 @@ class History {
   bool has_real_time() const { return real_time_; }
   // Whether the file had times. If not, all times are 0 and people are shown event numbers.
   bool has_times() const { return times_; }
+  // Whether there are operations, and all of them are transactions.
+  bool is_transactional() const { return transactional_; }
 
   Value key_value(KeyId key) const {
     return names_->keys.value_of(static_cast<std::uint32_t>(key));
@@ -108,6 +113,7 @@ class History {
   bool partial_ = false;
   bool real_time_ = true;
   bool times_ = false;
+  bool transactional_ = false;
 };
 
 // Why an event does not fit the history so far. `member` is the part of the event to blame, named

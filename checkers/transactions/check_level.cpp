@@ -215,7 +215,7 @@ Report refusal_of(Level level, std::string_view model, std::string why) {
 }  // namespace
 
 Report check_level(const History& history, const CheckOptions& options, Level level) {
-  if (!history.operations().empty() && !is_transactional(history)) {
+  if (!history.operations().empty() && !history.is_transactional()) {
     return refusal_of(level, options.model, "not every operation is a transaction");
   }
   const auto model = options.model.empty() ? txn_model_of(history) : txn_model_named(options.model);

@@ -1,6 +1,6 @@
 #include <algorithm>
+#include <bit>
 #include <functional>
-#include <unordered_set>
 #include <utility>
 
 #include "checkers/history/intern_index.hpp"
@@ -31,7 +31,8 @@ class SideBySide {
         latest_(table_.key_count(), kNone),
         queues_(table_.history().process_count()),
         done_(queues_.size()),
-        awaited_(queues_.size()) {
+        awaited_(queues_.size()),
+        dead_(std::bit_ceil(std::min(4 * kStepsEach * table_.size(), 2 * kStepsAtOnce))) {
     for (TxnId txn = 0; txn < table_.size(); ++txn) {
       if (!facts.happened[txn]) continue;
       for (const ExternalRead& read : facts.reads[txn]) ++readers_of(read).all;
@@ -214,7 +215,7 @@ class SideBySide {
     if (steps_left_ < steps) return false;
     steps_left_ -= steps;
     while (order_.size() > choice.done) {
-      dead_.insert(print_);
+      dead_end() = print_;
       undo();
     }
     const TxnId other = choice.others.back();
@@ -225,7 +226,8 @@ class SideBySide {
   }
 
   // Whether the same set of transactions was a dead end before.
-  bool was_here() const { return !dead_.empty() && dead_.contains(print_); }
+  bool was_here() { return dead_end() == print_ && !order_.empty(); }
+  std::uint64_t& dead_end() { return dead_[print_ & (dead_.size() - 1)]; }
 
   const TransactionFacts& facts_;
   const TransactionTable& table_;
@@ -240,8 +242,8 @@ class SideBySide {
   std::vector<TxnId> order_;
   std::vector<WriteId> lost_;  // what each write replaced
   std::vector<Choice> choices_;
-  std::uint64_t print_ = 0;                 // hash of the set of transactions done
-  std::unordered_set<std::uint64_t> dead_;  // hashes of dead ends, only looked up
+  std::uint64_t print_ = 0;          // hash of the set of transactions done
+  std::vector<std::uint64_t> dead_;  // hashes of recent dead ends, each at the place it names
   std::size_t furthest_ = 0;
   std::size_t steps_left_ = 0;
 };

@@ -31,13 +31,6 @@ bool reads_lists(const History& history) {
 
 }  // namespace
 
-bool is_transactional(const History& history) {
-  for (const Operation& operation : history.operations()) {
-    if (operation.function != Function::kTxn) return false;
-  }
-  return !history.operations().empty();
-}
-
 TxnModel txn_model_of(const History& history) {
   const ValuePool& pool = history.values();
   for (const Operation& operation : history.operations()) {

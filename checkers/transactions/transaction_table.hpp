@@ -147,7 +147,4 @@ TxnModel txn_model_of(const History& history);
 std::string_view name_of(TxnModel model);
 std::optional<TxnModel> txn_model_named(std::string_view name);
 
-// Whether the history has operations and all of them are transactions.
-bool is_transactional(const History& history);
-
 }  // namespace ordeal::checkers
