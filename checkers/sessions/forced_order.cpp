@@ -26,17 +26,10 @@ Path path_between(const Digraph& graph, NodeId from, NodeId to) {
   return merged(shortest_path(graph, from, to, {}));
 }
 
-// The shortest cycle through a few nodes; any cycle will do.
+// Process order alone has no cycle, so each has one of the other edges.
 Path short_cycle(const Digraph& graph) {
-  constexpr NodeId kTried = 32;
-  const Subgraph part = cyclic_parts(graph).front();
-  Path best;
-  for (NodeId node = 0; node < std::min(part.graph.size(), kTried); ++node) {
-    Path cycle = path_between(part.graph, node, node);
-    if (best.empty() || cycle.size() < best.size()) best = std::move(cycle);
-  }
-  for (PathStep& step : best) step = {part.original[step.from], part.original[step.to], step.kind};
-  return best;
+  const EdgeKinds others = bit(EdgeKind::kWr) | bit(EdgeKind::kWw);
+  return merged(shortest_cycle(graph, edges_on_cycles(graph, kAllEdges, others), {}));
 }
 
 // Adds a reason, the step that it describes, and the operations of that step.

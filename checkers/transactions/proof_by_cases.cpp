@@ -90,8 +90,7 @@ class CaseSearch {
     Proof proof{{}, {pair}};
     const auto [from, to] = way_back(step);
     std::vector<PathStep> cycle = {{to, from, step.kind}};
-    const auto end = static_cast<std::uint32_t>(taken_.size()) + 1;
-    for (const auto& [edge, rests_on] : closure_.way(from, to, end)) {
+    for (const auto& [edge, rests_on] : closure_.way(from, to)) {
       if (rests_on > 0) proof.rests_on.insert(taken_[rests_on - 1].pair);
       cycle.push_back(edge);
     }

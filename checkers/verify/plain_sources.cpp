@@ -53,8 +53,8 @@ bool PlainSteps::writes_key(OperationId id, Value key) const {
 
 std::vector<OperationId> PlainSteps::writers(Value key, Value value) const {
   std::vector<OperationId> all;
-  auto at = std::ranges::lower_bound(written_, Written{key, value, 0});
-  for (; at != written_.end() && at->key == key && at->value == value; ++at) all.push_back(at->id);
+  auto at = std::ranges::lower_bound(written(), Written{key, value, 0});
+  for (; at != written().end() && at->key == key && at->value == value; ++at) all.push_back(at->id);
   return all;
 }
 
@@ -90,7 +90,7 @@ std::optional<OperationId> PlainSteps::source(OperationId reader, const PlainSte
   const OperationId writer = supposed->second;
   const bool is_told = writer == kNoOne ? read.value == initial_of(read.key)
                                         : std::ranges::binary_search(
-                                              written_, Written{read.key, read.value, writer});
+                                              written(), Written{read.key, read.value, writer});
   if (!is_told) return std::nullopt;
   const bool is_plain =
       writer == kNoOne || writer < reader || process_of(writer) != process_of(reader);

@@ -37,14 +37,24 @@ PlainSteps::PlainSteps(const History& alone, const PlainSteps& whole,
 }
 
 void PlainSteps::note_steps() {
+  first_.reserve(size() + std::size_t{1});
+  all_.reserve(std::size_t{2} * size());
   for (OperationId id = 0; id < size(); ++id) {
     add_steps(id);
     first_.push_back(all_.size());
+  }
+}
+
+const std::vector<PlainSteps::Written>& PlainSteps::written() const {
+  if (written_) return *written_;
+  std::vector<Written>& all = written_.emplace();
+  for (OperationId id = 0; id < size(); ++id) {
     for (const PlainStep& step : steps(id)) {
-      if (step.writes) written_.push_back({step.key, step.value, id});
+      if (step.writes) all.push_back({step.key, step.value, id});
     }
   }
-  std::ranges::sort(written_);
+  std::ranges::sort(all);
+  return all;
 }
 
 bool PlainSteps::are_known() const {

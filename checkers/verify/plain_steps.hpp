@@ -115,6 +115,7 @@ class PlainSteps {
   };
   bool is_seen_by_any(OperationId id, std::set<OperationId>& asked) const;
   std::vector<PlainStep> steps(OperationId id, bool that_write) const;
+  const std::vector<Written>& written() const;  // ascending; made when it is first asked for
   void note_steps();
   void add_steps(OperationId id);
   void mark_own(std::span<PlainStep> all) const;
@@ -126,7 +127,7 @@ class PlainSteps {
   std::vector<PlainStep> all_;                // of one operation after the other
   std::vector<std::size_t> first_ = {0};      // by operation; one more at the end
   std::set<std::pair<Value, Value>> untold_;  // in a part: keys and values whose reads do not count
-  std::vector<Written> written_;              // ascending
+  mutable std::optional<std::vector<Written>> written_;
   std::map<OperationId, OperationId> sources_;  // supposed sources of reads of registers
   bool has_all_sources_ = false;                // reads without a source there do not count
 };
