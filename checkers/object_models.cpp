@@ -70,10 +70,13 @@ constexpr std::array kTable = {
         "append-list", "a list that grows: append, read", kOfList,
         {.reads = ReadShape::kList,
          .decide = decide_append_list,
-         .rules = kRules<from_nowhere, seen_twice, missed, listed_out_of_turn, lists_disagree>}),
-    model_row<KeyValue>(
-        "kv", "a string per key: read (get), write (put), append", kOfText,
-        {.reads = ReadShape::kString, .decide = decide_text, .rules = kRules<impossible_text>}),
+         .rules = kRules<from_nowhere, seen_twice, missed, listed_out_of_turn, lists_disagree>,
+         .fewer_states = read_prefixes_of_lists}),
+    model_row<KeyValue>("kv", "a string per key: read (get), write (put), append", kOfText,
+                        {.reads = ReadShape::kString,
+                         .decide = decide_text,
+                         .rules = kRules<impossible_text>,
+                         .fewer_states = read_prefixes_of_texts}),
     model_row<MultiRegister>(
         "multi-register", "many registers: txn, of reads and writes", kOfRegisters,
         {.reads = ReadShape::kRegisters, .rules = kRules<impossible_read_in_transaction>}),

@@ -14,7 +14,7 @@ class Elements {
   using Ids = std::vector<OperationId>;
 
   explicit Elements(const ObjectWitness& witness) : witness_(witness) {
-    if (witness.members.size() > kMembersMax) return;
+    if (is_too_large()) return;
     for (const OperationId id : witness.members) add(id);
     for (const OperationId id : members) {
       if (is_source(id) && of(op(id).input).sources.size() == 1) sole_sources.push_back(id);
@@ -66,7 +66,15 @@ class Elements {
   }
 
  private:
+  // The rules compare all pairs of members, and of the elements that they returned.
   static constexpr std::size_t kMembersMax = 2'000;
+  static constexpr std::size_t kReturnedMax = 6'000;
+
+  bool is_too_large() const {
+    std::size_t returned = 0;
+    for (const OperationId id : witness_.members) returned += is_read(id) ? seen_by(id).size() : 0;
+    return witness_.members.size() > kMembersMax || returned > kReturnedMax;
+  }
 
   void add(OperationId id) {
     const Operation& operation = op(id);

@@ -143,7 +143,8 @@ class TextReasons {
 
 ObjectExplanation object_rules::impossible_text(const ObjectWitness& witness) {
   const auto states = TextStates::of(witness.task);
-  return states ? TextReasons(witness, *states).find() : ObjectExplanation();
+  return states && states->has_all_reads() ? TextReasons(witness, *states).find()
+                                           : ObjectExplanation();
 }
 
 }  // namespace ordeal::checkers

@@ -30,6 +30,8 @@ struct ModelExtras {
   SearchOutcome (*search)(const SearchTask& task) = nullptr;
   // The rules that may explain a witness, in the order in which they are tried (see explain.hpp).
   std::span<const ObjectRule> rules = {};
+  // A shortcut for both searches: states that merge those which the task cannot tell apart.
+  std::unique_ptr<ModelStates> (*fewer_states)(const SearchTask& task) = nullptr;
 };
 
 // A model as a value, so that nothing else needs to be a template. Made by model_row<M>(). Every

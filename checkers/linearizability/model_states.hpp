@@ -1,7 +1,6 @@
 #pragma once
 
 #include <cstdint>
-#include <optional>
 #include <string>
 #include <vector>
 
@@ -12,13 +11,13 @@ namespace ordeal::checkers {
 
 // The states of a model behind numbers, so that the searches are compiled once and not for each
 // model. It holds a current state, which operations change, and the states that were stored.
-//   start(), store() -> 0; step(write 1), store() -> 1; load(0), step(write 1), store() -> 1
+//   start(x), store() -> 0; step(write 1), store() -> 1; load(0), step(write 1), store() -> 1
 class ModelStates {
  public:
   virtual ~ModelStates() = default;
 
-  // Makes the initial state of this key, or that of any key, the current one.
-  virtual void start(std::optional<KeyId> key) = 0;
+  // Makes the initial state of this key the current one.
+  virtual void start(KeyId key) = 0;
   // Applies the operation to the current state. After `false` a state must be loaded anew.
   virtual bool step(const Operation& operation) = 0;
   // Returns the number of the current state. Equal states have equal numbers.
@@ -45,10 +44,11 @@ class StatesOf final : public ModelStates {
  public:
   explicit StatesOf(const Semantics& semantics) : model_(model_with<M>(semantics)) {}
 
-  void start([[maybe_unused]] std::optional<KeyId> key) override {
-    current_ = model_.initial();
-    if constexpr (requires { model_.initial_of(*key); }) {
-      if (key) current_ = model_.initial_of(*key);
+  void start([[maybe_unused]] KeyId key) override {
+    if constexpr (requires { model_.initial_of(key); }) {
+      current_ = model_.initial_of(key);
+    } else {
+      current_ = model_.initial();
     }
   }
 

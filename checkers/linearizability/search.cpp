@@ -12,6 +12,11 @@
 namespace ordeal::checkers {
 namespace {
 
+std::unique_ptr<ModelStates> states_for(const SearchTask& task) {
+  const auto fewer = task.model.extras.fewer_states;
+  return fewer != nullptr ? fewer(task) : task.model.states(task.semantics);
+}
+
 // A choice is an entry of the frontier.
 class RealTimeSearch {
  public:
@@ -19,7 +24,7 @@ class RealTimeSearch {
 
   explicit RealTimeSearch(const SearchTask& task)
       : operations_(task.operations),
-        states_(task.model.states(task.semantics)),
+        states_(states_for(task)),
         frontier_(task),
         budget_(task.limits, frontier_.taken().size(), frontier_.used().size()) {
     for (std::uint32_t rank = 0; rank < frontier_.required_count(); ++rank) {
@@ -131,7 +136,7 @@ class ProcessOrderSearch {
 
   explicit ProcessOrderSearch(const SearchTask& task)
       : operations_(task.operations),
-        states_(task.model.states(task.semantics)),
+        states_(states_for(task)),
         words_(lay_out(task)),
         budget_(task.limits, words_.size(), 0) {}
 

@@ -9,9 +9,14 @@ namespace ordeal::checkers {
 std::optional<TextStates> TextStates::of(const SearchTask& task) {
   TextStates states(task);
   if (!states.sort_texts()) return std::nullopt;
+  const bool has_repeated = std::ranges::count(states.is_repeated_, true) > 0;
   for (std::uint32_t read = 0; read < task.size() && states.impossible_.empty(); ++read) {
-    const bool is_read = task.operation(read).function == Function::kRead;
-    if (is_read && !states.follow(read)) return std::nullopt;
+    if (task.operation(read).function != Function::kRead) continue;
+    if (has_repeated && states.shows_repeated(read)) {
+      states.has_all_reads_ = false;
+    } else {
+      states.follow(read);
+    }
   }
   return states;
 }
@@ -44,23 +49,26 @@ bool TextStates::sort_texts() {
   return true;
 }
 
-// Splits the result of a read into writes, and places all of them. Returns false if a text has
-// several writers.
-bool TextStates::follow(std::uint32_t read) {
+bool TextStates::shows_repeated(std::uint32_t read) const {
+  return std::ranges::any_of(making_of(read).writes,
+                             [&](std::uint32_t write) { return is_repeated_[write]; });
+}
+
+// Splits the result of a read into writes, and places all of them.
+void TextStates::follow(std::uint32_t read) {
   const std::string text = KeyValue{task_.semantics}.text_of(task_.operation(read).output);
   std::uint32_t state = kNothingYet;
   ZonePlace place{ZonePlace::kInitialChain, 0, read};
   for (std::size_t at = 0; at < text.size(); at += texts_[state - 1].size()) {
     const std::uint32_t write = write_at(state, std::string_view(text).substr(at));
-    if (write != kNobody && is_repeated_[write]) return false;
     const bool is_put = write != kNobody && task_.operation(write).function == Function::kWrite;
-    if (write == kNobody || (is_put && state != kNothingYet)) return impossible_ = {read}, true;
+    if (write == kNobody || (is_put && state != kNothingYet)) return impossible_.push_back(read);
     const bool is_new = places_[write].shown_by == kNobody;
     if (!is_put && next_[state] != write) {
       if (!is_new || next_[state] != kNobody) {  // another read, or this one, has it otherwise
         const std::uint32_t other = places_[is_new ? next_[state] : write].shown_by;
         if (other != read) impossible_.push_back(other);
-        return impossible_.push_back(read), true;
+        return impossible_.push_back(read);
       }
       next_[state] = write;
     }
@@ -70,7 +78,6 @@ bool TextStates::follow(std::uint32_t read) {
     state = write + 1;
   }
   places_[read] = {place.chain, place.block + 1};
-  return true;
 }
 
 // Mostly the write that followed before follows again; only otherwise is there a search.

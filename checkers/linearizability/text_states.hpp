@@ -19,11 +19,13 @@ namespace ordeal::checkers {
 // shows is a chain of its own, as a put is: no read shows what follows it before the next put.
 class TextStates {
  public:
-  // Returns nullopt if the texts are ambiguous: one is empty or a prefix of another, or one that
-  // was read was written twice. Requires: the task outlives the result. Time: linear in all texts,
-  // times a logarithm.
+  // Returns nullopt if the texts are ambiguous: one is empty or a prefix of another. Requires: the
+  // task outlives the result. Time: linear in all texts, times a logarithm.
   static std::optional<TextStates> of(const SearchTask& task);
 
+  // A read that shows a text which was written twice is left out. What is wrong without such reads
+  // is wrong with them, but an order of the others proves nothing.
+  bool has_all_reads() const { return has_all_reads_; }
   // The position of a read that returned what no writes make; or those of two reads whose texts
   // differ after a common prefix, or contain a write at two places. Empty if all reads agree.
   std::span<const std::uint32_t> impossible() const { return impossible_; }
@@ -43,7 +45,8 @@ class TextStates {
 
   explicit TextStates(const SearchTask& task);
   bool sort_texts();
-  bool follow(std::uint32_t read);
+  bool shows_repeated(std::uint32_t read) const;
+  void follow(std::uint32_t read);
   std::uint32_t write_at(std::uint32_t state, std::string_view rest) const;
 
   const SearchTask& task_;
@@ -53,6 +56,7 @@ class TextStates {
   std::vector<std::uint32_t> by_text_;  // the writes
   std::vector<std::uint32_t> next_;     // by state: the append that reads show to follow it
   std::vector<std::uint32_t> impossible_;
+  bool has_all_reads_ = true;
 };
 
 }  // namespace ordeal::checkers

@@ -144,8 +144,11 @@ SearchOutcome decide_by_element(const SearchTask& task) {
 std::optional<SearchOutcome> decide_text(const SearchTask& task) {
   const auto states = TextStates::of(task);
   if (!states) return std::nullopt;
-  if (states->impossible().empty()) return decide_by_zones(task, states->places());
-  return refuted_at(task, states->places(), states->impossible());
+  if (!states->impossible().empty())
+    return refuted_at(task, states->places(), states->impossible());
+  SearchOutcome outcome = decide_by_zones(task, states->places());
+  if (outcome.verdict == Verdict::kValid && !states->has_all_reads()) return std::nullopt;
+  return outcome;
 }
 
 std::optional<SearchOutcome> decide_append_list(const SearchTask& task) {

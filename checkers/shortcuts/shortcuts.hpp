@@ -1,7 +1,9 @@
 #pragma once
 
+#include <memory>
 #include <optional>
 
+#include "checkers/linearizability/model_states.hpp"
 #include "checkers/linearizability/search.hpp"
 
 namespace ordeal::checkers::shortcuts {
@@ -21,9 +23,9 @@ using Decider = std::optional<SearchOutcome>(const SearchTask& task);
 // Asked for by: register/100k/5/stale, register/1M.
 Decider decide_register;
 
-// Strings whose reads tell their writes (text_states.hpp).
+// Strings whose reads tell their writes (text_states.hpp), or in which those that do are wrong.
 //   put "a", append "b", read -> "a": invalid.
-// Asked for by: kv/2k/50 clients, which is made like Porcupine's c50.
+// Asked for by: kv/2k/50 clients, which is made like Porcupine's c50; and c50-bad.
 Decider decide_text;
 
 // Lists to which no value is appended twice. Every read must be a prefix of the longer ones, which
@@ -86,5 +88,13 @@ SearchOutcome search_register(const SearchTask& task);
 // then is there a choice. A take that found nothing takes effect as soon as it can.
 // Asked for by: the row of repeated values in measured.md.
 SearchOutcome search_queue(const SearchTask& task);
+
+// The states of strings, and of lists, for searches where texts or elements repeat.
+//   append "a", append "b" and append "c" are concurrent; the only read returns "abc".
+//   "b", "ba", "ac", "cab", ... are one state, as no read begins with any of them.
+// So concurrent appends are tried in the orders that reads show, not in all. These states have no
+// text. Asked for by: Porcupine's c50-bad.
+std::unique_ptr<ModelStates> read_prefixes_of_texts(const SearchTask& task);
+std::unique_ptr<ModelStates> read_prefixes_of_lists(const SearchTask& task);
 
 }  // namespace ordeal::checkers::shortcuts

@@ -12,7 +12,9 @@
 
 #include "checkers/linearizability/linearizable.hpp"
 #include "checkers/linearizability/model_row.hpp"
+#include "checkers/models/append_list.hpp"
 #include "checkers/models/container.hpp"
+#include "checkers/models/key_value.hpp"
 #include "checkers/models/register.hpp"
 #include "tests/checkers/certified.hpp"
 #include "tests/checkers/history_text.hpp"
@@ -149,8 +151,39 @@ TEST_CASE("repeated values: priority queues of thousands of operations are decid
   decide_large("priority-queue", {10'000, 50, 0}, 4);
 }
 
-TEST_CASE("repeated values: key-value logs of a few clients are decided") {
-  decide_large("kv", {2'000, 5, 0}, 4'000);
+TEST_CASE("repeated values: strings and lists are judged as the search by all states judges them") {
+  compare_small<KeyValue>("kv");
+  compare_small<AppendList>("append-list");
+}
+
+TEST_CASE("repeated values: key-value logs and lists of thousands of operations are decided") {
+  decide_large("kv", {2'000, 5, 0}, 20);
+  decide_large("kv", {2'000, 10, 0}, 100);
+  decide_large("append-list", {2'000, 5, 0}, 200);
+}
+
+TEST_CASE("repeated values: reads of texts that were written once show a violation alone") {
+  HistoryBuilder builder;
+  const auto text = [&](const std::string& all) { return builder.values().string(all); };
+  constexpr std::int64_t kClients = 60;
+  for (std::int64_t client = 0; client < kClients; ++client) {
+    builder.invoke({.process = Value::integer(client),
+                    .function = Function::kAppend,
+                    .input = text(std::to_string(client / 2) + ';')});
+  }
+  builder.invoke({.process = Value::integer(kClients)});
+  builder.complete({.process = Value::integer(kClients), .output = text("0;")});
+  for (std::int64_t client = 0; client < kClients; ++client) {
+    builder.complete({.process = Value::integer(client)});
+  }
+  builder.invoke({.process = Value::integer(0)});
+  builder.complete({.process = Value::integer(0), .output = text("")});
+  CheckOptions options;
+  options.model = "kv";
+  options.steps_max = 100'000;
+  const Report report = check_linearizable(builder.finish(), options);
+  CHECK(report.verdict == Verdict::kInvalid);
+  CHECK(report.witness.size() == 2);
 }
 
 TEST_CASE("repeated values: queues of thousands of operations are decided") {
