@@ -50,7 +50,8 @@ class CounterCheck : WorkloadCheck {
     report_.switches.push_back(add_switches_of(options_.semantics).front());
     if (report_.model == kEventual) find_final_reads();
     judge_keys([&](const Ids& ids) { follow(ids); });
-    return finish();
+    const bool lacks_end = report_.model == kEventual && !has_final_result_;
+    return finish(lacks_end ? "no final read succeeded, and other reads may miss every add" : "");
   }
 
  private:
@@ -99,6 +100,7 @@ class CounterCheck : WorkloadCheck {
 
   void judge(OperationId id, Sums possible) {
     const Operation& operation = history_.operation(id);
+    has_final_result_ |= !may_miss_adds(id);
     Sums certain = may_miss_adds(id) ? Sums() : certain_at_[id];
     // What an add returns includes the add itself.
     certain.add(Counter::delta_of(operation));
@@ -192,6 +194,7 @@ class CounterCheck : WorkloadCheck {
 
   std::vector<Sums> certain_at_;  // by operation: the certain sums when it began
   std::vector<bool> is_final_;    // by operation; empty if no read may miss an add
+  bool has_final_result_ = false;
 };
 
 }  // namespace

@@ -336,6 +336,10 @@ TEST_CASE("where only final reads must know everything, others may be behind") {
   // Process 1 reads, and its next add times out: the faults were not over.
   const std::string cut_off = adds + read(1, "3", false) + in_doubt + read(0, "-2", false);
   CHECK(judged(cut_off, "counter", "eventual") == "counter eventual: valid");
+  // Other reads may miss every add, so without a final one nothing shows that adds were kept.
+  const std::string timed_out = event(2, ":type :invoke, :f :read, :value nil", true) +
+                                event(2, ":type :info, :f :read, :value nil", true);
+  CHECK(judged(adds + read(0, "0", false) + timed_out) == "counter eventual: unknown");
   // Replicas have to agree in the marked reads, and in no others.
   const std::string behind = adds + read(1, "3", false) + read(0, "-2", true);
   CHECK(judged(behind + read(2, "-2", true), "convergence") == "convergence: valid");
