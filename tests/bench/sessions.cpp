@@ -2,6 +2,7 @@
 
 #include <string>
 
+#include "checkers/certify.hpp"
 #include "checkers/registry.hpp"
 #include "tests/bench/bench.hpp"
 #include "tests/bench/object_history.hpp"
@@ -17,9 +18,16 @@ void bench_sessions(Table& table) {
           "causal", "causal-memory", "causal-convergence", "sequential-consistency"}) {
       checkers::CheckOptions options;
       options.model = "register";
-      table.seconds("sessions/" + std::string(name) + '/' + std::to_string(operations), "", [&] {
+      const std::string row = "sessions/" + std::string(name) + '/' + std::to_string(operations);
+      table.seconds(row, "", [&] {
         return checkers::find_checker(name)->check(history, options).verdict ==
                checkers::Verdict::kValid;
+      });
+      options.keep_order = true;
+      table.seconds(row + "/verified", "aim 1.2 of the verdict alone", [&] {
+        const checkers::Report report = checkers::find_checker(name)->check(history, options);
+        return checkers::certify(history, options, report).verification.outcome ==
+               checkers::Verification::Outcome::kVerified;
       });
     }
   }
