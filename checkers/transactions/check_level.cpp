@@ -182,10 +182,12 @@ class LevelCheck {
       report_.proof = certificate_of(examination_.facts(), finding, told.evidence);
   }
 
-  // The verifier cannot tell from an order of commits which of several sources a read had.
+  // Where the sources of one reader bind others, an order of commits does not tell them.
   void prove_order() {
     const TransactionFacts& facts = examination_.facts();
-    if (judgement_.order.empty() || (judgement_.is_commit_order && facts.is_ambiguous)) return;
+    const bool hides_sources =
+        judgement_.is_commit_order && facts.is_ambiguous && !binds_each_reader_alone(level_);
+    if (judgement_.order.empty() || hides_sources) return;
     auto proof = std::make_shared<Certificate>();
     proof->has_snapshots = std::ssize(judgement_.order) > std::ranges::count(facts.happened, true);
     proof->is_commit_order = judgement_.is_commit_order;

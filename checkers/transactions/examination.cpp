@@ -56,9 +56,11 @@ bool has_doubtful_order(const TransactionFacts& facts, const TransactionFacts& c
   return false;
 }
 
-// The level whose order is sought. Parallel snapshots prove the levels that allow stale reads.
+// The level whose order is sought. Some levels that allow stale reads are proved by a stronger one.
 Level searched_for(Level level) {
-  return asks_for_order(level) ? level : Level::kParallelSnapshotIsolation;
+  if (asks_for_order(level) || binds_each_reader_alone(level)) return level;
+  return level == Level::kReadUncommitted ? Level::kReadCommitted
+                                          : Level::kParallelSnapshotIsolation;
 }
 
 }  // namespace
@@ -170,12 +172,13 @@ LevelJudgement TransactionExamination::judged_in(View& view, Level level,
                      : needs_search(level) ? level_with_order(view, level, options)
                                            : std::nullopt;
   // An order with snapshots shows that the forced version orders have no cycle.
-  if (!found || sees_what_it_overwrites(*found)) force_orders(view);
+  const bool is_of_commits = found && rule_for(*found, view.sessions).allows_stale_reads();
+  if (!found || is_of_commits) force_orders(view);
   LevelJudgement judgement{view.log, view.sessions};
   judgement.order_found = found;
   if (found && implies(*found, level, view.sessions)) {
     judgement.order = sought_.at(rule_for(*found, view.sessions)).order.transactions;
-    judgement.is_commit_order = sees_what_it_overwrites(*found);
+    judgement.is_commit_order = is_of_commits;
   } else if (!is_refuted(view, level)) {
     if (needs_search(level)) explain_failed_search(view, level, judgement);
     if (!needs_search(level) && options.keep_order) sort_for(view, level, judgement);
@@ -245,9 +248,10 @@ void TransactionExamination::explain_failed_search(const View& view, Level level
         "with all of those there is no order of the transactions";
   } else if (!asks_for_order(level)) {
     judgement.unclear =
-        "values come again, so that who wrote what was read cannot be told: the history is not of "
-        "parallel snapshot isolation, and whether it is of " +
-        std::string(row_of(level).name) + " is not decided then";
+        "values come again, so that who wrote what was read cannot be told: no order of commits "
+        "was found for " +
+        std::string(row_of(searched_for(level)).name) +
+        ", which does not prove that the history violates " + std::string(row_of(level).name);
   } else {
     judgement.verdict = Verdict::kInvalid;
     judgement.core = found.transactions;

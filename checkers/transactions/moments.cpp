@@ -15,7 +15,14 @@ OrderRule rule_of(Level level, bool sessions) {
                           : level == Level::kPrefixConsistency ? Moments::kPrefix
                           : has_snapshots                      ? Moments::kSnapshots
                                                                : Moments::kOne;
-  return {moments, sessions || is_about_sessions(level), needs_real_time(level)};
+  OrderRule rule{moments, sessions || is_about_sessions(level), needs_real_time(level)};
+  if (binds_each_reader_alone(level)) {
+    const AnomalySet forbidden = forbidden_by(level, sessions);
+    rule.knowledge = forbidden.has(Anomaly::kFracturedRead)      ? Knowledge::kAllReads
+                     : forbidden.has(Anomaly::kNonMonotonicRead) ? Knowledge::kEarlierReads
+                                                                 : Knowledge::kNothing;
+  }
+  return rule;
 }
 
 Subgraph split_moments(const Subgraph& part, const OrderRule& rule) {

@@ -21,11 +21,20 @@ enum class Moments : std::uint8_t {
   kParallel,
 };
 
+// Whose writes a reader must not miss. Reads may be stale unless the moments say that.
+enum class Knowledge : std::uint8_t {
+  kByMoments,
+  kNothing,       // read committed
+  kEarlierReads,  // monotonic atomic view: those whom it has read from so far
+  kAllReads,      // read atomic: all whom it reads from, and the earlier ones of its process
+};
+
 // What an order of the transactions must satisfy.
 struct OrderRule {
   Moments moments = Moments::kOne;
   bool sessions = false;  // it keeps process order
   bool realtime = false;  // it keeps real-time order
+  Knowledge knowledge = Knowledge::kByMoments;
 
   auto operator<=>(const OrderRule&) const = default;
   bool has_two_moments() const {
@@ -35,9 +44,18 @@ struct OrderRule {
   bool separates_writers() const {
     return moments == Moments::kSnapshots || moments == Moments::kParallel;
   }
+  bool allows_stale_reads() const {
+    return moments == Moments::kParallel || knowledge != Knowledge::kByMoments;
+  }
   // The edges of a dependency graph that bind the order.
   EdgeKinds kinds() const;
 };
+
+// Whether a level allows stale reads, and what one reader observed binds no other.
+constexpr bool binds_each_reader_alone(Level level) {
+  return level == Level::kReadCommitted || level == Level::kMonotonicAtomicView ||
+         level == Level::kReadAtomic;
+}
 
 // The rule of an order that proves the level. `sessions`: process order binds every level.
 OrderRule rule_of(Level level, bool sessions);

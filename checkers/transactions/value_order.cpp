@@ -7,6 +7,7 @@
 
 #include "checkers/graphs/order_solver.hpp"
 #include "checkers/stop.hpp"
+#include "checkers/transactions/stale_reads.hpp"
 
 namespace ordeal::checkers {
 namespace {
@@ -25,17 +26,16 @@ class LazySearch final : public ValueOrderSearch {
         is_parallel_(rule.moments == Moments::kParallel),
         moments_(rule.has_two_moments() ? 2 : 1),
         solver_(line_of(likely)) {
+    if (rule.knowledge != Knowledge::kByMoments) stale_.emplace(facts, rule, solver_);
     begin(versions);
   }
 
   ValueOrder resume(const CheckOptions& options) override {
     while (!solver_.is_contradictory()) {
       if (solver_.bytes() > options.memory_max) return {Verdict::kUnknown, BudgetKind::kMemory};
-      if (is_stopped() || solver_.steps() + played_ > options.steps_max) return {};
-      play();
-      is_right_ = overlapping_.empty();
-      for (const auto& [first, second] : overlapping_) separate_writers(first, second);
-      for (const ExternalRead* read : wrong_) explain(*read);
+      const std::uint64_t steps = solver_.steps() + played_ + (stale_ ? stale_->steps() : 0);
+      if (is_stopped() || steps > options.steps_max) return {};
+      stale_ ? mend_stale_reads() : mend_reads();
       if (is_right_)
         return {Verdict::kValid, BudgetKind::kNothing, transactions_of(solver_.line())};
     }
@@ -110,6 +110,7 @@ class LazySearch final : public ValueOrderSearch {
       solver_.know(writing(edge.from), beginning_to_write(edge.arrow.to()));
     }
     solver_.begin();
+    if (stale_) return;  // few of their reads ever need a choice
     for (const ExternalRead* read : open) choose_source(*read);
   }
 
@@ -130,7 +131,7 @@ class LazySearch final : public ValueOrderSearch {
     for (const ExternalRead& read : facts_.reads.all()) {
       const std::vector<TxnId> sources = sources_of(read);
       if (sources.size() > 1) open.push_back(&read);
-      if (read.may_be_initial && !is_parallel_) is_read_at_first[read.key] = true;
+      if (read.may_be_initial && !rule_.allows_stale_reads()) is_read_at_first[read.key] = true;
       if (sources.size() != 1) continue;
       sources[0] == kNone ? know_initial(read)
                           : solver_.know(writing(sources[0]), reading(read.txn));
@@ -144,7 +145,7 @@ class LazySearch final : public ValueOrderSearch {
 
   // A reader of the initial version precedes all writers, one by one if it writes at the same node.
   void know_initial(const ExternalRead& read) {
-    if (facts_.writers[read.key].empty() || is_parallel_) return;
+    if (facts_.writers[read.key].empty() || rule_.allows_stale_reads()) return;
     if (moments_ == 2 || facts_.final_write(read.txn, read.key) == kNone) {
       return solver_.know(reading(read.txn), before_key(read.key));
     }
@@ -166,6 +167,19 @@ class LazySearch final : public ValueOrderSearch {
                        solver_.before(writing(sources[i]), reading(read.txn))});
     }
     solver_.require(choices);
+  }
+
+  void mend_reads() {
+    play();
+    is_right_ = overlapping_.empty();
+    for (const auto& [first, second] : overlapping_) separate_writers(first, second);
+    for (const ExternalRead* read : wrong_) explain(*read);
+  }
+
+  void mend_stale_reads() {
+    const std::vector<TxnId> readers = stale_->unexplained();
+    is_right_ = readers.empty();
+    for (const TxnId reader : readers) explain_stale(reader);
   }
 
   // Replays the current order, and notes what is wrong with it.
@@ -206,13 +220,13 @@ class LazySearch final : public ValueOrderSearch {
     if (!is_over || holder == txn) holder = is_over ? kNone : txn;
   }
 
-  // Requires one of these orders, or `unless`, and supposes the one that changes the line least.
+  // Requires one of these orders, or of `unless`, and supposes the one that changes the line least.
   // `known`: the ends of the known edges from which the requirement follows.
-  void keep_one(const std::vector<Statement>& orders, Statement unless,
+  void keep_one(const std::vector<Statement>& orders, std::initializer_list<Statement> unless,
                 std::vector<NodeId> known = {}) {
     is_right_ = false;
     std::vector<Statement> all = orders;
-    if (unless != kNothing) all.push_back(unless);
+    std::ranges::remove_copy(unless, std::back_inserter(all), kNothing);
     if (!solver_.require(all, std::move(known))) return;
     if (std::ranges::any_of(all, [&](Statement each) { return solver_.holds(each); })) return;
     const auto shortest = std::ranges::min_element(orders, {}, [&](Statement order) {
@@ -228,20 +242,31 @@ class LazySearch final : public ValueOrderSearch {
 
   void separate_writers(TxnId a, TxnId b) {
     if (is_before(writing(a), reading(b)) || is_before(writing(b), reading(a))) return;
-    keep_one({solver_.before(writing(a), reading(b)), solver_.before(writing(b), reading(a))},
-             kNothing);
+    keep_one({solver_.before(writing(a), reading(b)), solver_.before(writing(b), reading(a))}, {});
   }
 
-  // The source that the read is taken to have observed. Supposes the nearest if there is none.
-  std::optional<std::size_t> supposed_source(const ExternalRead& read,
-                                             const std::vector<TxnId>& sources,
-                                             const std::vector<Statement>& choices) {
+  // The source that a read is taken to have observed, and the statement that it is another one.
+  struct Source {
+    TxnId txn = kNone;
+    Statement unless = kNothing;
+  };
+
+  // Supposes the nearest source if none is chosen yet. Nullopt if that fails, or there is none.
+  std::optional<Source> supposed_source(const ExternalRead& read) {
+    const std::vector<TxnId> sources = sources_of(read);
+    if (sources.size() < 2)
+      return sources.empty() ? std::nullopt : std::optional(Source{sources[0]});
+    if (!choices_.contains(facts_.reads.index_of(read))) choose_source(read);
+    const std::vector<Statement>& choices = choices_.at(facts_.reads.index_of(read));
+    const auto source = [&](std::size_t i) {
+      return Source{sources[i], OrderSolver::negation(choices[i])};
+    };
     constexpr std::int64_t kDetour = 4;  // a later writer would have to be moved
     std::optional<std::size_t> nearest;
     std::int64_t least = 0;
     const std::int64_t here = solver_.place(reading(read.txn));
     for (std::size_t i = 0; i < sources.size(); ++i) {
-      if (solver_.holds(choices[i])) return i;
+      if (solver_.holds(choices[i])) return source(i);
       const std::int64_t there = sources[i] == kNone ? 0 : solver_.place(writing(sources[i]));
       const std::int64_t distance = there < here ? here - there : kDetour * (there - here);
       if (!solver_.is_open(choices[i]) || (nearest && distance >= least)) continue;
@@ -250,22 +275,15 @@ class LazySearch final : public ValueOrderSearch {
     }
     is_right_ = false;
     if (nearest) solver_.suppose(choices[*nearest]);
-    return nearest && solver_.holds(choices[*nearest]) ? nearest : std::nullopt;
+    return nearest && solver_.holds(choices[*nearest]) ? std::optional(source(*nearest))
+                                                       : std::nullopt;
   }
 
   // An unexplained read requires that any other writer comes before its source or after the read.
   void explain(const ExternalRead& read) {
-    const std::vector<TxnId> sources = sources_of(read);
-    if (sources.empty()) return;
-    TxnId source = sources.front();
-    Statement unless = kNothing;
-    if (sources.size() > 1) {
-      const std::vector<Statement>& choices = choices_.at(facts_.reads.index_of(read));
-      const auto supposed = supposed_source(read, sources, choices);
-      if (!supposed) return;
-      source = sources[*supposed];
-      unless = OrderSolver::negation(choices[*supposed]);
-    }
+    const std::optional<Source> supposed = supposed_source(read);
+    if (!supposed) return;
+    const auto [source, unless] = *supposed;
     if (is_parallel_) return keep_independent(read, source, unless);
     is_right_ = false;
     const NodeId reader = reading(read.txn);
@@ -273,12 +291,29 @@ class LazySearch final : public ValueOrderSearch {
       if (solver_.is_contradictory() || (unless != kNothing && solver_.holds(unless))) return;
       if (other == read.txn || !is_before(writing(other), reader)) continue;
       if (source == kNone) {
-        keep_one({solver_.before(reader, writing(other))}, unless);
+        keep_one({solver_.before(reader, writing(other))}, {unless});
       } else if (is_before(writing(source), writing(other))) {
         keep_one({solver_.before(writing(other), beginning_to_write(source)),
                   solver_.before(reader, writing(other))},
-                 unless);
+                 {unless});
       }
+    }
+  }
+
+  // A writer that the reader knows of must come before the source of each read of its keys.
+  void explain_stale(TxnId reader) {
+    std::vector<TxnId> sources;
+    std::vector<Statement> unless;
+    for (const ExternalRead& read : facts_.reads[reader]) {
+      const std::optional<Source> source = supposed_source(read);
+      if (!source) return;
+      sources.push_back(source->txn);
+      unless.push_back(source->unless);
+    }
+    for (const auto& [writer, at, known_by] : stale_->misses(reader, sources)) {
+      std::vector<Statement> orders;
+      if (sources[at] != kNone) orders.push_back(solver_.before(writer, sources[at]));
+      keep_one(orders, {unless[at], known_by == kNone ? kNothing : unless[known_by]});
     }
   }
 
@@ -302,7 +337,7 @@ class LazySearch final : public ValueOrderSearch {
       path.push_back(before);
     }
     if (source != kNone) breaks.push_back(solver_.before(next, source));
-    keep_one(breaks, unless, std::move(path));
+    keep_one(breaks, {unless}, std::move(path));
   }
 
   // The transactions up to `last` that depend on `first`, each with the edge that leads to it. A
@@ -335,6 +370,7 @@ class LazySearch final : public ValueOrderSearch {
   bool is_parallel_;
   std::uint32_t moments_;  // nodes of a transaction
   OrderSolver solver_;
+  std::optional<StaleReads> stale_;  // if the rule tells what a reader knows
   // By index of a read with several sources: a statement for each of sources_of(). Only looked up.
   std::unordered_map<std::uint32_t, std::vector<Statement>> choices_;
   // What the latest replay found.
@@ -354,25 +390,6 @@ std::unique_ptr<ValueOrderSearch> search_value_order(const TransactionFacts& fac
                                                      std::span<const Edge> versions,
                                                      const std::vector<TxnId>& likely) {
   return std::make_unique<LazySearch>(facts, rule, versions, likely);
-}
-
-bool is_serial(const TransactionFacts& facts, const OrderRule& rule, std::span<const Edge> versions,
-               const std::vector<TxnId>& likely) {
-  const TransactionTable& table = facts.table;
-  std::vector<std::uint32_t> place(table.size());
-  std::vector<WriteId> latest(table.key_count(), kNone);
-  EventNumber latest_begin = 0;
-  for (std::uint32_t at = 0; at < likely.size(); ++at) {
-    const TxnId txn = likely[at];
-    place[txn] = at;
-    if (rule.realtime && table.is_ok(txn) && table.completed(txn) < latest_begin) return false;
-    latest_begin = std::max(latest_begin, table.invoked(txn));
-    const auto is_explained = [&](const ExternalRead& read) { return read.sees(latest[read.key]); };
-    if (!std::ranges::all_of(facts.reads[txn], is_explained)) return false;
-    for (const FinalWrite& write : facts.writes[txn]) latest[write.key] = write.version;
-  }
-  return std::ranges::all_of(
-      versions, [&](const Edge& edge) { return place[edge.from] < place[edge.arrow.to()]; });
 }
 
 }  // namespace ordeal::checkers

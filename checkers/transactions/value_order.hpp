@@ -29,8 +29,9 @@ struct ValueOrder {
 //   c2 read the 1 of c1: only write 1, write 2, read 2, write 1, read 1 explains both reads.
 //
 // Decides whether the transactions that happened have an order that satisfies a rule, keeps the
-// known order of versions and lets every read observe the latest write to its key. A read without a
-// source is no constraint. Complete within the budget.
+// known order of versions and lets every read observe the latest write to its key, or an older one
+// where the rule allows it. A read without a source is no constraint. Complete within the budget,
+// but that a transaction which reads one value twice is taken to read it from one source.
 //
 // The search replays a likely order. Where a read observes something else, it adds the constraint
 // that is violated (another writer comes before the source or after the read), and OrderSolver

@@ -46,9 +46,12 @@ std::optional<std::vector<OperationId>> PlainSteps::sources(const PlainStep& rea
   return is_whole ? std::optional(all) : std::nullopt;
 }
 
-bool PlainSteps::writes_key(OperationId id, Value key) const {
-  return std::ranges::any_of(steps(id),
-                             [&](const PlainStep& step) { return step.writes && step.key == key; });
+std::optional<Value> PlainSteps::last_write(OperationId id, Value key) const {
+  const auto all = steps(id);
+  const auto last = std::find_if(all.rbegin(), all.rend(), [&](const PlainStep& step) {
+    return step.writes && step.key == key;
+  });
+  return last == all.rend() ? std::nullopt : std::optional(last->value);
 }
 
 std::vector<OperationId> PlainSteps::writers(Value key, Value value) const {

@@ -102,7 +102,8 @@ class PlainSteps {
   std::vector<OperationId> candidates(OperationId reader, const PlainStep& read) const;
   // The supposed source of a read, or else the only possible one.
   std::optional<OperationId> source(OperationId reader, const PlainStep& read) const;
-  bool writes_key(OperationId id, Value key) const;
+  std::optional<Value> last_write(OperationId id, Value key) const;
+  bool writes_key(OperationId id, Value key) const { return last_write(id, key).has_value(); }
   // Whether the read shows the initial value, and nobody wrote that.
   bool is_initial(const PlainStep& read) const;
 

@@ -46,6 +46,8 @@ class CommitOrder {
   struct Look {
     PlainStep read;
     std::vector<OperationId> seen;
+    std::vector<std::vector<OperationId>> older =
+        {};  // what it may have seen instead, oldest first
   };
 
   std::size_t process_count() const { return txns_.history().process_count(); }
@@ -53,16 +55,24 @@ class CommitOrder {
   Problem commit(OperationId id) {
     std::vector<Look> looks;
     for (const PlainStep& read : txns_.reads_of_others(id)) {
-      const auto sources = txns_.sources(read);
-      if (!sources) return "nobody can tell whose write " + name(id) + " read";
-      for (const OperationId writer : *sources) {
-        if (place_[writer] == kNowhere) return name(id) + " comes before what it read";
-      }
-      looks.push_back({read, *sources});
+      auto all = possible_sources(read);
+      if (all.empty()) return "nobody can tell whose write " + name(id) + " read";
+      std::erase_if(all, [&](const auto& seen) {
+        return std::ranges::any_of(seen, [&](OperationId by) { return place_[by] == kNowhere; });
+      });
+      if (all.empty()) return name(id) + " comes before what it read";
+      looks.push_back({read, all.back(), {all.begin(), all.end() - 1}});
     }
     if (is_causal_) learn(id, looks);
-    for (std::size_t i = 0; i < looks.size(); ++i) {
-      if (misses(id, looks, i)) return name(id) + " missed what it knew of";
+    // A source whose write another read missed gives way to an older one, and all begins again.
+    for (std::size_t i = 0; i < looks.size();) {
+      const std::size_t by = missed_by(id, looks, i++);
+      if (by == kNowhere) continue;
+      if (by == looks.size() || looks[by].older.empty())
+        return name(id) + " missed what it knew of";
+      looks[by].seen = looks[by].older.back();
+      looks[by].older.pop_back();
+      i = 0;
     }
     if (loses_update(id, looks)) return name(id) + " lost an update";
     for (const PlainStep& write : txns_.writes(id)) {
@@ -70,6 +80,22 @@ class CommitOrder {
     }
     latest_[txns_.process_of(id)] = id;
     return std::nullopt;
+  }
+
+  // Several only for a register, and where what one transaction saw binds no other.
+  std::vector<std::vector<OperationId>> possible_sources(const PlainStep& read) const {
+    if (txns_.are_lists() || is_causal_ || level_.forbids(PlainLevel::kLostUpdate)) {
+      const auto only = txns_.sources(read);
+      return only ? std::vector(1, *only) : std::vector<std::vector<OperationId>>();
+    }
+    std::vector<std::vector<OperationId>> all;
+    if (read.value.is_nil() || read.value == txns_.initial_of(read.key)) all.emplace_back();
+    std::vector<OperationId> writers = txns_.writers(read.key, read.value);
+    std::ranges::sort(writers, {}, [&](OperationId writer) { return place_[writer]; });
+    for (const OperationId writer : writers) {
+      if (txns_.last_write(writer, read.key) == read.value) all.push_back({writer});
+    }
+    return all;
   }
 
   void learn(OperationId id, const std::vector<Look>& looks) {
@@ -86,8 +112,9 @@ class CommitOrder {
     clock[txns_.process_of(id)] = id + 1;
   }
 
-  // Whether a transaction that is known at this read wrote its key, and committed after its source.
-  bool misses(OperationId id, const std::vector<Look>& looks, std::size_t at) const {
+  // Finds a transaction that is known at this read, wrote its key and committed after its source.
+  // Returns the read by which it is known, or their number if it is known otherwise, or kNowhere.
+  std::size_t missed_by(OperationId id, const std::vector<Look>& looks, std::size_t at) const {
     const Look& look = looks[at];
     const auto is_newer = [&](OperationId known) {
       return look.seen.empty() || place_[known] > place_[look.seen.back()];
@@ -97,7 +124,7 @@ class CommitOrder {
     const std::size_t binding = is_causal_ ? 0 : is_atomic_ ? looks.size() : is_free ? 0 : at;
     for (std::size_t i = 0; i < binding; ++i) {
       for (const OperationId writer : looks[i].seen) {
-        if (is_newer(writer) && txns_.writes_key(writer, look.read.key)) return true;
+        if (is_newer(writer) && txns_.writes_key(writer, look.read.key)) return i;
       }
     }
     const std::size_t own = txns_.process_of(id);
@@ -107,9 +134,9 @@ class CommitOrder {
       if (!is_known || all == writes_.end()) continue;
       const OperationId end = process == own ? id : clocks_[id][process];
       const auto beyond = std::ranges::lower_bound(all->second, end);
-      if (beyond != all->second.begin() && is_newer(*(beyond - 1))) return true;
+      if (beyond != all->second.begin() && is_newer(*(beyond - 1))) return looks.size();
     }
-    return false;
+    return kNowhere;
   }
 
   // Whether another transaction read the same version of a key and replaced it, too.

@@ -4,15 +4,18 @@
 
 #include <doctest/doctest.h>
 
+#include <algorithm>
 #include <string>
 #include <vector>
 
 #include "checkers/registry.hpp"
+#include "checkers/verify/verify.hpp"
 #include "tests/checkers/certified.hpp"
 #include "tests/checkers/history_text.hpp"
 #include "tests/checkers/interleave.hpp"
 #include "tests/checkers/read_text.hpp"
 #include "tests/checkers/small_transactions.hpp"
+#include "tests/checkers/splitmix.hpp"
 #include "tests/checkers/transaction_oracle.hpp"
 #include "tests/checkers/transaction_text.hpp"
 
@@ -24,6 +27,30 @@ const std::vector<std::string> kExact = {
     "repeatable-read",           "strong-session-snapshot-isolation",
     "strong-snapshot-isolation", "strong-session-serializable",
     "strict-serializable"};
+
+// A database at read committed: each read sees the last few commits or not, and never fewer than
+// the read before it. Ten processes write 20 values to 50 keys.
+History read_committed_history(std::size_t transactions, Splitmix& luck) {
+  constexpr std::size_t kKeys = 50;
+  std::vector<std::vector<std::string>> states = {std::vector<std::string>(kKeys, "nil")};
+  std::string text;
+  for (std::size_t txn = 0; txn < transactions; ++txn) {
+    text += std::to_string(txn % 10) + ' ' + std::to_string(2 * txn) + ' ' +
+            std::to_string(2 * txn + 1) + ':';
+    std::size_t behind = luck.below(std::min<std::size_t>(states.size(), 9));
+    for (int read = 0; read < 4; ++read, behind = luck.below(behind + 1)) {
+      const std::size_t key = luck.below(kKeys);
+      text += " r k" + std::to_string(key) + ' ' + states[txn - behind][key] + ',';
+    }
+    states.push_back(states.back());
+    for (const char* end : {",", "\n"}) {
+      const std::size_t key = luck.below(kKeys);
+      states.back()[key] = std::to_string(1 + luck.below(20));
+      text += " w k" + std::to_string(key) + ' ' + states.back()[key] + end;
+    }
+  }
+  return transactions_of(text);
+}
 
 }  // namespace
 
@@ -80,19 +107,77 @@ TEST_CASE("where what failed may have happened, verdicts keep the order of proce
 
 TEST_CASE("repeated values: a level that allows stale reads is decided rightly, or not at all") {
   std::uint64_t refuted_by_several = 0;
+  std::uint64_t undecided = 0;  // of those that read committed allows
   for (std::uint64_t seed = 0; seed < histories_wanted(10'000); ++seed) {
     CAPTURE(seed);
     const History history = SmallTransactions(seed, 2 + seed % 3).history();
+    const bool says_something = std::ranges::any_of(history.operations(), &Operation::is_ok);
     for (const std::string level : {"read-committed", "read-atomic", "transactional-causal"}) {
       CAPTURE(level);
       const Report report = find_checker(level)->check(history, {});
-      if (report.verdict == Verdict::kUnknown) continue;
-      REQUIRE((report.verdict == Verdict::kValid) == oracle_accepts(history, level));
+      const bool accepts = oracle_accepts(history, level);
+      const bool is_sought = accepts && says_something && level != "transactional-causal";
+      if (report.verdict == Verdict::kUnknown) {
+        undecided += is_sought;
+        continue;
+      }
+      REQUIRE((report.verdict == Verdict::kValid) == accepts);
+      if (is_sought) REQUIRE(problem_with(history, {}, report) == "");
       REQUIRE_FALSE(is_refused(history, {}, report));
       refuted_by_several += report.witness.size() > 2;
     }
   }
   CHECK(refuted_by_several > 0);
+  CHECK(undecided <= histories_wanted(1));
+}
+
+TEST_CASE("repeated values: a stale read may have seen an older write of its value") {
+  // The lost update keeps all stronger levels out.
+  const std::string writes =
+      "4 0 1: r z nil, w z 1\n5 2 3: r z nil, w z 2\n1 4 5: w x 1\n1 6 7: w x 1, w y 2\n";
+  const History history = transactions_of(writes + "2 8 9: r x 1, r y nil\n");
+  for (const char* level : {"read-committed", "monotonic-atomic-view", "read-atomic"}) {
+    CAPTURE(level);
+    const Report report = find_checker(level)->check(history, {});
+    CHECK(report.verdict == Verdict::kValid);
+    CHECK(problem_with(history, {}, report) == "");
+  }
+}
+
+TEST_CASE("repeated values: thousands of transactions at read committed are decided") {
+  Splitmix luck(1);
+  const History history = read_committed_history(3'000, luck);
+  CheckOptions options;
+  options.steps_max = 5'000'000;
+  CHECK(find_checker("read-atomic")->check(history, options).verdict == Verdict::kInvalid);
+  const Report report = find_checker("read-committed")->check(history, options);
+  CHECK(report.verdict == Verdict::kValid);
+  CHECK(problem_with(history, options, report) == "");
+}
+
+TEST_CASE("repeated values: the verifier accepts an order of commits only of what is allowed") {
+  std::uint64_t verified = 0;
+  for (std::uint64_t seed = 0; seed < histories_wanted(3'000); ++seed) {
+    CAPTURE(seed);
+    const History history = SmallTransactions(seed, 2 + seed % 2).history();
+    Certificate proof;
+    proof.is_commit_order = true;
+    std::vector<OperationId>& order = proof.orders.emplace_back();
+    for (OperationId id = 0; id < history.operations().size(); ++id) {
+      if (!history.operation(id).is_fail()) order.push_back(id);
+    }
+    for (const std::string level : {"read-committed", "read-atomic"}) {
+      const Claim claim{level, "rw-register", {}, Verdict::kValid, {}};
+      const bool accepts = oracle_accepts(history, level);
+      do {
+        if (verify_proof(history, claim, proof).outcome != Verification::Outcome::kVerified)
+          continue;
+        REQUIRE(accepts);
+        ++verified;
+      } while (std::next_permutation(order.begin(), order.end()));
+    }
+  }
+  CHECK(verified > 1'000);
 }
 
 TEST_CASE("a value that comes again does not hide the name of what is wrong elsewhere") {
