@@ -34,7 +34,8 @@ void GrowingClosure::add(NodeId from, Arrow arrow, std::uint32_t rests_on) {
   }
 }
 
-std::vector<GrowingClosure::Step> GrowingClosure::way(NodeId from, NodeId to) const {
+std::vector<GrowingClosure::Step> GrowingClosure::way(NodeId from, NodeId to,
+                                                      std::uint32_t end) const {
   constexpr std::uint32_t kFar = ~std::uint32_t{0};
   constexpr std::uint32_t kCostOfTaken = 16;
   std::vector<std::uint32_t> costs(links_.size(), kFar);
@@ -49,7 +50,7 @@ std::vector<GrowingClosure::Step> GrowingClosure::way(NodeId from, NodeId to) co
     if (cost > costs[node]) continue;
     for (const Link& link : links_[node]) {
       const NodeId next = link.arrow.to();
-      if (!leads(next, to)) continue;
+      if (link.rests_on >= end || !leads(next, to)) continue;
       const bool is_free = link.arrow.kind() == EdgeKind::kGate;
       const std::uint32_t there = cost + (link.rests_on > 0 ? kCostOfTaken : is_free ? 0 : 1);
       if (there >= costs[next]) continue;

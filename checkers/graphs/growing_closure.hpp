@@ -26,9 +26,9 @@ class GrowingClosure {
     PathStep edge;
     std::uint32_t rests_on = 0;
   };
-  // A path that rests on as few assumptions as possible, then has as few edges. Requires: there is
-  // one.
-  std::vector<Step> way(NodeId from, NodeId to) const;
+  // A path over edges that rest on assumptions before `end`: as few assumptions as possible, then
+  // as few edges. Requires: there is one.
+  std::vector<Step> way(NodeId from, NodeId to, std::uint32_t end) const;
 
  private:
   struct Link {

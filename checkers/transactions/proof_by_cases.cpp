@@ -90,7 +90,9 @@ class CaseSearch {
     Proof proof{{}, {pair}};
     const auto [from, to] = way_back(step);
     std::vector<PathStep> cycle = {{to, from, step.kind}};
-    for (const auto& [edge, rests_on] : closure_.way(from, to)) {
+    // The closure still has the edges of pairs that were taken back.
+    const auto end = static_cast<std::uint32_t>(taken_.size()) + 1;
+    for (const auto& [edge, rests_on] : closure_.way(from, to, end)) {
       if (rests_on > 0) proof.rests_on.insert(taken_[rests_on - 1].pair);
       cycle.push_back(edge);
     }

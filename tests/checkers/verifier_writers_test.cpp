@@ -48,13 +48,15 @@ TEST_CASE("a value that several wrote, or that was there besides, tells nobody w
   CHECK(cycle(flow) == "verified");
   CHECK(cycle(flow + "3 4 5: w x 1\n") == "operation 0 need not come before operation 1");
   CHECK(cycle(flow + "3 4 5 fail: w x 1\n") == "verified");
-  // Of transactions what was there besides is taken to be theirs who wrote it.
-  const auto commits = [&](std::vector<OperationId> order) {
-    return level_says("1 0 1: w x 0\n2 2 3: r x 0\n", "read-committed", Verdict::kValid,
+  // A transaction may have read the initial value, or the write of the same.
+  const auto commits = [&](const char* level, std::vector<OperationId> order) {
+    return level_says("1 0 1: w x 0\n2 2 3: r x 0\n", level, Verdict::kValid,
                       of_commits(std::move(order)), from_zero);
   };
-  CHECK(commits({0, 1}) == "verified");
-  CHECK(commits({1, 0}) == "operation 1 comes before what it read");
+  CHECK(commits("read-committed", {0, 1}) == "verified");
+  CHECK(commits("read-committed", {1, 0}) == "verified");
+  // Where that binds others, it is taken to be the write.
+  CHECK(commits("transactional-causal", {1, 0}) == "operation 1 comes before what it read");
   CHECK(level_says("1 0 1 fail: w x 1\n2 2 3: w x 1\n3 4 5: r x 1\n", "read-committed",
                    Verdict::kValid, of_commits({1, 2})) == "verified");
 }
