@@ -93,7 +93,7 @@ SearchOutcome search_queue(const SearchTask& task);
 //   append "a", append "b" and append "c" are concurrent; the only read returns "abc".
 //   "b", "ba", "ac", "cab", ... are one state, as no read begins with any of them.
 // So concurrent appends are tried in the orders that reads show, not in all. These states have no
-// text. Asked for by: Porcupine's c50-bad.
+// text. Asked for by: Porcupine's c50-ok, and key-value logs in measured.md.
 std::unique_ptr<ModelStates> read_prefixes_of_texts(const SearchTask& task);
 std::unique_ptr<ModelStates> read_prefixes_of_lists(const SearchTask& task);
 
