@@ -236,7 +236,8 @@ bool WitnessClosure::is_needed(std::span<const OperationId> members, OperationId
     return std::ranges::any_of(changes, [&](const Uses::Name& name) {
       if (theirs.match != Uses::Match::kAnotherValue) return has(theirs.needs, name);
       const bool is_late = keeps_time_ && op(id).invoke_event >= end_of(other);
-      return !is_late && theirs.needs.front().first == name.first && theirs.needs.front() != name;
+      const Uses::Name& avoided = theirs.needs.front();
+      return !is_late && takes_part(id) && avoided.first == name.first && avoided != name;
     });
   });
 }

@@ -4,6 +4,7 @@
 #include <doctest/doctest.h>
 
 #include <algorithm>
+#include <array>
 #include <cstdlib>
 #include <sstream>
 #include <vector>
@@ -197,7 +198,10 @@ TEST_CASE("verdicts, orders and witnesses agree with brute force on random small
   const ModelRow& model = *find_model("cas-register");
   std::uint64_t invalid = 0;
   std::uint64_t refuted = 0;
-  for (std::uint64_t seed = 1; seed <= rounds; ++seed) {
+  // These come first: their witnesses once kept a failed write beside a failed cas.
+  constexpr std::array<std::uint64_t, 4> kRare = {465'710, 3'093'558, 8'456'069, 9'463'451};
+  for (std::uint64_t round = 0; round < kRare.size() + rounds; ++round) {
+    const std::uint64_t seed = round < kRare.size() ? kRare[round] : round - kRare.size() + 1;
     Splitmix random(seed);
     const History history = draw_history(random);
     CheckOptions options;
