@@ -166,18 +166,9 @@ class KnownWrites {
 
   // Looks only at the latest earlier writer of each key in the process; it implies the others.
   void know_by_processes() {
-    const FlatRows<TxnId> by_process(chain_of_.size(), [&](const auto& add) {
-      for (const TxnId txn : members_) add(static_cast<std::size_t>(table_.process(txn)), txn);
+    each_read_after_own_process(facts_, [&](const ExternalRead& read, TxnId writer) {
+      note({writer, facts_.reads.index_of(read)});
     });
-    std::vector<TxnId> latest(table_.key_count(), kNone);
-    for (const TxnId txn : by_process.all()) {
-      for (const ExternalRead& read : facts_.reads[txn]) {
-        const TxnId writer = latest[read.key];
-        if (writer != kNone && table_.process(writer) == table_.process(txn))
-          note({writer, facts_.reads.index_of(read)});
-      }
-      for (const FinalWrite& write : facts_.writes[txn]) latest[write.key] = txn;
-    }
   }
 
   // The same for every process, by vector clocks. One key after the other keeps its writers cached.
@@ -318,6 +309,24 @@ class KnownWrites {
 };
 
 }  // namespace
+
+void each_read_after_own_process(const TransactionFacts& facts,
+                                 const std::function<void(const ExternalRead&, TxnId)>& visit) {
+  const TransactionTable& table = facts.table;
+  const FlatRows<TxnId> by_process(table.history().process_count(), [&](const auto& add) {
+    for (TxnId txn = 0; txn < table.size(); ++txn) {
+      add(static_cast<std::size_t>(table.process(txn)), txn);
+    }
+  });
+  std::vector<TxnId> latest(table.key_count(), kNone);
+  for (const TxnId txn : by_process.all()) {
+    for (const ExternalRead& read : facts.reads[txn]) {
+      const TxnId writer = latest[read.key];
+      if (writer != kNone && table.process(writer) == table.process(txn)) visit(read, writer);
+    }
+    for (const FinalWrite& write : facts.writes[txn]) latest[write.key] = txn;
+  }
+}
 
 void find_missed_appends(const TransactionFacts& facts, std::span<const Subgraph> components,
                          FindingLog& log) {

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <functional>
 #include <span>
 #include <vector>
 
@@ -16,6 +17,11 @@ namespace ordeal::checkers {
 //   by a chain of reads and process order                          else causality-violation
 // Time (n operations, k processes): n^1.5 for the first two, n k for the third (Møldrup and
 // Pavlogiannis 2025, "AWDIT").
+
+// Visits each read of a key that its process wrote in an earlier transaction, with the latest such
+// writer; one process after the other. Requires: the facts have their writes.
+void each_read_after_own_process(const TransactionFacts& facts,
+                                 const std::function<void(const ExternalRead&, TxnId)>& visit);
 
 //   T1: append 1 to x and to y     T2: read x -> [1], read y -> []
 //   T2 observed T1's append to x and missed the one to y: a fractured read.

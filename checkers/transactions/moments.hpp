@@ -21,7 +21,7 @@ enum class Moments : std::uint8_t {
   kParallel,
 };
 
-// Whose writes a reader must not miss. Reads may be stale unless the moments say that.
+// Whose writes a reader must not miss. With kByMoments the moments alone say that.
 enum class Knowledge : std::uint8_t {
   kByMoments,
   kNothing,       // read committed

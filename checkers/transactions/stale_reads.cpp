@@ -4,37 +4,18 @@
 #include <numeric>
 #include <utility>
 
+#include "checkers/transactions/known_writes.hpp"
+
 namespace ordeal::checkers {
-namespace {
-
-std::vector<TxnId> latest_writers_in_process(const TransactionFacts& facts) {
-  const TransactionTable& table = facts.table;
-  const FlatRows<TxnId> by_process(table.history().process_count(), [&](const auto& add) {
-    for (TxnId txn = 0; txn < table.size(); ++txn) {
-      add(static_cast<std::size_t>(table.process(txn)), txn);
-    }
-  });
-  std::vector<TxnId> of_read(facts.reads.all().size(), kNone);
-  std::vector<TxnId> of_key(table.key_count(), kNone);
-  for (const TxnId txn : by_process.all()) {
-    for (const ExternalRead& read : facts.reads[txn]) {
-      const TxnId writer = of_key[read.key];
-      if (writer != kNone && table.process(writer) == table.process(txn)) {
-        of_read[facts.reads.index_of(read)] = writer;
-      }
-    }
-    for (const FinalWrite& write : facts.writes[txn]) of_key[write.key] = txn;
-  }
-  return of_read;
-}
-
-}  // namespace
 
 StaleReads::StaleReads(const TransactionFacts& facts, const OrderRule& rule,
                        const OrderSolver& solver)
     : facts_(facts), solver_(solver), knowledge_(rule.knowledge) {
   if (rule.sessions && knowledge_ == Knowledge::kAllReads) {
-    own_writer_ = latest_writers_in_process(facts);
+    own_writer_.assign(facts.reads.all().size(), kNone);
+    each_read_after_own_process(facts, [&](const ExternalRead& read, TxnId writer) {
+      own_writer_[facts.reads.index_of(read)] = writer;
+    });
   }
   for (TxnId txn = 0; txn < facts.table.size(); ++txn) {
     const auto reads = facts.reads[txn];

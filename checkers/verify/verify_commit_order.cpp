@@ -46,8 +46,7 @@ class CommitOrder {
   struct Look {
     PlainStep read;
     std::vector<OperationId> seen;
-    std::vector<std::vector<OperationId>> older =
-        {};  // what it may have seen instead, oldest first
+    std::vector<std::vector<OperationId>> older;  // what it may have seen instead, oldest first
   };
 
   std::size_t process_count() const { return txns_.history().process_count(); }
