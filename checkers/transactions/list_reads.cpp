@@ -163,7 +163,12 @@ class ListReads {
 
   void note(const ExternalRead& read, Touch& touch) {
     const TxnId source = facts_.source_of(read);
-    if (source == read.txn) return void(log_.add(Anomaly::kFutureRead, {read.txn}, read.key));
+    if (source == read.txn) {
+      // An earlier append in this place is there twice or out of order, which is logged elsewhere.
+      const bool is_future = shows_later_append(table_.micro_operations(read.txn), read.first_at);
+      if (is_future) log_.add(Anomaly::kFutureRead, {read.txn}, read.key);
+      return;
+    }
     if (touch.read != kNone && read.length < fact_of(touch).length) {
       const WriteId lost = facts_.versions[read.key][read.length];
       const TxnId writer = table_.writer(lost);
@@ -200,15 +205,19 @@ class ListReads {
     return rest;
   }
 
+  bool shows_later_append(std::span<const MicroOperation> all, std::uint32_t read) const {
+    return std::ranges::any_of(all.subspan(read), [&](const MicroOperation& later) {
+      return later.kind == MicroKind::kWrite && later.key == all[read].key &&
+             std::ranges::count(elements_of(all[read]), value_of(later.what)) > 0;
+    });
+  }
+
   // Logs a read that contradicts its transaction. True if it still shows what others appended.
   bool examine_contradiction(TxnId txn, std::uint32_t at, const Touch& touch) {
     const auto all = table_.micro_operations(txn);
     const std::uint32_t key = all[at].key;
     const Elements elements = elements_of(all[at]);
-    const bool is_future = std::ranges::any_of(all.subspan(at), [&](const MicroOperation& later) {
-      return later.kind == MicroKind::kWrite && later.key == key &&
-             std::ranges::count(elements, value_of(later.what)) > 0;
-    });
+    const bool is_future = shows_later_append(all, at);
     const bool is_own_missed =
         touch.own != kNone && (elements.empty() || elements.back() != value_of(touch.own));
     if (touch.own == kNone) log_.add(Anomaly::kNonRepeatableRead, {txn}, key);

@@ -219,6 +219,18 @@ TEST_CASE("registers: certificates are verified, and nothing else is accepted") 
   examine_all(true);
 }
 
+TEST_CASE("a list that shows its reader's earlier append in a wrong place is no future read") {
+  for (const char* text : {"1 0 1: append x 2, r x [2 2]\n",
+                           "1 0 1: append x 1, append x 2, append x 3, r x [1 3]\n"}) {
+    CAPTURE(std::string(text));
+    const History history = transactions_of(text);
+    const Report report = check_level(history, {}, Level::kReadCommitted);
+    CHECK(report.verdict == Verdict::kInvalid);
+    CHECK(anomaly_of(report, "TXN012") == nullptr);
+    CHECK(certify(history, {}, report).verification.outcome == Outcome::kVerified);
+  }
+}
+
 // Lists at odds of which one shows the later append of somebody without the earlier; a list that
 // its reader had alone, since another wrote before it committed.
 TEST_CASE("an order of versions or of snapshots has what no read contradicts") {
