@@ -41,9 +41,8 @@ SessionQuestion question_of(SessionModel model) {
 std::optional<SourceOutcome> outcome_in_real_time(const SessionSources& sources,
                                                   CheckOptions options) {
   constexpr std::uint64_t kLongLook = 16;  // steps an operation, if values repeat
-  // These models ignore failed operations. One in doubt could take effect after the next operation
-  // of its process, which no order of these models allows.
-  options.semantics.failed_cas = FailedCas::kNoInformation;
+  // A failed operation that is in doubt could take effect after the next operation of its process,
+  // which no order of these models allows.
   options.semantics.fail = FailMeaning::kNeverHappened;
   auto order = find_linearization(sources.history(), options, *find_model("cas-register"),
                                   sources.are_ambiguous() ? kLongLook : 1);
@@ -106,6 +105,14 @@ Certificate proof_by_witness(const History& history, const Report& report) {
   return proof;
 }
 
+// Whether a failed cas tells that its register had another value.
+bool has_telling_failure(const History& history, const Semantics& semantics) {
+  const ModelRow& model = *find_model("cas-register");
+  return std::ranges::any_of(history.operations(), [&](const Operation& operation) {
+    return operation.is_fail() && model.part(operation, semantics) == Part::kRequired;
+  });
+}
+
 }  // namespace
 
 Report check_sessions(const History& history, const CheckOptions& options, SessionModel model) {
@@ -118,6 +125,7 @@ Report check_sessions(const History& history, const CheckOptions& options, Sessi
   }
   SessionQuestion question = question_of(model);
   question.options = options;
+  question.options.semantics.failed_cas = FailedCas::kNoInformation;  // it has no source
   Report report;
   report.checker = question.checker;
   report.model = "register";
@@ -126,9 +134,14 @@ Report check_sessions(const History& history, const CheckOptions& options, Sessi
     report.verdict = Verdict::kUnknown;
     return report;
   }
-  report.switches = switches_of(options.semantics, history);
+  report.switches = switches_of(question.options.semantics, history);
   count_evidence(history, report);
   SourceOutcome outcome = outcome_of(sources, question);
+  // What is wrong without the failures is wrong with them. Anything else takes a search of states.
+  if (model == SessionModel::kSequential && !outcome.answer.violation &&
+      has_telling_failure(history, options.semantics)) {
+    return check_sequential_objects(history, options);
+  }
   std::optional<Certificate> proof = std::move(outcome.answer.proof);
   if (outcome.exhausted != BudgetKind::kNothing) {
     report.verdict = Verdict::kUnknown;

@@ -52,6 +52,9 @@ bool fits_sessions(const History& history);
 // possible sources. The history then has a model if it has it for some choice of sources, as if no
 // other write had written the value. There can be exponentially many choices, and the verdict is
 // unknown when options.steps_max or options.memory_max runs out.
+//
+// Only kSequential learns from a failed cas that the value differed, if the options say so. The
+// other models ask whose write was read, which a failed cas does not tell.
 Report check_sessions(const History& history, const CheckOptions& options, SessionModel model);
 template <SessionModel model>
 Report check_sessions(const History& history, const CheckOptions& options) {

@@ -5,6 +5,7 @@
 #include <set>
 #include <utility>
 
+#include "checkers/verify/plain_object.hpp"
 #include "checkers/verify/verify.hpp"
 
 namespace ordeal::checkers {
@@ -123,6 +124,11 @@ Verification verify_sessions(const History& history, const Claim& claim,
     if (part.size() > kSessionPartMax)
       return not_tried("the part is too large to try all its orders");
     return PartInCases(steps, *model, part).verify();
+  }
+  const PlainRules rules(history, "cas-register", claim.switches);
+  const auto counts = [&](const Operation& one) { return rules.shows_difference(one); };
+  if (*model == PlainModel::kSequential && std::ranges::any_of(history.operations(), counts)) {
+    return refused("it leaves out a failed cas, which tells that the value differed");
   }
   steps.suppose(certificate.sources);
   if (certificate.is_by_definition) return verified_unless(problem_with_guarantee(steps, *model));

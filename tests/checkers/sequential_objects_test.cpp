@@ -296,6 +296,26 @@ TEST_CASE("sequential consistency: what failed may have happened, or be passed o
   }
 }
 
+TEST_CASE("sequential consistency: a failed cas counts where it tells that the value differed") {
+  const History history = history_of("1 write 4 0 1\n1 cas 4 5 2 3 fail\n");
+  const CheckerRow& sequential = *find_checker("sequential-consistency");
+  CheckOptions options;
+  options.keep_order = true;
+  const Report without = sequential.check(history, options);
+  CHECK(without.verdict == Verdict::kValid);
+
+  options.semantics.failed_cas = FailedCas::kValueDiffered;
+  const Report report = sequential.check(history, options);
+  CHECK(report.verdict == Verdict::kInvalid);
+  CHECK(certify(history, options, report).verification.outcome == Verification::Outcome::kVerified);
+  CHECK(certify(history, options, without).verification.outcome == Verification::Outcome::kRefused);
+
+  // The weaker models learn nothing from it, and their reports say so.
+  const Report causal = find_checker("causal")->check(history, options);
+  CHECK(causal.verdict == Verdict::kValid);
+  CHECK(causal.switches == without.switches);
+}
+
 TEST_CASE("sequential consistency: steps that run out are an honest unknown") {
   CheckOptions options;
   options.steps_max = 3;
