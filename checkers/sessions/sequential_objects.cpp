@@ -1,6 +1,7 @@
 #include "checkers/sessions/sequential_objects.hpp"
 
 #include <algorithm>
+#include <map>
 #include <numeric>
 #include <string>
 #include <utility>
@@ -48,7 +49,7 @@ class SequentialObjects {
 
   static constexpr std::uint64_t kStepsEach = 200;        // for an operation, in real time
   static constexpr std::uint64_t kStepsPerTry = 200'000;  // for a small part
-  static constexpr std::uint64_t kStepsOfLastTries = 16;  // for an operation of a small part
+  static constexpr std::uint64_t kFewSteps = 16;          // for an operation of a small part
   static constexpr std::size_t kSmallMax = 1'000;         // operations of a small part
   static constexpr std::size_t kUnitsMax = 10'000;  // of a history whose small parts are tried
   static constexpr std::size_t kToldMax = 12;       // operations that a sentence lists
@@ -58,30 +59,51 @@ class SequentialObjects {
                                     {std::min(steps_max, options_.steps_max), options_.memory_max});
   }
 
-  // Many violations show in few operations: those without an order in real time, those on one
-  // value, or those of one object, although another object is too hard to search.
+  // Many violations show in few operations: those without an order in real time, those of one
+  // process on one object, those on one value, or those of one object, although another object is
+  // too hard to search.
   bool finds_small_part() {
     const WitnessClosure closure(history_, model_, options_.semantics, all_, ObjectOrder::kProcess);
-    // The tries share one budget. When it is used up, each gets only a few steps an operation.
-    std::uint64_t steps_left = options_.steps_max;
-    const auto fails = [&](std::span<const OperationId> members) {
+    // Each try gets a few steps an operation. Beyond these, the tries that may be long share one
+    // budget.
+    const auto fails_within = [&](std::span<const OperationId> members, std::uint64_t& steps_left) {
       const Ids part = closure.closed(closure.units_of(members));
       if (part.empty() || part.size() > kSmallMax) return false;
-      const std::uint64_t allowed =
-          std::max<std::uint64_t>(steps_left, kStepsOfLastTries * part.size());
+      const std::uint64_t allowed = std::max<std::uint64_t>(steps_left, kFewSteps * part.size());
       const SearchOutcome outcome = search(part, std::min(allowed, kStepsPerTry));
       steps_left -= std::min(steps_left, outcome.steps);
       if (outcome.verdict != Verdict::kInvalid) return false;
       return report_violation(part), true;
     };
+    std::uint64_t shared = options_.steps_max;
+    std::uint64_t none = 0;
+    const auto fails = [&](std::span<const OperationId> ids) { return fails_within(ids, shared); };
+    const auto fails_soon = [&](const Ids& ids) { return fails_within(ids, none); };
+    const auto fails_alone = [&](OperationId id) { return fails({&id, 1}); };
     CheckOptions quick = options_;
     quick.steps_max = std::min(quick.steps_max, kStepsPerTry);
     quick.keep_order = false;
     if (fails(check_linearizable(history_, quick, model_).witness)) return true;
     if (all_.size() > kUnitsMax) return false;
-    const auto fails_alone = [&](OperationId id) { return fails({&id, 1}); };
-    return (model_.tells_uses && std::ranges::any_of(closure.units_of(all_), fails_alone)) ||
-           std::ranges::any_of(history_.by_key(), fails);
+    if (model_.tells_uses && (std::ranges::any_of(by_process_and_key(), fails_soon) ||
+                              std::ranges::any_of(closure.units_of(all_), fails_alone))) {
+      return true;
+    }
+    return std::ranges::any_of(history_.by_key(), fails);
+  }
+
+  // What each process did to each object.
+  std::vector<Ids> by_process_and_key() const {
+    std::map<std::pair<ProcessId, KeyId>, std::size_t> places;
+    std::vector<Ids> groups;
+    for (const OperationId id : all_) {
+      const Operation& operation = history_.operation(id);
+      const auto [place, is_new] =
+          places.try_emplace({operation.process, operation.key}, groups.size());
+      if (is_new) groups.emplace_back();
+      groups[place->second].push_back(id);
+    }
+    return groups;
   }
 
   // Returns the order of all operations, if the verdict is valid.

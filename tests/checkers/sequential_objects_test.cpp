@@ -283,6 +283,22 @@ TEST_CASE("sequential consistency: what few operations show is found among many"
   }
 }
 
+// As in Porcupine's c10-bad and c50-bad.
+TEST_CASE("sequential consistency: a process that misses its own change is found among many") {
+  std::string text;
+  for (int process = 0; process < 30; ++process) {
+    text += std::to_string(process) + " add nil " + std::to_string(process) + " nil ok\n";
+  }
+  // Only real time forbids the first read.
+  const History history = one_by_one(text + "30 read nil nil [] ok\n3 read nil nil [] ok\n");
+  CheckOptions options;
+  options.model = "set";
+  options.steps_max = 10'000;
+  const Report report = check_sequential_objects(history, options);
+  CHECK(report.verdict == Verdict::kInvalid);
+  CHECK(report.witness == std::vector<OperationId>{3, 31});
+}
+
 TEST_CASE("sequential consistency: what failed may have happened, or be passed over") {
   CheckOptions options;
   options.semantics.fail = FailMeaning::kInDoubt;
