@@ -8,7 +8,8 @@
 namespace ordeal::checkers {
 
 // Transactions that show an anomaly by themselves, ascending. `is_minimal`: without any one of them
-// they do not. It is false if there were too many to try.
+// they do not, or only by cases where they showed a cycle. It is false if there were too many to
+// try.
 struct TransactionWitness {
   std::vector<TxnId> transactions;
   bool is_minimal = false;

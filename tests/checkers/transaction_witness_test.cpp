@@ -8,6 +8,7 @@
 
 #include "checkers/registry.hpp"
 #include "checkers/transactions/levels.hpp"
+#include "checkers/verify/certificate.hpp"
 #include "tests/checkers/interleave.hpp"
 #include "tests/checkers/small_transactions.hpp"
 #include "tests/checkers/transaction_text.hpp"
@@ -19,7 +20,17 @@ Report judge(const History& history, const std::string& level) {
   return find_checker(level)->check(history, {});
 }
 
-// The witness is invalid alone for the same reason, and not without any one of its transactions.
+// Whether it takes cases to refute these transactions, as no read shows the order of their appends.
+bool takes_cases(const History& history, const std::string& level, const Report& report) {
+  if (report.model != "list-append") return false;
+  CheckOptions options;
+  options.keep_order = true;
+  const Report alone = find_checker(level)->check(history.select(report.witness), options);
+  return alone.proof != nullptr && !alone.proof->cases.empty();
+}
+
+// The witness is invalid alone for the same reason, and not without any one of its transactions. It
+// keeps a reader that shows an order of appends, even if the other order would be wrong too.
 void check_witness(const History& history, const std::string& level, const Report& report) {
   CAPTURE(level);
   CAPTURE(report.code);
@@ -32,7 +43,9 @@ void check_witness(const History& history, const std::string& level, const Repor
   for (std::size_t i = 0; i < report.witness.size() && report.witness.size() > 1; ++i) {
     Report fewer = report;
     fewer.witness.erase(fewer.witness.begin() + static_cast<std::ptrdiff_t>(i));
-    CHECK_FALSE(is_shown_alone(history, level, fewer, {}));
+    if (!is_shown_alone(history, level, fewer, {})) continue;
+    CHECK(takes_cases(history, level, fewer));
+    CHECK_FALSE(takes_cases(history, level, report));
   }
 }
 
