@@ -26,7 +26,9 @@ struct LatticeRow {
 
 // All models, strongest first: the only table of implications. Those between levels of isolation
 // follow from what each forbids (transactions/levels.cpp); lattice.cpp lists the others. A test
-// checks that a history that a model accepts is accepted by all models that it implies.
+// checks that a history that a model accepts is accepted by all models that it implies. One
+// exception: if what failed may have happened (FailMeaning::kInDoubt), linearizability lets it
+// happen after later operations of its process, and the models of sessions do not.
 std::span<const LatticeRow> lattice();
 
 // The row of that name, or null.

@@ -26,13 +26,11 @@ SessionSources::SessionSources(const History& history, const Semantics& semantic
     const Operation& operation = history.operation(id);
     whole_.push_back({id, kUntoldSource});
     if (operation.function == Function::kRead) continue;
-    const bool is_cas = operation.function == Function::kCas;
-    if (!is_cas && operation.function != Function::kWrite) {
+    if (operation.function != Function::kCas && operation.function != Function::kWrite) {
       refuse(id, "this model is about registers: read, write, cas");
       return;
     }
-    const bool never =
-        operation.is_fail() && (is_cas || semantics.fail == FailMeaning::kNeverHappened);
+    const bool never = operation.is_fail() && semantics.fail == FailMeaning::kNeverHappened;
     (never ? failed_ : written_).push_back({operation.key, operation.input, id});
   }
   for (auto* all : {&written_, &failed_}) std::sort(all->begin(), all->end());

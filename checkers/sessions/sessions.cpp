@@ -174,6 +174,7 @@ std::optional<std::vector<OperationId>> find_linearization(const History& histor
                                                            std::uint64_t steps_each) {
   if (!history.has_real_time()) return std::nullopt;
   options.shrink = false;
+  options.keep_order |= options.semantics.fail == FailMeaning::kInDoubt;  // only the order tells
   options.steps_max = std::min(options.steps_max, steps_each * history.operations().size());
   const Report report = check_linearizable(history, options, model);
   if (report.verdict != Verdict::kValid) return std::nullopt;

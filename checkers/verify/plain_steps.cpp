@@ -66,8 +66,7 @@ bool PlainSteps::are_known() const {
 }
 
 bool PlainSteps::never_happened(OperationId id) const {
-  const bool changes_nothing =
-      kind_ == Kind::kRegisters && operation(id).function != Function::kWrite;
+  const bool changes_nothing = operation(id).function == Function::kRead;
   return operation(id).is_fail() &&
          (switches_.fail == FailMeaning::kNeverHappened || changes_nothing);
 }

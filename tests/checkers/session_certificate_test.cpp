@@ -208,25 +208,27 @@ TEST_CASE(
   certify_all(histories_wanted(1500), &random_repeated);
 }
 
-// To linearizability it may say that the value was another one, or be in doubt: to these models it
-// never happened.
-TEST_CASE("sessions: a cas that failed is in no certificate, whatever it means to others") {
-  const std::pair<const char*, bool> kHistories[] = {
-      {"1 write 1 0 1\n2 cas 3 4 2 3 fail\n1 read 1 4 5\n", true},
-      {"1 write 1 0 1\n2 cas 1 3 2 3 fail\n3 read 3 4 5\n", false}};
-  for (const auto& [text, is_valid] : kHistories) {
-    const History history = history_of(text);
-    for (const FailedCas failed_cas : {FailedCas::kNoInformation, FailedCas::kValueDiffered}) {
-      for (const FailMeaning fail : {FailMeaning::kNeverHappened, FailMeaning::kInDoubt}) {
-        CheckOptions options;
-        options.semantics.failed_cas = failed_cas;
-        options.semantics.fail = fail;
-        for (const std::string& model : kModels) {
-          if (model == "sequential-consistency" && !is_valid) continue;  // judged as one object
-          CAPTURE(model);
-          const Report report = find_checker(model)->check(history, options);
-          CHECK((report.verdict == Verdict::kValid) == is_valid);
-          CHECK(problem_with(history, options, report) == "");
+TEST_CASE("sessions: a cas that failed is in no certificate, unless it was seen") {
+  const History unseen = history_of("1 write 1 0 1\n2 cas 3 4 2 3 fail\n1 read 1 4 5\n");
+  const History seen = history_of("1 write 1 0 1\n2 cas 1 3 2 3 fail\n3 read 3 4 5\n");
+  for (const FailedCas failed_cas : {FailedCas::kNoInformation, FailedCas::kValueDiffered}) {
+    for (const FailMeaning fail : {FailMeaning::kNeverHappened, FailMeaning::kInDoubt}) {
+      CheckOptions options;
+      options.semantics.failed_cas = failed_cas;
+      options.semantics.fail = fail;
+      for (const std::string& model : kModels) {
+        CAPTURE(model);
+        const Report good = find_checker(model)->check(unseen, options);
+        CHECK(good.verdict == Verdict::kValid);
+        CHECK(problem_with(unseen, options, good) == "");
+        const Report report = find_checker(model)->check(seen, options);
+        if (fail == FailMeaning::kNeverHappened) {
+          CHECK(report.verdict == Verdict::kInvalid);
+          CHECK(problem_with(seen, options, report) == "");
+        } else {
+          // It may have happened, so the read is no garbage. Only a search of states tells when.
+          const bool is_searched = model == "sequential-consistency";
+          CHECK(report.verdict == (is_searched ? Verdict::kValid : Verdict::kUnknown));
         }
       }
     }

@@ -61,8 +61,7 @@ TEST_CASE("a value that several wrote, or that was there besides, tells nobody w
                    Verdict::kValid, of_commits({1, 2})) == "verified");
 }
 
-TEST_CASE(
-    "what failed is in no order; where a failure may be wrong a write may be, and only that") {
+TEST_CASE("what failed is in no order; where a failure may be wrong, all but a read may be") {
   const auto say = [&](const std::string& history, std::vector<OperationId> order,
                        FailMeaning fail) {
     Semantics switches;
@@ -75,7 +74,8 @@ TEST_CASE(
   CHECK(say(kWrite, {1}, FailMeaning::kNeverHappened) ==
         "nobody can tell who wrote what operation 1 read");
   const char* const kCas = "1 write 3  0 1\n1 cas 3 4  2 3 fail\n2 read 4  4 5\n";
-  CHECK(say(kCas, {0, 1, 2}, FailMeaning::kInDoubt) == "operation 1 did not happen");
+  CHECK(say(kCas, {0, 1, 2}, FailMeaning::kInDoubt) == "verified");
+  CHECK(say(kCas, {0, 1, 2}, FailMeaning::kNeverHappened) == "operation 1 did not happen");
   const char* const kRead = "1 write 3  0 1\n2 read 3  2 3 fail\n";
   CHECK(say(kRead, {0}, FailMeaning::kInDoubt) == "verified");
   CHECK(say(kRead, {0, 1}, FailMeaning::kInDoubt) == "operation 1 did not happen");
