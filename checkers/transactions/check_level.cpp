@@ -185,8 +185,9 @@ class LevelCheck {
   // Where the sources of one reader bind others, an order of commits does not tell them.
   void prove_order() {
     const TransactionFacts& facts = examination_.facts();
-    const bool hides_sources =
-        judgement_.is_commit_order && facts.is_ambiguous && !binds_each_reader_alone(level_);
+    const bool hides_sources = judgement_.is_commit_order && facts.is_ambiguous &&
+                               !binds_each_reader_alone(level_) &&
+                               level_ != Level::kReadUncommitted;
     if (judgement_.order.empty() || hides_sources) return;
     auto proof = std::make_shared<Certificate>();
     proof->has_snapshots = std::ssize(judgement_.order) > std::ranges::count(facts.happened, true);

@@ -172,8 +172,9 @@ class ListReads {
     if (touch.read != kNone && read.length < fact_of(touch).length) {
       const WriteId lost = facts_.versions[read.key][read.length];
       const TxnId writer = table_.writer(lost);
-      if (writer != kNone)
+      if (writer != kNone && writer != read.txn) {
         log_.add(Anomaly::kNonMonotonicRead, {read.txn, writer}, read.key, lost, lost);
+      }
     }
     if (read.length != kNone)
       touch.read = static_cast<std::uint32_t>(facts_.reads.open_row().size());

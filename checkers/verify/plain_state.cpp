@@ -54,17 +54,26 @@ std::vector<OperationId> as_they_write(const std::vector<OperationId>& order) {
 
 }  // namespace
 
+bool show_the_same(const PlainSteps& steps, const PlainStep& one, const PlainStep& other) {
+  if (steps.are_lists()) {
+    return std::ranges::equal(steps.elements_of_others(one), steps.elements_of_others(other));
+  }
+  return one.value == other.value || (steps.is_initial(one) && steps.is_initial(other));
+}
+
 bool reads_two_ways(const PlainSteps& steps, OperationId id) {
   std::map<Value, PlainStep> known;
   return std::ranges::any_of(steps.reads_of_others(id), [&](const PlainStep& read) {
-    const PlainStep& first = known.emplace(read.key, read).first->second;
-    return steps.are_lists() ? !std::ranges::equal(steps.elements_of_others(first),
-                                                   steps.elements_of_others(read))
-                             : first.value != read.value;
+    return !show_the_same(steps, known.emplace(read.key, read).first->second, read);
   });
 }
 
 bool contradicts_itself(const PlainSteps& steps, OperationId id) {
+  std::map<Value, std::size_t> appended;  // by key: a list has to end with all of them
+  for (const PlainStep& step : steps.steps(id)) {
+    if (step.writes) ++appended[step.key];
+    if (!step.writes && steps.are_lists() && step.own < appended[step.key]) return true;
+  }
   return misses_own(steps, id) || reads_two_ways(steps, id);
 }
 

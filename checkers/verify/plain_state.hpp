@@ -33,6 +33,8 @@ class PlainState {
   std::unordered_map<Value, std::vector<Value>, HashOfValue> held_;  // only looked up
 };
 
+// Whether two reads of one key show the same of what others wrote. Nil is the initial value, too.
+bool show_the_same(const PlainSteps& steps, const PlainStep& one, const PlainStep& other);
 // Whether a transaction reads of one key two values that others wrote.
 bool reads_two_ways(const PlainSteps& steps, OperationId id);
 // Whether it does that, or misses its own write.

@@ -61,7 +61,7 @@ class ShownAnomaly {
 
   // Whether the read ends with a write that its own writer replaced.
   bool is_half(const PlainStep& read) const {
-    const auto list = txns_.elements(read.value);
+    const auto list = txns_.elements_of_others(read);
     const Value last = !txns_.are_lists() ? read.value : list.empty() ? Value() : list.back();
     bool is_written_over = false;
     bool is_theirs = false;
@@ -119,11 +119,8 @@ class ShownAnomaly {
            std::ranges::any_of(txns_.writes(first_), [&](const PlainStep& write) {
              const auto one = replaced(first_, write.key);
              const auto other = replaced(second_, write.key);
-             if (!one || !other) return false;
-             return txns_.are_lists()
-                        ? std::ranges::equal(txns_.elements(one->value),
-                                             txns_.elements(other->value))
-                        : one->value == other->value && txns_.writer(write.key, one->value);
+             return one && other && show_the_same(txns_, *one, *other) &&
+                    (txns_.are_lists() || txns_.writer(write.key, one->value));
            });
   }
 

@@ -175,7 +175,11 @@ Verification verify_commit_order(const PlainSteps& txns, const PlainLevel& level
   if (certificate.orders.size() != 1) return refused("it is not one order");
   const auto& order = certificate.orders.front();
   if (level.moments == Moments::kVersions) {
-    return verified_unless(problem_with_versions(txns, level, order));
+    const Problem problem = problem_with_versions(txns, level, order);
+    if (!problem) return verified_unless(problem);
+    // Where values repeat, only read committed chooses among the sources, and it asks for more.
+    const Verification stronger = CommitOrder(txns, *plain_level("read-committed")).verify(order);
+    return stronger.outcome == Verification::Outcome::kVerified ? stronger : refused(*problem);
   }
   const bool has_parallel_snapshots = level.cycle == PlainLevel::Cycle::kOneMiss;
   return has_parallel_snapshots ? verify_parallel_order(txns, level, order)

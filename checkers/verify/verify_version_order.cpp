@@ -52,7 +52,10 @@ Problem problem_with_appends(const PlainSteps& txns, const std::vector<Operation
     }
     std::vector<Value> shown;
     for (const Value element : list) {
-      if (txns.writers(key, element).size() > 1) return "nobody can tell who appended an element";
+      const auto counts = [&](OperationId id) { return !txns.never_happened(id); };
+      if (std::ranges::count_if(txns.writers(key, element), counts) > 1) {
+        return "nobody can tell who appended an element";
+      }
       const auto writer = txns.writer(key, element);
       if (writer && *writer != kNoOne) shown.push_back(element);
     }

@@ -10,7 +10,7 @@
 namespace ordeal::checkers::testing {
 namespace {
 
-Verdict judged(const HistoryFile& file, const char* level) {
+Verdict verdict_at(const HistoryFile& file, const char* level) {
   CheckOptions options;
   options.semantics = file.semantics;
   return find_checker(level)->check(*file.history, options).verdict;
@@ -47,9 +47,9 @@ TEST_CASE("schedule: the histories of the critique of ANSI SQL are judged as it 
     CAPTURE(schedule.text);
     const HistoryFile file = read_text(schedule.text);
     REQUIRE_MESSAGE(file.history, file.error.text());
-    CHECK((judged(file, "read-committed") == Verdict::kValid) == schedule.is_committed);
-    CHECK((judged(file, "snapshot-isolation") == Verdict::kValid) == schedule.has_snapshots);
-    CHECK(judged(file, "serializable") == Verdict::kInvalid);
+    CHECK((verdict_at(file, "read-committed") == Verdict::kValid) == schedule.is_committed);
+    CHECK((verdict_at(file, "snapshot-isolation") == Verdict::kValid) == schedule.has_snapshots);
+    CHECK(verdict_at(file, "serializable") == Verdict::kInvalid);
   }
 }
 

@@ -203,7 +203,7 @@ void examine_all(bool registers) {
     const History history = SmallTransactions(seed, registers).history();
     for (const LevelRow& row : levels()) examine(history, row.level, luck, counts);
   }
-  MESSAGE((registers ? "registers" : "lists")
+  MESSAGE(std::string(registers ? "registers" : "lists")
           << ": orders " << counts.orders << ", cycles " << counts.cycles << ", cases "
           << counts.cases << ", none " << counts.none);
   CHECK(counts.none == 0);
