@@ -22,7 +22,10 @@ void read_log_part(const History& history, OperationId id, Value part, PlainEntr
     for (const Value of_key : elements_in(history, words[1])) {
       const auto pair = elements_in(history, of_key);
       if (pair.size() != 2) return;
-      for (const Value message : elements_in(history, pair[1])) add(pair[0], message);
+      for (const Value message : elements_in(history, pair[1])) {
+        if (elements_in(history, message).size() != 2) return;
+        add(pair[0], message);
+      }
     }
   } else if (kind == "rebalanced") {
     for (const Value key : words.subspan(1)) entries.rebalanced.emplace(id, key);

@@ -1,6 +1,7 @@
 // Long fork, as Jepsen's workload of that name asks for it. Every key is written once, so a read
 // observed its write or did not.
 
+#include <algorithm>
 #include <map>
 #include <optional>
 #include <set>
@@ -88,12 +89,11 @@ Report check_long_fork(const History& history, const CheckOptions& options) {
     }
     const auto parts = check.items(txn.output);
     if (!txn.is_ok() || parts.empty() || !is_micro_operation(history, parts[0], "r")) continue;
-    std::vector<std::pair<Value, bool>> view;
+    std::map<Value, bool> view;  // of a key that is read twice, the later read counts
     for (const Value part : parts) {
       const auto words = check.items(part);
-      view.emplace_back(words[1], words.size() > 2 && !words[2].is_nil());
+      view[words[1]] = words.size() > 2 && !words[2].is_nil();
     }
-    std::sort(view.begin(), view.end());
     std::vector<Value> keys;
     ForkRead read{id};
     for (const auto& [key, was_seen] : view) {

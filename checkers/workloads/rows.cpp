@@ -71,7 +71,7 @@ class CausalReverseCheck : WorkloadCheck {
     const Operation& write = operation(id);
     Rows& rows = keys_[write.key];
     OperationId& writer = rows.writes.emplace(write.input, id).first->second;
-    if (operation(writer).is_fail()) writer = id;  // a retry
+    if (operation(writer).is_fail() && !write.is_fail()) writer = id;  // a retry
     if (write.is_ok()) rows.acknowledged.push_back(id);
     if (writer == id || write.is_fail()) return;
     refuse(history_.value_text(write.input) +

@@ -188,6 +188,15 @@ TEST_CASE("locks: holders and tokens are those of the definitions") {
   check_all_seen(seen);
 }
 
+TEST_CASE("long fork: who reads a key twice has read the same keys") {
+  const History history = one_by_one(
+      "0 txn nil [[:r_1_nil]_[:r_2_nil]_[:r_2_nil]] [[:r_1_1]_[:r_2_nil]_[:r_2_nil]] ok\n"
+      "1 txn nil [[:r_1_nil]_[:r_2_nil]] [[:r_1_nil]_[:r_2_1]] ok\n");
+  const Report report = find_checker("long-fork")->check(history, {});
+  CHECK(report.verdict == Verdict::kInvalid);
+  CHECK(problem_with_workload(history, {}, report) == "");
+}
+
 TEST_CASE("long fork: neighbours in the chain of reads are enough to find a fork") {
   std::uint64_t forks = 0;
   for (std::uint64_t seed = 0; seed < histories_wanted(10'000); ++seed) {

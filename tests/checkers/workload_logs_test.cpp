@@ -123,6 +123,16 @@ const std::vector<std::string> kWithLargeGood = {
 
 }  // namespace
 
+TEST_CASE("kafka: what is no message in a poll that is in doubt says nothing") {
+  const History history = one_by_one(
+      "0 send nil [[:send_1_7]] [[:send_1_[0_7]]] ok\n"
+      "1 poll nil [[:poll]] [[:poll_{1_[[0_7]]}]] ok\n"
+      "2 poll nil [[:poll]] [[:poll_{1_[[0_0_7]]}]] info\n");
+  const Report report = find_checker("kafka")->check(history, {});
+  CHECK(report.verdict == Verdict::kValid);
+  CHECK(problem_with_workload(history, {}, report) == "");
+}
+
 TEST_CASE("workloads: the canonical history of each anomaly is found by name, with its reasons") {
   for (const Canonical& one : canonical_workloads()) {
     CAPTURE(one.checker);

@@ -174,6 +174,13 @@ TEST_CASE("sequential-inserts: reads are wrong by definition, and no others") {
 }
 
 // jepsen.independent has the key in the value.
+TEST_CASE("causal-reverse: of two failed writes of a value, the first may have been seen") {
+  const History history = one_by_one(
+      "0 write nil 1 nil fail\n1 write nil 2 nil ok\n0 write nil 1 nil fail\n3 read nil nil [1] "
+      "ok\n");
+  CHECK(find_checker("causal-reverse")->check(history, {}).verdict != Verdict::kInvalid);
+}
+
 TEST_CASE("causal-reverse as Jepsen writes it down is known by what it holds") {
   const std::string writes = event(0, ":type :invoke, :f :write, :value [5 1]") +
                              event(1, ":type :invoke, :f :write, :value [6 1]") +
