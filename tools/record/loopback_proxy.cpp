@@ -67,6 +67,8 @@ LoopbackProxy::LoopbackProxy(int from, int to, std::string& error) {
     error = "cannot listen at port " + std::to_string(from) + ": " + std::strerror(errno);
   } else {
     process_ = ::fork();
+    if (process_ < 0)
+      error = std::string("cannot start a process for the link: ") + std::strerror(errno);
   }
   if (process_ == 0) {
     ::prctl(PR_SET_PDEATHSIG, SIGKILL);
@@ -86,7 +88,15 @@ LoopbackProxy::~LoopbackProxy() {
   ::waitpid(process_, nullptr, 0);
 }
 
-void LoopbackProxy::cut() { ::kill(process_, SIGSTOP); }
+// Its threads go on until one of them has taken the signal, which takes long on a busy machine.
+void LoopbackProxy::cut() {
+  ::kill(process_, SIGSTOP);
+  siginfo_t stop{};
+  while (::waitid(P_PID, static_cast<id_t>(process_), &stop, WSTOPPED | WEXITED | WNOWAIT) != 0 &&
+         errno == EINTR) {
+  }
+}
+
 void LoopbackProxy::mend() { ::kill(process_, SIGCONT); }
 
 }  // namespace ordeal::tools

@@ -17,8 +17,8 @@ class LoopbackProxy {
   LoopbackProxy& operator=(const LoopbackProxy&) = delete;
   ~LoopbackProxy();
 
-  /// Nothing comes through, and nobody is told: what is sent waits on its way, as packets do that
-  /// are sent again and again.
+  /// Once this returns nothing comes through, and nobody is told: what is sent waits on its way, as
+  /// packets do that are sent again and again.
   void cut();
   void mend();
 
