@@ -190,7 +190,7 @@ Report check_sequential_objects(const History& history, const CheckOptions& opti
       model != nullptr ? refusal_of(*model, history) : "no model has all functions of this history";
   if (!report.refusal.empty()) return report.verdict = Verdict::kUnknown, report;
   report.switches = switches_of(options.semantics, history);
-  count_evidence(history, report);
+  count_evidence(history, report, options.semantics.failed_cas == FailedCas::kValueDiffered);
   SequentialObjects(history, options, *model, report).judge();
   return report;
 }

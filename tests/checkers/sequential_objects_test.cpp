@@ -323,6 +323,7 @@ TEST_CASE("sequential consistency: a failed cas counts where it tells that the v
   options.semantics.failed_cas = FailedCas::kValueDiffered;
   const Report report = sequential.check(history, options);
   CHECK(report.verdict == Verdict::kInvalid);
+  CHECK(report.warnings.empty());  // the history does say something about cas
   CHECK(certify(history, options, report).verification.outcome == Verification::Outcome::kVerified);
   CHECK(certify(history, options, without).verification.outcome == Verification::Outcome::kRefused);
 
