@@ -186,8 +186,7 @@ class LevelCheck {
   void prove_order() {
     const TransactionFacts& facts = examination_.facts();
     const bool hides_sources = judgement_.is_commit_order && facts.is_ambiguous &&
-                               !binds_each_reader_alone(level_) &&
-                               level_ != Level::kReadUncommitted;
+                               !binds_each_reader_alone(judgement_.order_found.value_or(level_));
     if (judgement_.order.empty() || hides_sources) return;
     auto proof = std::make_shared<Certificate>();
     proof->has_snapshots = std::ssize(judgement_.order) > std::ranges::count(facts.happened, true);

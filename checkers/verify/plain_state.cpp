@@ -42,6 +42,16 @@ bool misses_own(const PlainSteps& steps, OperationId id) {
   return std::ranges::any_of(steps.reads(id), &PlainStep::misses_own);
 }
 
+// Whether a list that a transaction read does not end with all that it had appended there.
+bool lacks_own_append(const PlainSteps& steps, OperationId id) {
+  std::map<Value, std::size_t> appended;  // by key
+  for (const PlainStep& step : steps.steps(id)) {
+    if (step.writes) ++appended[step.key];
+    if (!step.writes && step.own < appended[step.key]) return true;
+  }
+  return false;
+}
+
 // Each transaction once, by its last turn: where it has two moments, it writes at the second.
 std::vector<OperationId> as_they_write(const std::vector<OperationId>& order) {
   std::vector<OperationId> latest_first;
@@ -69,12 +79,8 @@ bool reads_two_ways(const PlainSteps& steps, OperationId id) {
 }
 
 bool contradicts_itself(const PlainSteps& steps, OperationId id) {
-  std::map<Value, std::size_t> appended;  // by key: a list has to end with all of them
-  for (const PlainStep& step : steps.steps(id)) {
-    if (step.writes) ++appended[step.key];
-    if (!step.writes && steps.are_lists() && step.own < appended[step.key]) return true;
-  }
-  return misses_own(steps, id) || reads_two_ways(steps, id);
+  return misses_own(steps, id) || reads_two_ways(steps, id) ||
+         (steps.are_lists() && lacks_own_append(steps, id));
 }
 
 Problem problem_with_contradictions(const PlainSteps& steps, const std::vector<OperationId>& order,
