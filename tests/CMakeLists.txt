@@ -14,6 +14,12 @@ function(ordeal_test name label)
     ENVIRONMENT_MODIFICATION "PATH=path_list_prepend:${PROJECT_BINARY_DIR}/bin;GITHUB_ACTIONS=unset:")
 endfunction()
 
+# ordeal_optional_test(SUITE NAME LABEL COMMAND...): a test of an optional suite (dependencies.txt),
+# which `./dev test` skips and `./dev test all` runs.
+function(ordeal_optional_test suite name label)
+  ordeal_test(${name} ${label} ${PROJECT_SOURCE_DIR}/tests/optional_suite ${suite} ${ARGN})
+endfunction()
+
 # ordeal_doctests(FOLDER LIBRARY): tests/FOLDER/**/*.cpp, linked with the library it is about.
 function(ordeal_doctests folder library)
   file(GLOB_RECURSE sources RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} CONFIGURE_DEPENDS ${folder}/*.cpp)
@@ -67,7 +73,7 @@ if(NOT ORDEAL_SANITIZE)  # pages and sources are the same, and exercises are abo
   ordeal_test(tidy house ${PROJECT_SOURCE_DIR}/tools/tidy)
   ordeal_test(tidy/snapshots house ${CMAKE_CURRENT_SOURCE_DIR}/tidy/snapshots.sh)
   ordeal_test(catalogue house ${PROJECT_SOURCE_DIR}/tools/catalogue --check)
-  ordeal_test(browser unit ${CMAKE_CURRENT_SOURCE_DIR}/browser/run)
+  ordeal_optional_test(browser browser unit ${CMAKE_CURRENT_SOURCE_DIR}/browser/run)
   file(GLOB exercises RELATIVE ${PROJECT_SOURCE_DIR}/docs/exercises CONFIGURE_DEPENDS
     ${PROJECT_SOURCE_DIR}/docs/exercises/*)
   foreach(exercise IN LISTS exercises)
@@ -99,20 +105,21 @@ endif()
 # Real databases, where they are installed. They take their time, and are no slower with sanitizers.
 if(NOT ORDEAL_SANITIZE)
   set(real_server ${CMAKE_CURRENT_SOURCE_DIR}/tools/real_server.sh)
-  ordeal_test(ordeals/postgres_standby unit ${real_server} postgres_standby)
-  ordeal_test(ordeals/mariadb_galera nightly ${real_server} mariadb_galera)
+  ordeal_optional_test(servers ordeals/postgres_standby unit ${real_server} postgres_standby)
+  ordeal_optional_test(servers ordeals/mariadb_galera nightly ${real_server} mariadb_galera)
   foreach(system redis_sentinel etcd)
-    ordeal_test(ordeals/${system} unit ${real_server} ${system} --hold 500ms)
+    ordeal_optional_test(servers ordeals/${system} unit ${real_server} ${system} --hold 500ms)
   endforeach()
   foreach(system zookeeper rabbitmq_quorum)
-    ordeal_test(ordeals/${system} nightly ${real_server} ${system} --hold 500ms)
+    ordeal_optional_test(servers ordeals/${system} nightly ${real_server} ${system} --hold 500ms)
   endforeach()
   foreach(store postgres mariadb redis)
-    ordeal_test(drivers/${store} unit ${CMAKE_CURRENT_SOURCE_DIR}/tools/store_driver.sh ${store})
+    ordeal_optional_test(servers drivers/${store} unit ${CMAKE_CURRENT_SOURCE_DIR}/tools/store_driver.sh ${store})
   endforeach()
 endif()
 
-ordeal_test(tools/slurm unit ${CMAKE_CURRENT_SOURCE_DIR}/tools/slurm.sh)
+ordeal_optional_test(slurm tools/slurm unit ${CMAKE_CURRENT_SOURCE_DIR}/tools/slurm.sh)
+ordeal_test(test_setup unit ${CMAKE_CURRENT_SOURCE_DIR}/test_setup.sh)
 ordeal_test(installed_program unit
   ${CMAKE_CURRENT_SOURCE_DIR}/installed_program.sh ${PROJECT_BINARY_DIR})
 

@@ -1,11 +1,12 @@
 #!/usr/bin/env bash
-# fresh_machine.sh [--working-tree] [SUITE [COMMAND...]]: does each command of the README work by itself
-# on a machine that holds what debootstrap puts there and nothing else?
+# fresh_machine.sh [--working-tree] [SUITE [COMMAND...]]: checks that each command of the README works by
+# itself on a minimal installation of Debian or Ubuntu.
 #
-# SUITE is a release of Debian or Ubuntu: bookworm (the default), trixie, noble. Each command gets its
-# own new chroot with a clean clone of the last commit (--working-tree: of the files as they are) in
-# /root/ordeal. Needs root and debootstrap. The chroots use this machine's settings of apt, name
-# resolution and proxies, because theirs would not know the way out.
+# SUITE is a release: bookworm (the default), trixie, noble. Each command gets a new root file system with
+# a clean clone of the last commit (--working-tree: the files as they are) in /root/ordeal. It runs in its
+# own mount and process namespaces, with /proc, /sys and /dev mounted as on a real machine, so no mount or
+# process outlives it. The host's settings for apt, name resolution and proxies are copied.
+# Requires root and debootstrap.
 set -euo pipefail
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd -P)
 
@@ -35,7 +36,7 @@ case $suite in
     head -n 1) || true ;;
 esac
 echo "== debootstrap $suite"
-debootstrap --components="$components" "$suite" "$work/base" ${mirror:+"$mirror"} \
+debootstrap --variant=minbase --components="$components" "$suite" "$work/base" ${mirror:+"$mirror"} \
   >"$work/debootstrap.log" 2>&1 || { tail -n 20 "$work/debootstrap.log"; exit 1; }
 cp -r /etc/apt/apt.conf.d/. "$work/base/etc/apt/apt.conf.d/"
 cp -L /etc/resolv.conf /etc/hosts "$work/base/etc/"
@@ -48,13 +49,32 @@ else
   git clone --quiet --no-hardlinks "$root" "$work/base/root/ordeal"
 fi
 
+# boot ROOT COMMAND...: runs in new namespaces. It uses pivot_root, because the kernel refuses user
+# namespaces, and thereby the grader's sandbox, to a process in a chroot.
+boot() {
+  set -e
+  mount --bind "$1" "$1"
+  cd "$1"
+  mount -t proc proc proc
+  mount --rbind /sys sys
+  mount --rbind /dev dev
+  mount -t tmpfs tmpfs dev/shm
+  pivot_root . mnt
+  hash -r
+  umount --lazy /mnt
+  "${@:2}"  # not exec: process 1 has to reap orphans
+  exit
+}
+export -f boot
+
 mapfile -t proxies < <(env | grep -iE '^(https?|no|all|ftp)_proxy=' || true)
 passed=0 failed=0
 for command in "${commands[@]}"; do
   cp -a "$work/base" "$work/machine"
   echo "== $command"
   start=$SECONDS
-  if chroot "$work/machine" env -i PATH=/usr/sbin:/usr/bin:/sbin:/bin HOME=/root TERM=dumb \
+  if unshare --mount --pid --fork --kill-child bash -c 'boot "$@"' boot "$work/machine" \
+    env -i PATH=/usr/sbin:/usr/bin:/sbin:/bin HOME=/root TERM=dumb \
     "${proxies[@]}" bash -c "cd /root/ordeal && $command" </dev/null; then
     passed=$((passed + 1))
   else

@@ -17,8 +17,8 @@ inline std::filesystem::path shared_data(const std::string& folder) {
 // Whether it is there; if not says so, and ctest counts the test as skipped.
 inline bool has_shared_data(const std::string& folder) {
   if (std::filesystem::is_directory(shared_data(folder))) return true;
-  std::cout << "SKIPPED: no folder " << shared_data(folder).string()
-            << " (ORDEAL_SHARED_DATA names where else to look)" << std::endl;
+  std::cout << "SKIPPED: the third-party histories are not in " << shared_data("").string()
+            << "; run these tests with: ORDEAL_SHARED_DATA=FOLDER ./dev test" << std::endl;
   return false;
 }
 

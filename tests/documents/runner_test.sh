@@ -31,3 +31,17 @@ printf 'Only prose.\n' >prose.md
 if "$here/run_document" prose.md >/dev/null; then fail "a document without commands passed"; fi
 printf '```\n$ true\n' >unclosed.md
 if "$here/run_document" unclosed.md >/dev/null; then fail "an unclosed block passed"; fi
+
+# A command that waits for a missing program in the background.
+printf '```\n$ (no-such-server &); until [ -e ready ]; do sleep 0.1; done\n```\n' >missing.md
+if DOCUMENT_TIMEOUT=60 "$here/run_document" missing.md >report 2>&1; then fail "a missing program passed"; fi
+grep -q 'the program no-such-server is not on PATH' report || fail "the missing program is not named"
+
+printf '```\n$ setsid sleep 1000 & echo $! >%s/pid; wait\n```\n' "$work" >hangs.md
+if DOCUMENT_TIMEOUT=5 "$here/run_document" hangs.md >report 2>&1; then fail "a hanging command passed"; fi
+grep -q 'timed out after 5 s' report || fail "the timeout is not reported"
+for ((tries = 0; tries < 100; ++tries)); do
+  grep -qsa sleep "/proc/$(<pid)/cmdline" || exit 0
+  sleep 0.1
+done
+fail "a background process outlived its document"

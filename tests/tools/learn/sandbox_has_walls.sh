@@ -2,7 +2,6 @@
 # What a submission sees from inside of the sandbox, where there is one: nothing of the home folder, of
 # other submissions, of solutions, of the network, of other processes; and its processes are counted.
 set -euo pipefail
-command -v python3 >/dev/null || { echo 'SKIPPED: there is no python3'; exit 0; }
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 mkdir "$work/ada" "$work/bob"

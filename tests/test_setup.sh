@@ -1,0 +1,44 @@
+#!/usr/bin/env bash
+# Tests the scripts through which `./dev test` runs the other tests.
+set -euo pipefail
+here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd -P)
+work=$(mktemp -d)
+trap 'rm -rf "$work"' EXIT
+cd "$work"
+
+fail() {
+  echo "$*"
+  exit 1
+}
+
+if command -v dpkg-query >/dev/null; then
+  "$here/restricted_path" bare
+  "$here/restricted_path" declared g++ git
+  for program in bash sed awk; do
+    [[ -x bare/$program ]] || fail "$program of a required package is not on the restricted PATH"
+  done
+  for program in git c++ ld; do  # a package's own program, an alternative, a dependency's program
+    [[ ! -e bare/$program ]] || fail "$program is on the restricted PATH without being declared"
+    [[ -x declared/$program ]] || fail "$program is not on the restricted PATH of g++ and git"
+  done
+fi
+
+cat >CTestTestfile.cmake <<END
+add_test(passes true)
+add_test(fails false)
+add_test(cannot_start no-such-program)
+add_test(first "$here/optional_suite" servers false)
+add_test(second "$here/optional_suite" servers false)
+set_tests_properties(first second PROPERTIES SKIP_REGULAR_EXPRESSION "SKIPPED: ")
+END
+summary() {
+  ORDEAL_SKIP_OPTIONAL=$1 ctest --output-junit tests.xml >/dev/null 2>&1 || true
+  "$here/summarize" tests.xml
+}
+[[ $(summary '') == '1 passed, 4 failed' ]] || fail "optional tests did not run: $(summary '')"
+summary yes >actual
+diff -u - actual <<END
+Skipped: first second
+  the suite "servers" is optional; install and run it with: ./dev test all
+1 passed, 2 failed, 2 skipped
+END
