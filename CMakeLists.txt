@@ -101,9 +101,12 @@ ordeal_library(sim Boost::context)
 ordeal_library(checkers)
 ordeal_library(protocols ordeal::sim)
 ordeal_library(tools ordeal::protocols ordeal::checkers ${yaml_cpp} SQLite::SQLite3 CLI11::CLI11
-  spdlog::spdlog nlohmann_json::nlohmann_json)
+  nlohmann_json::nlohmann_json)
 
 if(TARGET ordeal_tools)
+  # spdlog and fmt are compiled in: their shared libraries have another name in each release.
+  target_link_libraries(ordeal_tools PRIVATE $<BUILD_INTERFACE:spdlog::spdlog_header_only>)
+  set_source_files_properties(tools/support/log.cpp PROPERTIES COMPILE_DEFINITIONS FMT_HEADER_ONLY)
   target_compile_definitions(ordeal_tools PRIVATE ORDEAL_VERSION="${PROJECT_VERSION}")
   # What browsers read is written in files of its own, and is part of the program.
   set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS

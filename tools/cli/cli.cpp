@@ -13,6 +13,7 @@
 #include "tools/report/version.hpp"
 #include "tools/scenario/suggest.hpp"
 #include "tools/search/run_watch.hpp"
+#include "tools/support/log.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -116,6 +117,12 @@ ExitCode dispatch(const std::vector<std::string>& arguments,
     return around.out << atlas_page(), ExitCode::ok;
   }
   if (verb == "--version" && alone) return cmd_version({}, rooms, around);
+  if ((verb == "-v" || verb == "-vv" || verb == "--verbose") && !alone &&
+      find_command(arguments[1]) != nullptr) {  // `sim -v run` means `sim run -v`
+    std::vector<std::string> swapped = arguments;
+    std::swap(swapped[0], swapped[1]);
+    return dispatch(swapped, rooms, around);
+  }
   const CommandRow* command = find_command(verb);
   if (command == nullptr) return unknown_verb(verb, around);
   return command->run({arguments.begin() + 1, arguments.end()}, rooms, around);
@@ -126,6 +133,7 @@ ExitCode dispatch(const std::vector<std::string>& arguments,
 int run_cli(const std::vector<std::string>& arguments, const std::vector<protocols::Room>& rooms,
             Surroundings& around) {
   terminal() = around.terminal;
+  set_log_level(LogLevel::kOff);
   std::vector<protocols::Room> all_rooms = rooms;
   all_rooms.push_back(exec_room());
   try {

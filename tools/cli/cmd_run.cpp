@@ -8,6 +8,7 @@
 #include "tools/cli/usage.hpp"
 #include "tools/exec/room.hpp"
 #include "tools/search/run_watch.hpp"
+#include "tools/support/log.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -107,7 +108,7 @@ ExitCode run_scenarios(const RunFlags& flags, const Words& arguments,
       session.skip(ready, is_search || flags.time ? 1 : seeds.range.last - seeds.range.first + 1);
       continue;
     }
-    if (flags.verbose) tell_settings(flags, ready, seeds, around);
+    if (is_logged(LogLevel::kInfo)) tell_settings(flags, ready, seeds, around);
     const LiveLine live(around, flags.progress, is_one ? &ready.scenario : nullptr);
     if (flags.shard) {
       run_share(session, ready);

@@ -90,6 +90,9 @@ CommandLine::CommandLine(std::string verb, std::string usage, std::string about,
       examples_(std::move(examples)) {
   add({"-h", "", "the usage in short"}, short_help_);
   add({"--help", "", "this page"}, help_);
+  Flag& verbose = flags_.emplace_back();
+  verbose.row = {"-v,--verbose", "", "log the work of sim to stderr; -vv: in more detail"};
+  verbose.count = &verbosity_;
 }
 
 void CommandLine::add(FlagRow row, bool& value) {
@@ -168,6 +171,8 @@ std::optional<UsageError> CommandLine::parse(const std::vector<std::string>& arg
   for (Flag& flag : flags_) {
     if (flag.on != nullptr) {
       app.add_flag(flag.row.names, *flag.on);
+    } else if (flag.count != nullptr) {
+      app.add_flag(flag.row.names, *flag.count);
     } else {
       app.add_option(flag.row.names, flag.many != nullptr ? *flag.many : flag.given)
           ->allow_extra_args(false);

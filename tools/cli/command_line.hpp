@@ -43,6 +43,8 @@ class CommandLine {
 
   bool wants_short_help() const { return short_help_; }
   bool wants_help() const { return help_; }
+  /// Returns how often `-v` was given.
+  int verbosity() const { return verbosity_; }
   std::string short_help() const;
   std::string help() const;
   std::string usage() const;
@@ -51,6 +53,7 @@ class CommandLine {
   struct Flag {
     FlagRow row;
     bool* on = nullptr;
+    int* count = nullptr;
     std::optional<std::string>* one = nullptr;
     std::vector<std::string>* many = nullptr;
     std::vector<std::string> given;  // of `one`: checked to be at most one
@@ -71,6 +74,7 @@ class CommandLine {
   std::size_t positionals_most_ = 0;
   bool short_help_ = false;
   bool help_ = false;
+  int verbosity_ = 0;
 };
 
 /// error[CLI003] if a token begins with a dash of Unicode that looks like '-'. Tokens after "--"

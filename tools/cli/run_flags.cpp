@@ -278,7 +278,6 @@ CommandLine run_command_line(RunWords& words) {
   line.add({"--progress", "HOW", "auto, bar, plain, json or none; on stderr"}, words.progress);
   line.add({"--color", "WHEN", "auto, always or never"}, words.color);
   line.add({"-q,--quiet", "", "verdicts only"}, words.quiet);
-  line.add({"-v,--verbose", "", "also where each setting came from, on stderr"}, words.verbose);
   return line;
 }
 
@@ -293,7 +292,6 @@ std::variant<RunFlags, UsageError> read_run_flags(const RunWords& words,
   flags.junit = words.junit;
   flags.picture = words.picture;
   flags.quiet = words.quiet;
-  flags.verbose = words.verbose;
   if (words.runs_dir) {
     flags.runs_dir = *words.runs_dir;
     flags.runs_dir_source = "--runs-dir";

@@ -54,7 +54,6 @@ struct RunFlags {
   int jobs = 1;  ///< as many as there are processors, unless somebody says otherwise
   std::string jobs_source = "default";
   bool quiet = false;
-  bool verbose = false;
   std::string color = "auto";
   ProgressMode progress = ProgressMode::automatic;
   std::optional<std::uint64_t> budget;  ///< steps of a checker's search, per key
@@ -87,7 +86,6 @@ struct RunWords {
   bool border = false;
   bool json = false;
   bool quiet = false;
-  bool verbose = false;
 };
 CommandLine run_command_line(RunWords& words);
 

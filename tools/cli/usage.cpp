@@ -3,6 +3,9 @@
 #include <algorithm>
 #include <string_view>
 
+#include "tools/report/version.hpp"
+#include "tools/support/log.hpp"
+
 namespace ordeal::tools {
 
 ExitCode tell_usage_error(const UsageError& error, const std::string& usage, const Style& style,
@@ -22,6 +25,10 @@ bool read_arguments(CommandLine& line, const std::vector<std::string>& arguments
     return false;
   }
   exit = ExitCode::ok;
+  if (line.verbosity() > 0) {
+    set_log_level(line.verbosity() == 1 ? LogLevel::kInfo : LogLevel::kDebug);
+    log_info("sim ", sim_version(), ", ", compiler_text(), ", ", build_text());
+  }
   if (line.wants_help()) {
     around.out << for_terminal(style_for(around, "never", false), line.help());
     return false;

@@ -4,12 +4,16 @@
 
 #include <dlfcn.h>
 
+#include "tools/support/log.hpp"
+
 namespace ordeal::tools {
 
 class SharedLibrary {
  public:
   /// `name`: "libpq.so.5". It stays loaded.
-  explicit SharedLibrary(const char* name) : handle_(::dlopen(name, RTLD_NOW | RTLD_LOCAL)) {}
+  explicit SharedLibrary(const char* name) : handle_(::dlopen(name, RTLD_NOW | RTLD_LOCAL)) {
+    log_info("loading the client library ", name, ": ", is_there() ? "ok" : ::dlerror());
+  }
 
   bool is_there() const { return handle_ != nullptr; }
 

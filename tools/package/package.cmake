@@ -54,6 +54,6 @@ set(CPACK_DEBIAN_FILE_NAME DEB-DEFAULT)
 set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
 set(CPACK_DEBIAN_PACKAGE_SECTION devel)
 set(CPACK_DEBIAN_PACKAGE_RECOMMENDS "libpq5, libmariadb3")  # for `sim record`
-set(CPACK_DEBIAN_PACKAGE_SUGGESTS "bubblewrap, g++, cmake, libboost-context-dev, libyaml-cpp-dev, libsqlite3-dev, libcli11-dev, libspdlog-dev, nlohmann-json3-dev")
+set(CPACK_DEBIAN_PACKAGE_SUGGESTS "bubblewrap, g++, cmake, libboost-context-dev, libyaml-cpp-dev, libsqlite3-dev, libcli11-dev, nlohmann-json3-dev")
 set(CPACK_PACKAGE_DIRECTORY ${PROJECT_BINARY_DIR})
 include(CPack)

@@ -16,6 +16,7 @@
 #include "tools/scenario/print.hpp"
 #include "tools/scenario/reading.hpp"
 #include "tools/scenario/values.hpp"
+#include "tools/support/log.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -157,6 +158,7 @@ LoadedScenario load_scenario(const std::string& name, const std::vector<protocol
     }
     return unreadable;
   }
+  log_info("reading the scenario ", path);
   std::ostringstream text;
   text << file.rdbuf();
   if (file.bad()) {

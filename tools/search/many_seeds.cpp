@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "tools/search/worker.hpp"
+#include "tools/support/log.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -89,6 +90,7 @@ class Crew {
     if (!worker.has_ended()) return;
     std::vector<std::uint64_t> lost = worker.under_way();
     const std::string cause = worker.cause_of_death();
+    log_info("replacing a worker that ", cause);
     if (!worker.explained_itself() && !lost.empty()) {
       keep(seeds_.died(lost.front(), cause));
       lost.erase(lost.begin());

@@ -12,6 +12,7 @@
 #include <system_error>
 
 #include "tools/search/run_watch.hpp"
+#include "tools/support/log.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -97,6 +98,7 @@ void Worker::start(const ManySeeds& seeds, const std::vector<int>& foreign) {
       ::_exit(70);
     }
   }
+  log_info("started worker ", process_);
   ::close(down[0]);
   ::close(up[1]);
   ::close(errors[1]);
@@ -118,6 +120,7 @@ void Worker::dismiss() {
   if (worker_errors_ >= 0) ::close(worker_errors_);
   to_worker_ = from_worker_ = worker_errors_ = -1;
   if (process_ <= 0) return;
+  log_debug("stopping worker ", process_);
   ::kill(process_, SIGKILL);
   while (::waitpid(process_, nullptr, 0) < 0 && errno == EINTR) continue;
   process_ = -1;
@@ -171,6 +174,8 @@ std::optional<RunRecord> Worker::receive() {
   if (received_.size() < kFrameHead + size) return std::nullopt;
   explained_ = received_[0] == kSuddenEnd;
   const RunRecord record = record_from_json(Json::parse(received_.substr(kFrameHead, size)));
+  log_debug("worker ", process_, " finished ", record.scenario, ", seed ", record.seed, ": ",
+            run_verdict_text(record.verdict));
   received_.erase(0, kFrameHead + size);
   under_way_.erase(under_way_.begin());
   return record;

@@ -6,6 +6,7 @@
 
 #include "sim/trace/trace.hpp"
 #include "tools/report/version.hpp"
+#include "tools/support/log.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -44,6 +45,7 @@ struct Campaign::Database {
 };
 
 Campaign::Campaign(const std::filesystem::path& file) : database_(std::make_unique<Database>()) {
+  log_info("opening the campaign database ", file.string());
   std::error_code ignored;  // opening says it better
   std::filesystem::create_directories(file.parent_path(), ignored);
   if (sqlite3_open(file.c_str(), &database_->handle) != SQLITE_OK) {
@@ -105,6 +107,7 @@ void Campaign::commit() {
   if (!rows_.empty() && execute("BEGIN IMMEDIATE")) {
     for (const Row& row : rows_) insert(row);
     execute("COMMIT");
+    log_debug("committed ", rows_.size(), " runs to the campaign database");
   }
   rows_.clear();
 }

@@ -9,6 +9,8 @@
 #include <fstream>
 #include <system_error>
 
+#include "tools/support/log.hpp"
+
 namespace ordeal::tools {
 namespace {
 
@@ -23,6 +25,7 @@ std::string draft_suffix() {
 }  // namespace
 
 FolderDraft::FolderDraft(fs::path place) : place_(std::move(place)) {
+  log_info("writing the folder ", place_.string());
   draft_ = place_.parent_path() / ("." + place_.filename().string() + draft_suffix());
   std::error_code error;
   fs::create_directories(draft_, error);
@@ -39,6 +42,7 @@ void FolderDraft::fail(const std::string& what) {
 }
 
 void FolderDraft::write(const std::string& name, const std::string& contents) {
+  log_debug("writing ", (place_ / name).string(), ", ", contents.size(), " bytes");
   std::ofstream out(file(name), std::ios::binary);
   out << contents;
   out.close();

@@ -8,6 +8,8 @@
 #include <sstream>
 #include <system_error>
 
+#include "tools/support/log.hpp"
+
 namespace ordeal::tools {
 namespace {
 
@@ -35,6 +37,7 @@ std::string write_whole_file(const fs::path& place, const std::string& contents)
 
 std::string write_whole_file(const fs::path& place, const Write& write) {
   const std::string lead = "cannot write " + place.string() + ": ";
+  log_info("writing ", place.string());
   std::error_code error;
   fs::path target = fs::canonical(place, error);
   if (error) target = place;

@@ -9,7 +9,7 @@ jobs:
       - uses: actions/checkout@v4
       # The package ordeal is yours to provide: `./dev package` in Ordeal's tree makes it.
       - run: sudo apt-get install -y ./ordeal_*.deb g++ cmake libboost-context-dev libyaml-cpp-dev
-          libsqlite3-dev libcli11-dev libspdlog-dev nlohmann-json3-dev
+          libsqlite3-dev libcli11-dev nlohmann-json3-dev
       - run: cmake -B build && cmake --build build
       - run: ./build/keeper run scenarios --junit sim.xml ${{ github.event_name == 'schedule' && '--for 10m' || '' }}
       - uses: actions/upload-artifact@v4
