@@ -3,6 +3,14 @@
 
 #include <doctest/doctest.h>
 
+#include <netinet/in.h>
+#include <sys/socket.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include <csignal>
+#include <thread>
+
 #include "tools/drivers/driver.hpp"
 #include "tools/drivers/store_address.hpp"
 #include "tools/record/server_fault.hpp"
@@ -41,4 +49,32 @@ TEST_CASE("a ready-made fault is no command") {
     const tools::ServerFault fault(word, error);
     CHECK_MESSAGE(error.find("takes ports such as") != std::string::npos, word);
   }
+}
+
+TEST_CASE("pause returns only when the server has stopped") {
+  const int listener = ::socket(AF_INET, SOCK_STREAM, 0);
+  sockaddr_in address{};
+  address.sin_family = AF_INET;
+  address.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
+  socklen_t size = sizeof address;
+  REQUIRE(::bind(listener, reinterpret_cast<sockaddr*>(&address), size) == 0);
+  REQUIRE(::listen(listener, 1) == 0);
+  REQUIRE(::getsockname(listener, reinterpret_cast<sockaddr*>(&address), &size) == 0);
+  const pid_t server = ::fork();
+  REQUIRE(server >= 0);
+  if (server == 0) {
+    ::alarm(120);
+    while (true) std::this_thread::yield();
+  }
+  ::close(listener);
+  std::string error;
+  tools::LocalServer found(ntohs(address.sin_port), error);
+  CHECK(error == "");
+  for (int round = 0; round < 20 && error.empty(); ++round) {
+    found.pause();
+    CHECK(tools::all_threads_are(server, "T"));
+    found.wake();
+  }
+  ::kill(server, SIGKILL);
+  ::waitpid(server, nullptr, 0);
 }

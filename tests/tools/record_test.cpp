@@ -21,7 +21,8 @@ using protocols::Operation;
 
 std::string asked(const Operation& operation) {
   checkers::HistoryBuilder history;
-  return tools::request_line(history, tools::recorded_invocation(history, operation), "_7");
+  return tools::request_line(history, tools::recorded_invocation(history, operation), operation,
+                             "_7");
 }
 
 std::string answered(const Operation& operation, std::string_view line) {
@@ -69,6 +70,18 @@ TEST_CASE("an answer that makes no sense is in doubt, and an error is not nil") 
   }
   CHECK(answered(kWrite, "timeout") == "info: timeout");
   CHECK(answered(kTransaction, "ok 1") == "info: ok 1");
+}
+
+TEST_CASE("a poll returns pairs of an offset and a value") {
+  const Operation poll{Function::poll, "x", 4, 0};
+  CHECK(asked(poll) == "poll x_7 4");
+  CHECK(answered(poll, "ok [(4, 17), (5, 23)]") == "ok -> [[4, 17], [5, 23]]");
+  CHECK(answered(poll, "ok 4 17 5 23") == "ok -> [[4, 17], [5, 23]]");
+  CHECK(answered(poll, "ok []") == "ok");
+  CHECK(answered(poll, "ok nil") == "ok");
+  for (const char* line : {"ok", "ok 4", "ok 4 17 5", "ok 4 nil", "ok timeout"}) {
+    CHECK(answered(poll, line) == "info: " + std::string(line));
+  }
 }
 
 TEST_CASE("stale reads are those of what was overwritten before they began") {

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # store_driver.sh postgres|mariadb|redis: a driver against a real server of its kind, alone, which has to pass:
-# every workload at the strongest isolation, and then it is killed at work, and has lost nothing.
+# every workload at the strongest isolation, and then it is restarted and killed at work, and has lost nothing.
 set -euo pipefail
 source "$(dirname "${BASH_SOURCE[0]}")/../../docs/ordeals/common.sh"
 declare -A ports=([postgres]=27500 [mariadb]=27510 [redis]=27520)
@@ -49,9 +49,18 @@ recorded() {
 }
 level=(--isolation serializable)
 [[ $1 != redis ]] || level=()
-for workload in set register list-append rw-register; do
-  recorded --workload "$workload" "${level[@]}" --for 1s --output "$workload"
+for workload in set cas-register list-append rw-register log unique-ids bank; do
+  recorded --workload "$workload" "${level[@]}" --for 500ms --output "$workload"
   echo "$workload: $(tail -n 1 page)"
 done
-recorded --fault "kill:$port" "${heal[@]}" --hold "$hold" --for 3s --output killed
+
+# Requests that time out during the pause are executed afterwards, and so are their retries.
+for workload in log list-append; do
+  recorded --workload "$workload" "${level[@]}" --fault "{at: 200ms, pause: $port, resume_after: 1500ms}" \
+    --patience 300ms --retries 8 --for 500ms --output "retried-$workload"
+  grep '^  retried' page
+done
+recorded --fault "restart:$port" "${heal[@]}" --at 200ms --hold "$hold" --for 1s --output restarted
+grep '^  healed' page
+recorded --fault "kill:$port" "${heal[@]}" --at 200ms --hold "$hold" --for 1s --output killed
 grep '^  fault' page

@@ -18,6 +18,8 @@
 #include <thread>
 #include <utility>
 
+#include "tools/child/inherited_descriptors.hpp"
+
 namespace ordeal::tools {
 namespace {
 
@@ -72,6 +74,7 @@ bool has_unread(const Descriptor& pipe) {
   sigset_t none;
   ::sigemptyset(&none);
   ::sigprocmask(SIG_SETMASK, &none, nullptr);
+  close_descriptors_on_exec();
   if (::chdir(folder) == 0) ::execvpe(command[0], command, environment);
   const int error = errno;
   ::_exit(::write(failure, &error, sizeof error) == sizeof error ? 127 : 126);

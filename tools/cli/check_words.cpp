@@ -83,6 +83,12 @@ void add_budgets(CheckWords& words, CommandLine& line) {
 
 }  // namespace
 
+void add_semantic_flags(CheckWords& words, CommandLine& line) {
+  add_conventions(words, line);
+  line.add({"--total", "NUMBER", "what a bank holds in all; default: what most reads say"},
+           words.total);
+}
+
 CommandLine check_command_line(CheckWords& words) {
   CommandLine line(
       "check", "check FILE... [--checker NAME]... [flags]",
@@ -103,9 +109,7 @@ CommandLine check_command_line(CheckWords& words) {
   line.add({"--format", "NAME",
             "of the files, see " + as_typed("list formats") + "; default: what each looks like"},
            words.format);
-  add_conventions(words, line);
-  line.add({"--total", "NUMBER", "what a bank holds in all; default: what most reads say"},
-           words.total);
+  add_semantic_flags(words, line);
   add_budgets(words, line);
   line.add({"--border", "",
             "finds the strongest models that are satisfied and the weakest violated; default: what "

@@ -23,6 +23,9 @@ struct CheckWords {
   bool json = false;
 };
 
+/// Declares the flags that say what a history means, for other commands that check histories.
+void add_semantic_flags(CheckWords& words, CommandLine& line);
+
 /// The usage; reading fills the words.
 CommandLine check_command_line(CheckWords& words);
 

@@ -1,6 +1,7 @@
 #include <spawn.h>
 #include <sys/wait.h>
 
+#include "tools/child/inherited_descriptors.hpp"
 #include "tools/cli/commands.hpp"
 #include "tools/cli/perform.hpp"
 #include "tools/cli/referenced_run.hpp"
@@ -81,6 +82,7 @@ void show_in_browser(const std::string& file, const Surroundings& around) {
   std::string program = "xdg-open", argument = file;
   char* const arguments[] = {program.data(), argument.data(), nullptr};
   pid_t process = 0;
+  close_descriptors_on_exec();
   if (::posix_spawnp(&process, program.c_str(), nullptr, nullptr, arguments, environ) == 0) {
     ::waitpid(process, nullptr, 0);
   }

@@ -3,6 +3,7 @@
 #include <system_error>
 #include <utility>
 
+#include "checkers/codes.hpp"
 #include "tools/cli/check_counts.hpp"
 #include "tools/cli/check_files.hpp"
 #include "tools/cli/check_picture.hpp"
@@ -16,38 +17,86 @@
 namespace ordeal::tools {
 namespace {
 
+// Creates `folder`, or else the first of folder-2, folder-3, ... that does not exist, and sets
+// `folder` to it. Concurrent processes get different folders.
+void create_new_folder(std::string& folder, std::error_code& error) {
+  const std::string stem = folder;
+  std::filesystem::create_directories(std::filesystem::path(stem).parent_path(), error);
+  for (int number = 2; !error && !std::filesystem::create_directory(folder, error); ++number) {
+    folder = stem + '-' + std::to_string(number);
+  }
+}
+
+// The command that checks the file in the same way again.
+std::string recheck_command(const std::string& file, const CheckRequest& check) {
+  std::string command = "check " + shell_word(file);
+  for (const std::string& name : check.checkers) command += " --checker " + name;
+  if (!check.options.model.empty()) command += " --model " + check.options.model;
+  if (check.options.total) command += " --total " + std::to_string(*check.options.total);
+  for (const std::string& value : check.initial) command += " --initial " + shell_word(value);
+  for (const auto& [name, value] : check.switches) command += " --" + name + ' ' + value;
+  if (check.info != CheckRequest().info) command += " --info " + check.info;
+  return as_typed(command);
+}
+
+// Makes a verdict unknown if the recording does not support it: a pass needs the fault and all
+// final reads, and the loss of an element needs the final reads.
+void withdraw_unsupported_verdict(const Recording& recording, checkers::Report& report) {
+  const bool is_valid = report.verdict == checkers::Verdict::kValid;
+  const bool is_loss =
+      report.code == checkers::kSetLostElement || report.code == checkers::kKafkaUnseen;
+  checkers::Report unknown;
+  if (is_valid && !recording.fault_failures.empty()) {
+    unknown.refusal = "no anomaly was found, but the fault failed";
+  } else if ((is_valid || is_loss) && recording.unread > 0) {
+    unknown.refusal = "the final reads did not complete, so lost data would not be known";
+  } else {
+    return;
+  }
+  unknown.checker = report.checker;
+  unknown.verdict = checkers::Verdict::kUnknown;
+  report = std::move(unknown);
+}
+
 class RecordSession {
  public:
-  RecordSession(const RecordWords& words, const RecordRequest& request, Surroundings& around)
+  RecordSession(const RecordWords& words, RecordRequest request, Surroundings& around)
       : words_(words),
-        request_(request),
+        request_(std::move(request)),
         around_(around),
         style_(style_for(around, words.color.value_or("auto"), around.out_is_terminal)),
         err_style_(style_for(around, words.color.value_or("auto"), around.err_is_terminal)) {}
 
   ExitCode run() {
     std::error_code error;
+    if (words_.output) {
+      std::filesystem::create_directories(request_.folder, error);
+    } else {
+      create_new_folder(request_.folder, error);
+    }
+    if (error) {
+      complain("cannot make the folder " + request_.folder + ": " + error.message());
+      return ExitCode::output_lost;
+    }
     for (std::size_t i = 0; i < request_.holds.size(); ++i) {
       const std::string file = request_.plan_of(i).file;
       if (!std::filesystem::exists(file, error)) continue;
       complain(file + " is there already: name another folder with --output");
       return ExitCode::usage;
     }
-    std::filesystem::create_directories(request_.folder, error);
-    if (error) {
-      complain("cannot make the folder " + request_.folder + ": " + error.message());
-      return ExitCode::output_lost;
-    }
     const ExitCode exit = request_.holds.size() == 1 ? record_once() : record_each();
-    return exit == ExitCode::ok && signal_ != 0 ? interrupted_by(signal_) : exit;
+    const bool has_no_finding = exit == ExitCode::ok || exit == ExitCode::inconclusive;
+    return has_no_finding && latest_.signal != 0 ? interrupted_by(latest_.signal) : exit;
   }
 
  private:
   ExitCode record_once() {
     const RecordingPlan plan = request_.plan_of(0);
     if (!make(plan)) return ExitCode::inconclusive;
-    if (history_.history) {
-      around_.out << for_terminal(style_, recording_text(history_, silence_) + '\n');
+    if (latest_.history.history) {
+      std::string text = recording_text(latest_.history, latest_.silence);
+      if (latest_.retried > 0) text += hanging("  retried ", counted(latest_.retried, "operation"));
+      around_.out << for_terminal(style_, text + '\n');
     }
     return show(judge(plan.file));
   }
@@ -67,15 +116,16 @@ class RecordSession {
     CheckCounts counts;
     std::string violation;
     bool is_complete = true;
-    for (std::size_t i = 0; i < request_.holds.size() && signal_ == 0; ++i) {
+    for (std::size_t i = 0; i < request_.holds.size() && latest_.signal == 0 && is_complete; ++i) {
       const RecordingPlan plan = request_.plan_of(i);
       around_.err << "the fault is held for " << request_.holds[i] << '\n';
       is_complete = make(plan);
       if (!is_complete) break;
+      is_complete = !latest_.is_server_lost;
       const CheckedFile file = judge(plan.file);
       counts.add(file);
       if (file.outcome != CheckedFile::Outcome::judged) return show(file);
-      rows.push_back(row_of(request_.holds[i], *file.history, file.reports.front()));
+      rows.push_back(row_of(request_.holds[i], file));
       const bool is_first = violation.empty() && file.verdict() == checkers::Verdict::kInvalid;
       if (is_first) violation = plan.file;
       if (words_.picture && (is_first || i == 0)) draw(file);
@@ -83,27 +133,30 @@ class RecordSession {
     if (rows.empty()) return ExitCode::inconclusive;
     around_.out << for_terminal(style_, sweep_table(rows, request_.patiences) + '\n');
     if (!violation.empty()) {
-      around_.out << command_lines("  why  ", as_typed("check " + shell_word(violation)));
+      around_.out << command_lines("  why  ", recheck_command(violation, request_.check));
     }
     around_.out << listed_line("", counts.line());
     return is_complete ? counts.exit() : worse(counts.exit(), ExitCode::inconclusive);
   }
 
   CheckedFile judge(const std::string& file) {
-    CheckRequest request;
-    request.checkers = {request_.checker};
+    CheckRequest request = request_.check;
     request.picture = words_.picture.has_value();
     if (request_.holds.size() == 1) request.border.emplace();
-    return check_read_file({.name = file}, request, std::move(history_));
+    CheckedFile checked = check_read_file({.name = file}, request, std::move(latest_.history));
+    for (checkers::Report& report : checked.reports) withdraw_unsupported_verdict(latest_, report);
+    return checked;
   }
 
-  HeldFault row_of(const std::string& hold, const checkers::History& history,
-                   const checkers::Report& report) const {
+  HeldFault row_of(const std::string& hold, const CheckedFile& file) const {
+    const checkers::History& history = *file.history;
+    const checkers::Report& report =
+        *std::ranges::find(file.reports, file.verdict(), &checkers::Report::verdict);
     std::string verdict(checkers::verdict_name(report.verdict));
     if (!report.code.empty()) {
       verdict += "  " + report.code + ' ' + report.title.substr(0, report.title.find(':'));
     }
-    return {hold, verdict, history.operations().size(), silence_,
+    return {hold, verdict, history.operations().size(), latest_.silence,
             harms_by_patience(history, request_.plan.clients, request_.patiences.size())};
   }
 
@@ -120,24 +173,30 @@ class RecordSession {
                     << counted(operations, "operation") << std::flush;
       };
     }
-    Recording recording = record(plan);
+    latest_ = record(plan);
     if (around_.err_is_terminal) around_.err << "\r\033[K" << std::flush;
-    signal_ = recording.signal;
-    silence_ = recording.silence;
-    history_ = std::move(recording.history);
-    tell(recording);
-    if (recording.operations == 0) {  // no folder is left behind for a misspelt command
+    tell(latest_);
+    if (latest_.operations == 0) {  // no folder is left behind for a misspelt command
       std::error_code ignored;
       std::filesystem::remove(plan.file, ignored);
       std::filesystem::remove(request_.folder, ignored);
     }
-    return recording.error.empty();
+    return latest_.error.empty();
   }
 
   // What does not go without saying, on stderr.
   void tell(const Recording& recording) {
     if (!recording.error.empty()) complain(recording.error);
-    for (const std::string& fault : recording.failed_faults) warn("the command failed: " + fault);
+    for (const std::string& failure : recording.fault_failures) complain(failure);
+    for (const std::string& warning : recording.warnings) warn(warning);
+    if (request_.plan.retries > 0 && recording.retried == 0 && recording.error.empty()) {
+      warn("--retries had no effect: no operation had an unknown outcome");
+    }
+    if (recording.missing > 0) {
+      warn(counted(recording.missing, "acknowledged element") + " did not appear within " +
+           sim::duration_text(request_.plan.settle) +
+           "; if the system may take longer, raise --settle");
+    }
     if (recording.unread > 0) {
       warn(counted(recording.unread, "key") +
            " could not be read in the end: whatever was lost "
@@ -157,13 +216,11 @@ class RecordSession {
   void warn(const std::string& text) { around_.err << listed_line("warning: ", text); }
 
   const RecordWords& words_;
-  const RecordRequest& request_;
+  RecordRequest request_;
   Surroundings& around_;
   Style style_;
   Style err_style_;
-  int signal_ = 0;
-  Silence silence_;  // of the latest recording
-  checkers::HistoryFile history_;
+  Recording latest_;
 };
 
 }  // namespace
@@ -180,7 +237,7 @@ ExitCode cmd_record(const Words& arguments, const Rooms& /*rooms*/, Surroundings
     const Style style = style_for(around, "auto", around.err_is_terminal);
     return tell_usage_error(*error, line.usage(), style, around);
   }
-  return RecordSession(words, request, around).run();
+  return RecordSession(words, std::move(request), around).run();
 }
 
 std::string record_help() {

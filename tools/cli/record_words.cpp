@@ -3,31 +3,28 @@
 #include <algorithm>
 #include <chrono>
 #include <ctime>
-#include <sstream>
 
-#include "tools/cli/check_words.hpp"
+#include "tools/cli/record_fault.hpp"
 #include "tools/cli/run_flags.hpp"
+#include "tools/scenario/fields.hpp"
+#include "tools/scenario/values.hpp"
 #include "tools/scenario/whole_number.hpp"
 
 namespace ordeal::tools {
 namespace {
 
-constexpr sim::Duration kBeforeFault = std::chrono::seconds(2);
+constexpr sim::Duration kDefaultSettle = std::chrono::seconds(15);
 
 // Workloads whose answers fit in a line of values.
 Words workloads_to_record() {
-  Words names;
-  for (const char* name :
-       {"set", "register", "counter", "list-append", "rw-register", "queue", "lock"}) {
-    if (find_workload(name) != nullptr) names.emplace_back(name);
-  }
-  return names;
+  return {"set",   "register", "cas-register", "counter",    "list-append", "rw-register",
+          "queue", "lock",     "log",          "unique-ids", "bank"};
 }
 
-// Nothing but what a client of a few lines can do, and nothing that grows slower the longer it is
-// recorded: whole sets are read in the end.
+// The simulator's workload of that name. Its register is called cas-register here, so that a client
+// program need not implement cas. Whole sets are read only at the end, because they grow.
 Workload workload_to_record(const std::string& kind) {
-  Workload workload = Workload::standard(kind);
+  Workload workload = Workload::standard(kind == "cas-register" ? "register" : kind);
   if (kind == "register") {
     workload.mix["write"] += workload.mix["cas"];
     workload.mix["cas"] = 0;
@@ -45,25 +42,6 @@ std::string standard_folder() {
   char text[32] = {};
   const std::size_t size = std::strftime(text, sizeof text, "recorded/%Y%m%d-%H%M%S", &parts);
   return {text, size};
-}
-
-std::optional<UsageError> read_span(const char* flag, const std::string& word,
-                                    sim::Duration& span) {
-  if (sim::parse_duration(word, span) && span > sim::Duration{}) return std::nullopt;
-  return UsageError{"CLI006",
-                    std::string(flag) + " takes a time such as 500ms or 10s, not \"" + word + '"'};
-}
-
-// "1s,10s"
-std::optional<UsageError> read_spans(const char* flag, const std::string& list, Words& words,
-                                     std::vector<sim::Duration>& spans) {
-  std::istringstream stream(list + ',');
-  for (std::string word; std::getline(stream, word, ',');) {
-    spans.emplace_back();
-    if (auto error = read_span(flag, word, spans.back())) return error;
-    words.push_back(word);
-  }
-  return std::nullopt;
 }
 
 // The driver for all of them.
@@ -93,8 +71,9 @@ std::optional<UsageError> read_stores(const RecordWords& words, const std::strin
   const DriverRow* row = nullptr;
   if (auto error = find_one_driver(words.stores, row)) return error;
   const auto known = driver_workloads();
-  if (auto error = check_choice("--workload", workload, Words(known.begin(), known.end()))) {
-    return error;
+  if (std::ranges::find(known, workload) == known.end()) {
+    return UsageError{"CLI006", "the built-in drivers do not have the workload " + workload +
+                                    ": it needs a client program, -- COMMAND"};
   }
   if (words.isolation) {
     const Words levels(row->isolations.begin(), row->isolations.end());
@@ -127,42 +106,123 @@ std::optional<UsageError> read_system(const RecordWords& words, const std::strin
   return UsageError{"CLI008", "--isolation is for stores; a COMMAND decides by itself"};
 }
 
-std::optional<UsageError> read_fault(const RecordWords& words, RecordRequest& request) {
-  request.heal = words.heal.value_or("");
-  request.is_harmed = words.fault.has_value();
-  if (words.heal && !words.fault) {
-    return UsageError{"CLI008", "--heal ends what --fault began; there is no --fault"};
+// Reads a rate as scenarios have it. A bare number means operations per second.
+std::optional<UsageError> read_client_rate(const std::string& text, Workload& workload) {
+  Document document(SourceText("--rate", "{}"), {});
+  Value value;
+  value.kind = Value::Kind::scalar;
+  value.text = text + (text.find_first_not_of("0123456789.") == std::string::npos ? "/s" : "");
+  workload.operations_per_minute = read_rate(document, value).value_or(0);
+  return first_error_in("--rate", document);
+}
+
+std::optional<UsageError> read_up_to_1000(const char* flag, const std::string& text,
+                                          std::uint64_t least, std::uint64_t& number) {
+  if (parse_whole(text, number) && number >= least && number <= 1000) return std::nullopt;
+  return UsageError{"CLI006", std::string(flag) + " takes a number from " + std::to_string(least) +
+                                  " to 1000, not \"" + text + '"'};
+}
+
+std::optional<UsageError> read_client_flags(const RecordWords& words, RecordRequest& request) {
+  RecordingPlan& plan = request.plan;
+  std::uint64_t clients = 0;
+  std::uint64_t retries = 0;
+  if (auto error = read_up_to_1000("--clients", words.clients.value_or("10"), 1, clients))
+    return error;
+  if (auto error = read_up_to_1000("--retries", words.retries.value_or("0"), 0, retries))
+    return error;
+  plan.clients = clients;
+  plan.retries = static_cast<int>(retries);
+  plan.stores.deduplicates = retries > 0;
+  if (auto error = read_client_rate(words.rate.value_or("unlimited"), plan.workload)) return error;
+  if (auto error = read_span("--for", words.length.value_or("10s"), plan.length)) return error;
+  const std::string patience = words.patience.value_or(words.fault && clients > 1 ? "1s,10s"
+                                                       : words.fault              ? "1s"
+                                                                                  : "5s");
+  if (auto error = read_spans("--patience", patience, request.patiences, plan.patience))
+    return error;
+  if (plan.patience.size() <= clients) return std::nullopt;
+  return UsageError{"CLI007", "--patience has more times than there are clients: raise --clients"};
+}
+
+bool uses_checker(const Words& names, std::string_view checker) {
+  return std::ranges::any_of(names, [&](const std::string& name) {
+    return checkers::find_checker(name) == checkers::find_checker(checker);
+  });
+}
+
+// The defaults are stricter than those for a foreign history, because we know the workload.
+std::optional<UsageError> read_checks(CheckWords words, RecordRequest& request) {
+  const Workload& workload = request.plan.workload;
+  if (words.checkers.empty())
+    words.checkers = {std::string(find_workload(workload.kind)->checkers.front())};
+  if (workload.kind == "bank" && uses_checker(words.checkers, "bank")) {
+    const std::int64_t total = workload.number("accounts") * workload.number("balance");
+    words.total = words.total.value_or(std::to_string(total));
+    words.negative_balance = words.negative_balance.value_or("forbidden");
   }
-  if (words.fault && ServerFault::is_named_by(*words.fault)) {
-    std::string error;
-    request.plan.server_fault = std::make_shared<ServerFault>(*words.fault, error);
-    if (error.empty() && !words.heal && request.plan.server_fault->needs_heal()) {
-      error = "that server does not say how it was started: --heal COMMAND has to start it again";
+  if (uses_checker(words.checkers, "kafka")) {
+    words.unseen_messages = words.unseen_messages.value_or("forbidden");
+  }
+  if (words.failed_cas && !(workload.mix.contains("cas") && workload.percent("cas") > 0)) {
+    return UsageError{"CLI007", "--failed-cas has no effect without --workload cas-register"};
+  }
+  request.plan.stores.failed_cas_is_evidence = words.failed_cas == "value-differed";
+  request.plan.marks_final_reads =
+      uses_checker(words.checkers, "convergence") ||
+      (uses_checker(words.checkers, "counter") && words.model == "eventual");
+  return read_check_words(words, request.check);
+}
+
+// The final reads of sets, queues and logs end as soon as they have found all elements. For other
+// workloads we cannot tell when replicas have converged, and wait before the final reads.
+std::optional<UsageError> read_settle(const RecordWords& words, RecordingPlan& plan) {
+  const std::string& kind = plan.workload.kind;
+  plan.settle = kDefaultSettle;
+  if (words.settle) {
+    if (find_workload(kind)->make(plan.workload, 1)->final_reads().empty()) {
+      return UsageError{"CLI007", "--settle has no effect: " + kind + " has no final reads"};
     }
-    if (!error.empty()) return UsageError{"CLI006", error};
-    return std::nullopt;
+    if (auto error = read_span("--settle", *words.settle, plan.settle)) return error;
   }
-  request.fault = words.fault.value_or("");
-  if (words.hold && !words.heal) {
-    return UsageError{"CLI008", "--hold says when to do what --heal says; there is no --heal"};
-  }
-  if (words.heal) return std::nullopt;
-  request.holds = {""};
-  request.held_for = {sim::Duration{}};
+  const bool has_elements = kind == "set" || kind == "queue" || kind == "log";
+  if (plan.marks_final_reads || (words.settle && !has_elements)) plan.quiet_period = plan.settle;
   return std::nullopt;
 }
 
-void add_fault_flags(CommandLine& line, RecordWords& words) {
-  line.add(
-      {"--fault", "FAULT",
-       "2 s after the clients began: pause:PORTS or kill:PORTS of this machine (of "
-       "several whoever wrote last), cut:PORT=PORT, whose first leads to the second till then; "
-       "or a command of yours"},
-      words.fault);
-  line.add({"--heal", "COMMAND", "ends what your command did; done whatever happens"}, words.heal);
-  line.add({"--hold", "TIME,...",
-            "how long to wait with that: a recording for each; default: 1s,3s,6s,12s"},
-           words.hold);
+void add_client_flags(CommandLine& line, RecordWords& words) {
+  line.add({"--clients", "N", "how many work at once; default: 10"}, words.clients);
+  line.add({"--rate", "RATE", "the mean rate of each client: 20/s, 90/min; default: unlimited"},
+           words.rate);
+  line.add({"--for", "TIME", "how long, after a fault is healed where there is one; default: 10s"},
+           words.length);
+  line.add({"--patience", "TIME,...",
+            "how long clients wait for an answer: the first, the second, and so on, in turn; "
+            "default: 5s, and with a fault 1s,10s"},
+           words.patience);
+  line.add({"--retries", "N",
+            "sends an operation with an unknown outcome up to N more times with the same id, and "
+            "expects it to take effect once; default: 0"},
+           words.retries);
+  line.add({"--settle", "TIME",
+            "how long the final reads wait for missing elements of a set, queue or log; default: "
+            "15s. For other workloads, a pause before the final reads"},
+           words.settle);
+}
+
+void add_report_flags(CommandLine& line, RecordWords& words) {
+  line.add({"--checker", "NAME",
+            "see " + as_typed("list checkers") +
+                "; default: the workload's. May be given several times"},
+           words.check.checkers);
+  line.add({"--model", "NAME", "see " + as_typed("list models") + "; default: the first that fits"},
+           words.check.model);
+  add_semantic_flags(words.check, line);
+  line.add({"--output", "FOLDER", "for the histories; default: recorded/ and the time"},
+           words.output);
+  line.add({"--picture", "OUT.html", "draws the history, or the first that is a violation"},
+           words.picture);
+  line.add({"--color", "WHEN", "auto, always or never"}, words.color);
 }
 
 }  // namespace
@@ -170,38 +230,26 @@ void add_fault_flags(CommandLine& line, RecordWords& words) {
 CommandLine record_command_line(RecordWords& words) {
   CommandLine line(
       "record", "record [flags] STORE... | -- COMMAND",
-      "what a real system does: several clients ask it for operations, what happened is written "
-      "down and judged. STORE is postgres://..., mysql://... or redis://..., a sentinel's too; "
-      "clients turn to several in turn, and write where writes are taken. For any other system "
-      "COMMAND starts a client of yours: it is told a line such as \"write x 17\", and says "
-      "\"ok\", "
-      "\"fail\", or anything else when it does not know; {client} in it is the client's number. "
-      "Keys are never those of an earlier recording.",
+      "runs a workload against a real system, records the history and checks it. STORE is "
+      "postgres://..., mysql://... or redis://... (also a sentinel or a member of a cluster); "
+      "clients are spread over several, and write to one that accepts writes. For any other "
+      "system, COMMAND starts your client: it reads a line such as \"write x 17\" and prints "
+      "\"ok\", \"fail\", or anything else if the outcome is unknown; {client} in COMMAND is the "
+      "client's number. Each recording uses new keys.",
       {{"record postgres://localhost/db --workload list-append", "transactions, for 10 s"},
        {"record redis://localhost:26379 --fault pause:6379,6380",
         "what a pause loses, by how long it is and how patient clients are"},
        {"record --workload register -- ./client.sh {client}", "reads and writes by your client"}});
-  line.add({"--workload", "NAME", "set, register, list-append, ...; default: set"}, words.workload);
+  line.add({"--workload", "NAME", listed(workloads_to_record()) + "; default: set"},
+           words.workload);
   line.add_positionals("STORE", words.stores, 0, 0);
   line.add(
       {"--isolation", "LEVEL",
        "of a store's transactions: serializable, repeatable-read, ...; default: the store's own"},
       words.isolation);
-  line.add({"--clients", "N", "how many work at once; default: 10"}, words.clients);
-  line.add({"--for", "TIME", "how long, after a fault is healed where there is one; default: 10s"},
-           words.length);
-  line.add({"--patience", "TIME,...",
-            "how long clients wait for an answer: the first, the second, and so on, in turn; "
-            "default: 5s, and with a fault 1s,10s"},
-           words.patience);
-  add_fault_flags(line, words);
-  line.add({"--checker", "NAME", "see " + as_typed("list checkers") + "; default: the workload's"},
-           words.checker);
-  line.add({"--output", "FOLDER", "for the histories; default: recorded/ and the time"},
-           words.output);
-  line.add({"--picture", "OUT.html", "draws the history, or the first that is a violation"},
-           words.picture);
-  line.add({"--color", "WHEN", "auto, always or never"}, words.color);
+  add_client_flags(line, words);
+  add_record_fault_flags(line, words);
+  add_report_flags(line, words);
   return line;
 }
 
@@ -209,28 +257,11 @@ std::optional<UsageError> read_record_words(const RecordWords& words, RecordRequ
   const std::string workload = words.workload.value_or("set");
   if (auto error = check_choice("--workload", workload, workloads_to_record())) return error;
   request.plan.workload = workload_to_record(workload);
-  if (auto error = read_system(words, workload, request.plan)) return error;
-  std::uint64_t clients = 10;
-  if (words.clients && (!parse_whole(*words.clients, clients) || clients == 0 || clients > 1000)) {
-    return UsageError{"CLI006",
-                      "--clients takes a number from 1 to 1000, not \"" + *words.clients + '"'};
-  }
-  request.plan.clients = clients;
-  if (auto error = read_span("--for", words.length.value_or("10s"), request.rest)) return error;
-  const std::string patience = words.patience.value_or(words.fault ? "1s,10s" : "5s");
-  if (auto error = read_spans("--patience", patience, request.patiences, request.plan.patience)) {
-    return error;
-  }
-  if (auto error = read_spans("--hold", words.hold.value_or("1s,3s,6s,12s"), request.holds,
-                              request.held_for)) {
-    return error;
-  }
-  if (auto error = read_fault(words, request)) return error;
-  request.checker = words.checker.value_or(std::string(find_workload(workload)->checkers.front()));
-  CheckWords check;
-  check.checkers = {request.checker};
-  CheckRequest ignored;
-  if (auto error = read_check_words(check, ignored)) return error;
+  if (auto error = read_system(words, request.plan.workload.kind, request.plan)) return error;
+  if (auto error = read_client_flags(words, request)) return error;
+  if (auto error = read_checks(words.check, request)) return error;
+  if (auto error = read_settle(words, request.plan)) return error;
+  if (auto error = read_record_fault(words, request)) return error;
   request.folder = words.output.value_or(standard_folder());
   return check_color(words.color.value_or("auto"));
 }
@@ -240,11 +271,7 @@ RecordingPlan RecordRequest::plan_of(std::size_t index) const {
   const std::string name = holds[index].empty() ? "history" : "held-" + holds[index];
   whole.file = folder + '/' + name + ".jsonl";
   whole.seed = index + 1;
-  whole.length = rest;
-  if (!is_harmed) return whole;
-  whole.faults.push_back({kBeforeFault, fault, false});
-  if (!holds[index].empty()) whole.faults.push_back({kBeforeFault + held_for[index], heal, true});
-  whole.length += whole.faults.back().at;
+  if (!holds[index].empty()) whole.fault->hold = held_for[index];
   return whole;
 }
 

@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "tools/cli/check_words.hpp"
 #include "tools/cli/command_line.hpp"
 #include "tools/cli/commands.hpp"
 #include "tools/record/recorder.hpp"
@@ -13,23 +14,22 @@ namespace ordeal::tools {
 
 /// As the user wrote them.
 struct RecordWords {
-  std::optional<std::string> workload, clients, length, patience, fault, heal, hold;
-  std::optional<std::string> output, picture, checker, color, isolation;
-  Words stores;   ///< "postgres://..."
-  Words command;  ///< what stands behind `--`
+  std::optional<std::string> workload, clients, length, rate, patience, retries, settle;
+  std::optional<std::string> fault, at, hold, heal;
+  std::optional<std::string> output, picture, color, isolation;
+  CheckWords check;  ///< the flags that are shared with `sim check`
+  Words stores;      ///< "postgres://..."
+  Words command;     ///< what stands behind `--`
 };
 
 /// What they ask for: a recording, or one for each time that the fault is held.
 struct RecordRequest {
   RecordingPlan plan;              ///< without its file
-  bool is_harmed = false;          ///< there is a fault
-  std::string fault, heal;         ///< commands; may be empty
   std::vector<std::string> holds;  ///< "1s", "3s": a recording for each; or one that is empty
   std::vector<sim::Duration> held_for;
-  sim::Duration rest{};  ///< after that
   std::vector<std::string> patiences;
   std::string folder;
-  std::string checker;
+  CheckRequest check;
 
   /// The plan of one of the recordings.
   RecordingPlan plan_of(std::size_t index) const;

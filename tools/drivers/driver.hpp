@@ -5,6 +5,7 @@
 // waits for, and other clients go on. Whoever has waited long enough destroys it where it stands.
 
 #include <cstddef>
+#include <cstdint>
 #include <memory>
 #include <span>
 #include <string>
@@ -27,18 +28,27 @@ class SocketWait {
 class Driver {
  public:
   virtual ~Driver() = default;
-  /// Does it, connecting first where needed, and says how it ended: in doubt, unless the server
-  /// says that it happened, or it is certain that it did not and never will.
-  virtual protocols::Outcome run(const protocols::Operation& operation) = 0;
+  /// Executes `operation`, connecting first if necessary. The outcome is `info` unless the server
+  /// confirms the operation or it certainly never takes effect. `id` is unique to the operation,
+  /// and the same in all its attempts.
+  virtual protocols::Outcome run(const protocols::Operation& operation, const std::string& id) = 0;
 };
 
+/// A poll returns at most this many messages.
+constexpr std::int64_t kPollMessagesMax = 1000;
+
 struct DriverPlace {
-  std::vector<std::string> addresses;  ///< as the user wrote them, of one kind
+  /// The user's addresses, all of one kind. The list is shared by all clients, and drivers append
+  /// the cluster members that they discover.
+  std::shared_ptr<std::vector<std::string>> addresses;
   /// The address that it turns to: what that one cannot do, because it is a copy that takes no
   /// writes or is not there, is asked of the next that can.
   std::size_t home = 0;
   std::string workload;   ///< "list-append"
   std::string isolation;  ///< "repeatable read"; empty: what the store does unless it is told
+  /// Whether the store saves the result of each write under the operation's id, atomically with the
+  /// write, so that a retry returns that result and has no second effect.
+  bool deduplicates = false;
   SocketWait* waiting = nullptr;
 };
 
@@ -57,6 +67,9 @@ const DriverRow* find_driver(std::string_view address);
 
 /// Could a copy that takes no writes do it?
 bool only_reads(const protocols::Operation& operation);
+
+/// Whether `operation` moves money between two accounts of the bank workload.
+bool is_bank_transfer(const protocols::Operation& operation);
 
 /// The workloads that every driver knows.
 std::span<const std::string_view> driver_workloads();

@@ -28,6 +28,7 @@ struct Libmariadb {
   decltype(::mysql_store_result_cont)* result_cont = library["mysql_store_result_cont"];
   decltype(::mysql_fetch_row)* fetch_row = library["mysql_fetch_row"];
   decltype(::mysql_free_result)* free_result = library["mysql_free_result"];
+  decltype(::mysql_affected_rows)* affected_rows = library["mysql_affected_rows"];
   decltype(::mysql_errno)* error_number = library["mysql_errno"];
   decltype(::mysql_error)* error_text = library["mysql_error"];
   decltype(::mysql_get_socket)* socket = library["mysql_get_socket"];
@@ -90,6 +91,7 @@ class MariadbLink final : public SqlLink {
       is_usable_ = answer.end == SqlAnswer::End::refused && error != ER_OPTION_PREVENTS_STATEMENT &&
                    error != ER_UNKNOWN_COM_ERROR;
     }
+    answer.has_changed_rows = failed == 0 && libmariadb().affected_rows(link_) > 0;
     if (result == nullptr) return answer;
     while (const MYSQL_ROW row = libmariadb().fetch_row(result)) {
       answer.values.emplace_back(row[0] == nullptr ? "" : row[0]);
@@ -144,10 +146,11 @@ constexpr SqlDialect kMariadb = {
       return std::make_unique<MariadbLink>(address, waiting);
     },
     .takes_no_writes = "select @@global.read_only",
-    .set_isolation = "set session transaction isolation level ",
-    .append = "on duplicate key update v = concat(sim_lists.v, ',', values(v))",
-    .overwrite = "on duplicate key update v = values(v)",
-    .hurry = nullptr,
+    .begin_takes_isolation = false,
+    .always_autocommits = false,
+    .on_conflict = "on duplicate key update",
+    .inserted_value = "values(v)",
+    .short_deadlock_timeout = nullptr,
     .standby_isolation = nullptr,
 };
 

@@ -36,6 +36,7 @@ struct Libpq {
   decltype(::PQresultStatus)* result_status = library["PQresultStatus"];
   decltype(::PQresultErrorField)* result_error_field = library["PQresultErrorField"];
   decltype(::PQntuples)* ntuples = library["PQntuples"];
+  decltype(::PQcmdTuples)* cmd_tuples = library["PQcmdTuples"];
   decltype(::PQgetvalue)* getvalue = library["PQgetvalue"];
 };
 
@@ -117,7 +118,9 @@ class PostgresLink final : public SqlLink {
     }
   }
 
-  void take(const PGresult& result, SqlAnswer& answer) {
+  void take(PGresult& result, SqlAnswer& answer) {
+    const std::string_view rows = libpq().cmd_tuples(&result);
+    answer.has_changed_rows = !rows.empty() && rows != "0";
     const char* state = libpq().result_error_field(&result, PG_DIAG_SQLSTATE);
     if (state != nullptr) {
       constexpr std::string_view kReadOnly = "25006";
@@ -141,10 +144,11 @@ constexpr SqlDialect kPostgres = {
       return std::make_unique<PostgresLink>(address, waiting);
     },
     .takes_no_writes = "select case current_setting('transaction_read_only') when 'on' then 1 end",
-    .set_isolation = "set session characteristics as transaction isolation level ",
-    .append = "on conflict (k) do update set v = sim_lists.v || ',' || excluded.v",
-    .overwrite = "on conflict (k) do update set v = excluded.v",
-    .hurry = "set deadlock_timeout = '10ms'",
+    .begin_takes_isolation = true,
+    .always_autocommits = true,
+    .on_conflict = "on conflict (k) do update set",
+    .inserted_value = "excluded.v",
+    .short_deadlock_timeout = "set local deadlock_timeout = '10ms'",
     .standby_isolation = "repeatable read",
 };
 

@@ -1,39 +1,27 @@
-// Redis, and what speaks its protocol. An address may be a sentinel's: then the master that it
-// names is asked, as client libraries do. Reads go to the home address, be it a replica's; sets are
-// read where they are written, since only what is lost counts there.
+// Redis, and servers that speak its protocol. If an address is a sentinel's, requests go to the
+// master that it names. In a Redis Cluster, requests follow MOVED and ASK redirects, and one
+// address is enough. Otherwise reads go to the client's home address, even if that is a replica;
+// sets are read at the master, because only lost elements count there.
 
 #include <algorithm>
-#include <charconv>
+#include <map>
+#include <sstream>
 #include <utility>
 
 #include "tools/drivers/drivers.hpp"
-#include "tools/drivers/redis_link.hpp"
+#include "tools/drivers/redis_operation.hpp"
 #include "tools/drivers/store_address.hpp"
 
 namespace ordeal::tools {
 namespace {
 
 using protocols::Ending;
-using protocols::Function;
-using protocols::MicroFunction;
-using protocols::MicroOperation;
 using protocols::Operation;
 using protocols::Outcome;
 using Command = RedisLink::Command;
 
 constexpr int kRedisPort = 6379;
-
-std::vector<std::int64_t> numbers_of(const RedisReply& reply) {
-  std::vector<std::int64_t> numbers;
-  const auto add = [&](const std::string& text) {
-    std::int64_t number = 0;
-    std::from_chars(text.data(), text.data() + text.size(), number);
-    numbers.push_back(number);
-  };
-  if (reply.kind == RedisReply::Kind::text) add(reply.text);
-  for (const RedisReply& element : reply.elements) add(element.text);
-  return numbers;
-}
+constexpr int kRedirectsMax = 5;
 
 // Errors that come instead of doing anything. Others may come behind it.
 bool did_nothing(const RedisReply& reply) {
@@ -43,23 +31,36 @@ bool did_nothing(const RedisReply& reply) {
   return std::ranges::find(kKnown, reply.text.substr(0, reply.text.find(' '))) != std::end(kKnown);
 }
 
+// Matches "MOVED 3999 127.0.0.1:6381" and "ASK 3999 127.0.0.1:6381".
+bool is_redirect(const RedisReply& reply) {
+  return reply.is_error() && (reply.text.starts_with("MOVED ") || reply.text.starts_with("ASK "));
+}
+
+// Returns the address of the cluster member "host:port" with the credentials of `known`. A member
+// without a host is on the host of `known`.
+std::string member_address(const std::string& known, const std::string& member) {
+  const std::size_t at = known.rfind('@');
+  const std::string prefix = at == std::string::npos ? "redis://" : known.substr(0, at + 1);
+  return prefix + (member.starts_with(':') ? read_store_address(known).host : "") + member;
+}
+
 class RedisDriver final : public Driver {
  public:
-  explicit RedisDriver(const DriverPlace& place) : place_(place), nodes_(place.addresses.size()) {}
+  explicit RedisDriver(const DriverPlace& place) : place_(place) {}
 
-  Outcome run(const Operation& operation) override {
-    const std::vector<Command> commands = commands_for(operation);
+  Outcome run(const Operation& operation, const std::string& id) override {
     const bool reads = only_reads(operation);
+    const RedisRequest request =
+        redis_request(operation, place_.workload, place_.deduplicates && !reads ? id : "");
     std::string why;
-    const std::size_t index = node_for(!reads || place_.workload == "set", why);
-    if (index == nodes_.size()) return Outcome::failed(why);
-    RedisLink& link = *nodes_[index].link;
-    const std::vector<RedisReply> replies = link.ask(commands);
-    Outcome outcome = outcome_of(operation, commands.size(), replies, link);
+    std::string address = owners_[request.hash_tag];
+    if (address.empty()) address = address_for(!reads || place_.workload == "set", why);
+    Outcome outcome = address.empty() ? Outcome::failed(why) : send(operation, request, address);
     if (reads && outcome.ending == Ending::info) outcome.ending = Ending::fail;
-    outcome.served_by = link.node();
-    // A replica may have taken the master's place.
-    if (outcome.ending != Ending::ok) nodes_[index].link.reset();
+    if (outcome.ending != Ending::ok && !outcome.is_refusal) {  // there may have been a failover
+      nodes_.clear();
+      owners_.clear();
+    }
     return outcome;
   }
 
@@ -69,65 +70,51 @@ class RedisDriver final : public Driver {
     bool takes_writes = false;
   };
 
-  Command command_for(MicroFunction function, const std::string& key, std::int64_t value) const {
-    const bool is_list = place_.workload == "list-append";
-    switch (function) {
-      case MicroFunction::read:
-        if (is_list) return {"LRANGE", key, "0", "-1"};
-        return {place_.workload == "set" ? "SMEMBERS" : "GET", key};
-      case MicroFunction::write:
-        return {"SET", key, std::to_string(value)};
-      default:
-        return {is_list ? "RPUSH" : "SADD", key, std::to_string(value)};
+  // Sends the request and follows redirects. A node that redirects has executed nothing: within
+  // MULTI it redirects each command and then aborts the transaction.
+  Outcome send(const Operation& operation, const RedisRequest& request, std::string address) {
+    bool is_asking = false;
+    for (int redirects = 0; redirects <= kRedirectsMax; ++redirects) {
+      std::string why;
+      const Node* node = node_at(address, why);
+      if (node == nullptr) return Outcome::failed(why);
+      std::vector<Command> commands = request.commands;
+      if (is_asking) commands.insert(commands.begin(), Command{"ASKING"});
+      const std::vector<RedisReply> replies = node->link->ask(commands);
+      const auto redirect = std::ranges::find_if(replies, is_redirect);
+      Outcome outcome = replies.size() < commands.size() ? Outcome::in_doubt(node->link->why())
+                                                         : outcome_of(operation, replies.back());
+      outcome.served_by = node->link->node();
+      if (outcome.ending != Ending::fail || redirect == replies.end()) return outcome;
+      address = member_address(address, redirect->text.substr(redirect->text.rfind(' ') + 1));
+      is_asking = redirect->text.starts_with("ASK");  // applies to this request alone
+      if (!is_asking) owners_[request.hash_tag] = address;
     }
+    return Outcome::failed("too many redirects");
   }
 
-  std::vector<Command> commands_for(const Operation& operation) const {
-    if (operation.function != Function::transaction) {
-      const MicroFunction function = operation.function == Function::read    ? MicroFunction::read
-                                     : operation.function == Function::write ? MicroFunction::write
-                                                                             : MicroFunction::add;
-      return {command_for(function, operation.key, operation.value)};
-    }
-    std::vector<Command> commands = {{"MULTI"}};
-    for (const MicroOperation& part : operation.parts) {
-      commands.push_back(command_for(part.function, part.key, part.value));
-    }
-    commands.push_back({"EXEC"});
-    return commands;
+  static Outcome outcome_of(const Operation& operation, const RedisReply& reply) {
+    if (!reply.is_error()) return redis_outcome(operation, reply);
+    return did_nothing(reply) ? Outcome::failed(reply.text) : Outcome::in_doubt(reply.text);
   }
 
-  static Outcome outcome_of(const Operation& operation, std::size_t asked,
-                            const std::vector<RedisReply>& replies, const RedisLink& link) {
-    if (replies.size() < asked) return Outcome::in_doubt(link.why());
-    const RedisReply& last = replies.back();
-    if (last.is_error()) {
-      return did_nothing(last) ? Outcome::failed(last.text) : Outcome::in_doubt(last.text);
+  // Returns the home address, or the next one that is reachable and suitable; empty if none is.
+  std::string address_for(bool writes, std::string& why) {
+    const std::size_t count = place_.addresses->size();
+    for (std::size_t i = 0; i < count; ++i) {
+      std::string address = (*place_.addresses)[(place_.home + i) % count];
+      const Node* node = node_at(address, why);
+      if (node == nullptr) continue;
+      if (!writes || node->takes_writes) return address;
+      if (why.empty()) why = node->link->node() + " takes no writes";
     }
-    Outcome outcome = Outcome::ok();
-    if (operation.function == Function::read) {
-      outcome.values = numbers_of(last);
-      if (!outcome.values.empty() && last.kind != RedisReply::Kind::list) {
-        outcome.value = outcome.values[0];
-      }
-    }
-    for (std::size_t i = 0; i < operation.parts.size() && i < last.elements.size(); ++i) {
-      const bool is_read = operation.parts[i].function == MicroFunction::read;
-      outcome.parts.push_back(is_read ? numbers_of(last.elements[i]) : std::vector<std::int64_t>());
-    }
-    return outcome;
+    return "";
   }
 
-  // The home, or the next that is there and can do it. As many as there are: none.
-  std::size_t node_for(bool writes, std::string& why) {
-    for (std::size_t i = 0; i < nodes_.size(); ++i) {
-      const std::size_t index = (place_.home + i) % nodes_.size();
-      Node& node = nodes_[index];
-      if (node.link == nullptr && !connect(place_.addresses[index], node, why)) continue;
-      if (!writes || node.takes_writes) return index;
-      if (why.empty()) why = node.link->node() + " takes no writes";
-    }
-    return nodes_.size();
+  // Connects if necessary. Returns null and sets `why` if that fails.
+  const Node* node_at(const std::string& address, std::string& why) {
+    Node& node = nodes_[address];
+    return node.link != nullptr || connect(address, node, why) ? &node : nullptr;
   }
 
   bool connect(const std::string& text, Node& node, std::string& why) const {
@@ -146,13 +133,32 @@ class RedisDriver final : public Driver {
       }
       link = open(master.elements[0].text, std::stoi(master.elements[1].text), address);
       role = link->ask({"ROLE"});
+    } else if (!role.is_error() && !address.name.empty()) {
+      RedisReply selected = link->ask({"SELECT", address.name});
+      if (selected.is_error()) role = std::move(selected);
     }
     if (role.is_error()) {
       why = role.text;
       return false;
     }
-    node.takes_writes = !is_called(role, "slave");
+    node.takes_writes = discover_cluster(*link, text) || !is_called(role, "slave");
     node.link = std::move(link);
+    return true;
+  }
+
+  // Adds the other members of the node's cluster to the shared addresses, so that clients go on
+  // when the user's addresses are down. Returns false if the node is not in a cluster.
+  bool discover_cluster(RedisLink& link, const std::string& address) const {
+    const RedisReply members = link.ask(Command{"CLUSTER", "NODES"});
+    if (members.kind != RedisReply::Kind::text) return false;
+    std::istringstream lines(members.text);
+    for (std::string line; std::getline(lines, line);) {
+      std::string name, endpoint;  // "07c37dfe 127.0.0.1:30004@31004 slave ..."
+      std::istringstream(line) >> name >> endpoint;
+      if (endpoint.empty() || endpoint.starts_with(':')) continue;
+      const std::string member = member_address(address, endpoint.substr(0, endpoint.find('@')));
+      if (std::ranges::count(*place_.addresses, member) == 0) place_.addresses->push_back(member);
+    }
     return true;
   }
 
@@ -171,7 +177,8 @@ class RedisDriver final : public Driver {
   }
 
   DriverPlace place_;
-  std::vector<Node> nodes_;  // one for each address
+  std::map<std::string, Node> nodes_;          // by address
+  std::map<std::string, std::string> owners_;  // by hash tag: the address that MOVED named
 };
 
 }  // namespace

@@ -10,7 +10,8 @@ constexpr std::string_view kMariadbSchemes[] = {"mysql", "mariadb"};
 constexpr std::string_view kRedisSchemes[] = {"redis"};
 constexpr std::string_view kIsolations[] = {"read-uncommitted", "read-committed", "repeatable-read",
                                             "serializable"};
-constexpr std::string_view kWorkloads[] = {"set", "register", "list-append", "rw-register"};
+constexpr std::string_view kWorkloads[] = {"set", "register",   "list-append", "rw-register",
+                                           "log", "unique-ids", "bank"};
 
 constexpr DriverRow kDrivers[] = {
     {"PostgreSQL", kPostgresSchemes, kIsolations, &absence_of_postgres, &make_postgres},
@@ -32,11 +33,16 @@ const DriverRow* find_driver(std::string_view address) {
 
 bool only_reads(const protocols::Operation& operation) {
   if (operation.function != protocols::Function::transaction) {
-    return operation.function == protocols::Function::read;
+    return operation.function == protocols::Function::read ||
+           operation.function == protocols::Function::poll;
   }
   return std::ranges::all_of(operation.parts, [](const protocols::MicroOperation& part) {
     return part.function == protocols::MicroFunction::read;
   });
+}
+
+bool is_bank_transfer(const protocols::Operation& operation) {
+  return !operation.parts.empty() && operation.parts[0].function == protocols::MicroFunction::add;
 }
 
 std::span<const std::string_view> driver_workloads() { return kWorkloads; }

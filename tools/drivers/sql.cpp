@@ -1,43 +1,15 @@
 #include "tools/drivers/sql.hpp"
 
-#include <charconv>
-#include <string_view>
+#include "tools/drivers/sql_operation.hpp"
 
 namespace ordeal::tools {
 namespace {
 
-using protocols::Function;
-using protocols::MicroFunction;
-using protocols::MicroOperation;
 using protocols::Operation;
 using protocols::Outcome;
 using End = SqlAnswer::End;
 
-constexpr const char* kTables[] = {
-    "create table if not exists sim_registers (k varchar(80) primary key, v bigint)",
-    "create table if not exists sim_sets (k varchar(80), v bigint, primary key (k, v))",
-    "create table if not exists sim_lists (k varchar(80) primary key, v text)",
-};
-
-// "17,23"
-void add_numbers(std::string_view text, std::vector<std::int64_t>& numbers) {
-  while (!text.empty()) {
-    std::int64_t number = 0;
-    const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
-    if (error != std::errc()) return;
-    numbers.push_back(number);
-    text.remove_prefix(static_cast<std::size_t>(end - text.data()));
-    if (!text.empty()) text.remove_prefix(1);
-  }
-}
-
-std::vector<std::int64_t> numbers_of(const SqlAnswer& answer) {
-  std::vector<std::int64_t> numbers;
-  for (const std::string& value : answer.values) add_numbers(value, numbers);
-  return numbers;
-}
-
-// A read that was not served is none.
+// The outcome after an error in a statement that commits. A read has no effect either way.
 Outcome not_done(const SqlAnswer& answer, bool is_read) {
   return answer.end == End::unknown && !is_read ? Outcome::in_doubt(answer.error)
                                                 : Outcome::failed(answer.error);
@@ -46,16 +18,18 @@ Outcome not_done(const SqlAnswer& answer, bool is_read) {
 class SqlDriver final : public Driver {
  public:
   SqlDriver(const DriverPlace& place, const SqlDialect& dialect)
-      : place_(place), dialect_(dialect), nodes_(place.addresses.size()) {}
+      : place_(place), dialect_(dialect), nodes_(place.addresses->size()) {}
 
-  Outcome run(const Operation& operation) override {
+  Outcome run(const Operation& operation, const std::string& id) override {
     // Sets are read in the end only, to see what is lost: a copy that lags has lost nothing.
     const bool writes = !only_reads(operation) || place_.workload == "set";
     std::string why;
     Node* node = node_for(writes, why);
-    if (node == nullptr) return Outcome::failed(why);
-    Outcome outcome = operation.function == Function::transaction ? run_parts(*node, operation)
-                                                                  : run_alone(*node, operation);
+    if (node == nullptr) {
+      for (Node& each : nodes_) each.link.reset();  // a standby may have been promoted
+      return Outcome::failed(why);
+    }
+    Outcome outcome = run_at(*node, operation, id);
     outcome.served_by = node->link->node();
     if (!node->link->is_usable()) node->link.reset();
     return outcome;
@@ -65,6 +39,7 @@ class SqlDriver final : public Driver {
   struct Node {
     std::unique_ptr<SqlLink> link;
     bool takes_writes = false;
+    bool may_set_deadlock_timeout = true;
   };
 
   // The home, or the next that is there and can do it.
@@ -72,7 +47,7 @@ class SqlDriver final : public Driver {
     for (std::size_t i = 0; i < nodes_.size(); ++i) {
       const std::size_t index = (place_.home + i) % nodes_.size();
       Node& node = nodes_[index];
-      if (node.link == nullptr && !connect(place_.addresses[index], node, why)) continue;
+      if (node.link == nullptr && !connect((*place_.addresses)[index], node, why)) continue;
       if (!writes || node.takes_writes) return &node;
       if (why.empty()) why = node.link->node() + " takes no writes";
     }
@@ -89,72 +64,58 @@ class SqlDriver final : public Driver {
     }
     node.takes_writes = copy.values != std::vector<std::string>{"1"};
     if (node.takes_writes) {  // somebody else may be making them: then they will be there
-      for (const char* table : kTables) node.link->ask(table);
+      for (const char* table : sql_tables()) node.link->ask(table);
     }
-    std::string isolation = place_.isolation;
-    if (!node.takes_writes && isolation == "serializable" &&
-        dialect_.standby_isolation != nullptr) {
-      isolation = dialect_.standby_isolation;
-    }
-    if (dialect_.hurry != nullptr) node.link->ask(dialect_.hurry);
-    if (!isolation.empty()) node.link->ask(dialect_.set_isolation + isolation);
     return true;
   }
 
-  std::string read_statement(const std::string& key) const {
-    const char* table = place_.workload == "list-append" ? "sim_lists"
-                        : place_.workload == "set"       ? "sim_sets"
-                                                         : "sim_registers";
-    return std::string("select v from ") + table + " where k = '" + key + '\'';
-  }
-
-  std::string write_statement(const std::string& key, std::int64_t value, bool appends) const {
-    const std::string row = " values ('" + key + "', '" + std::to_string(value) + "') ";
-    return appends ? "insert into sim_lists" + row + dialect_.append
-                   : "insert into sim_registers" + row + dialect_.overwrite;
-  }
-
-  Outcome run_alone(const Node& node, const Operation& operation) const {
-    std::string statement;
-    switch (operation.function) {
-      case Function::read:
-        statement = read_statement(operation.key);
-        break;
-      case Function::write:
-        statement = write_statement(operation.key, operation.value, false);
-        break;
-      default:
-        statement = "insert into sim_sets values ('" + operation.key + "', " +
-                    std::to_string(operation.value) + ')';
+  // Begins a transaction and sets the isolation level for it alone. A pooler may run the next
+  // transaction on another connection, and lend this connection to another application.
+  SqlAnswer begin(Node& node) const {
+    std::string level = place_.isolation;
+    if (!node.takes_writes && level == "serializable" && dialect_.standby_isolation != nullptr) {
+      level = dialect_.standby_isolation;
     }
-    const SqlAnswer answer = node.link->ask(statement);
-    if (answer.end != End::done) return not_done(answer, operation.function == Function::read);
-    Outcome outcome = Outcome::ok();
-    if (operation.function != Function::read) return outcome;
-    outcome.values = numbers_of(answer);
-    if (place_.workload != "set" && !outcome.values.empty()) outcome.value = outcome.values[0];
-    return outcome;
+    std::string statement = "begin";
+    if (!level.empty() && dialect_.begin_takes_isolation) {
+      statement += " isolation level " + level;
+    } else if (!level.empty()) {
+      SqlAnswer answer = node.link->ask("set transaction isolation level " + level);
+      if (answer.end != End::done) return answer;
+    }
+    if (dialect_.short_deadlock_timeout != nullptr && node.may_set_deadlock_timeout) {
+      SqlAnswer answer = node.link->ask(statement + "; " + dialect_.short_deadlock_timeout);
+      if (answer.end != End::refused) return answer;
+      node.may_set_deadlock_timeout = false;
+      node.link->ask("rollback");
+    }
+    return node.link->ask(statement);
   }
 
-  // Statement by statement, as applications do. Until the last one is sent, whatever goes wrong,
-  // the transaction never happens.
-  Outcome run_parts(const Node& node, const Operation& transaction) const {
-    SqlAnswer answer = node.link->ask("begin");
-    Outcome outcome = Outcome::ok();
-    for (const MicroOperation& part : transaction.parts) {
-      if (answer.end != End::done) break;
-      const bool reads = part.function == MicroFunction::read;
-      answer = node.link->ask(
-          reads ? read_statement(part.key)
-                : write_statement(part.key, part.value, part.function == MicroFunction::append));
-      outcome.parts.push_back(reads ? numbers_of(answer) : std::vector<std::int64_t>());
+  // After any error before the commit is sent, the transaction certainly has no effect.
+  Outcome run_at(Node& node, const Operation& operation, const std::string& id) const {
+    const bool is_read = only_reads(operation);
+    const bool deduplicates = place_.deduplicates && !is_read;
+    SqlOperation statements(*node.link, dialect_, place_.workload);
+    if (dialect_.always_autocommits && place_.isolation.empty() && !deduplicates &&
+        !has_several_statements(operation)) {
+      Outcome outcome = statements.run(operation, id);
+      const SqlAnswer& answer = statements.last_answer();
+      return answer.end == End::done ? outcome : not_done(answer, is_read);
     }
-    if (answer.end != End::done) {
+    SqlAnswer answer = begin(node);
+    Outcome outcome;
+    if (answer.end == End::done) {
+      outcome = deduplicates ? statements.run_once(operation, id) : statements.run(operation, id);
+      answer = statements.last_answer();
+    }
+    if (answer.end != End::done) outcome = Outcome::failed(answer.error);
+    if (outcome.ending != protocols::Ending::ok) {
       if (node.link->is_usable()) node.link->ask("rollback");
-      return Outcome::failed(answer.error);
+      return outcome;
     }
     answer = node.link->ask("commit");
-    return answer.end == End::done ? outcome : not_done(answer, only_reads(transaction));
+    return answer.end == End::done ? outcome : not_done(answer, is_read);
   }
 
   DriverPlace place_;

@@ -1,7 +1,6 @@
 #pragma once
-// Registers, sets and lists in tables, for stores that speak SQL. The tables are made where they
-// are missing, are called sim_registers, sim_sets and sim_lists, and stay: keys of a recording are
-// never those of another.
+// The workloads as SQL. Missing tables are created and never dropped; their names begin with sim_.
+// No state is kept in a session between transactions, so a connection pooler may be in between.
 
 #include <memory>
 #include <string>
@@ -20,6 +19,7 @@ struct SqlAnswer {
   End end = End::unknown;
   std::vector<std::string> values{};  ///< the first column of each row
   std::string error{};
+  bool has_changed_rows = false;
 };
 
 /// One connection.
@@ -37,14 +37,15 @@ class SqlLink {
 struct SqlDialect {
   std::unique_ptr<SqlLink> (*connect)(const std::string& address, SocketWait& waiting);
   const char* takes_no_writes;  ///< a query that answers "1" where that is so
-  const char* set_isolation;    ///< before the name of a level
-  /// What stands behind `insert into sim_lists values ('x', '17')` where there is a list already,
-  /// and behind that of a register.
-  const char* append;
-  const char* overwrite;
-  /// Makes waiting for each other short, where one may ask for that; or null. A stalled client
-  /// finds nothing.
-  const char* hurry;
+  /// Whether `begin` accepts an isolation level. If not, `set transaction` precedes it.
+  bool begin_takes_isolation;
+  /// Whether a statement outside a transaction commits regardless of the session's settings.
+  bool always_autocommits;
+  const char* on_conflict;     ///< between an `insert` and the assignments for an existing key
+  const char* inserted_value;  ///< names the new value of column v in these assignments
+  /// Shortens deadlock detection for the current transaction, or null. Clients that wait in a
+  /// deadlock find no anomalies. The user may lack the privilege for it.
+  const char* short_deadlock_timeout;
   const char* standby_isolation;  ///< the strongest that a node without writes knows; or null
 };
 

@@ -11,6 +11,8 @@
 #include <csignal>
 #include <cstring>
 
+#include "tools/child/inherited_descriptors.hpp"
+
 extern char** environ;  // NOLINT(readability-redundant-declaration): not every unistd.h has it
 
 namespace ordeal::tools {
@@ -54,6 +56,7 @@ pid_t start_process(const std::vector<std::string>& command, int in, int out, in
   for (const std::string& word : command) words.push_back(const_cast<char*>(word.c_str()));
   words.push_back(nullptr);
   pid_t pid = -1;
+  close_descriptors_on_exec();
   const int failure = ::posix_spawnp(&pid, words[0], &files, &attributes, words.data(), environ);
   ::posix_spawnattr_destroy(&attributes);
   ::posix_spawn_file_actions_destroy(&files);

@@ -5,6 +5,8 @@
 #include <optional>
 #include <vector>
 
+#include "tools/drivers/driver.hpp"
+
 namespace ordeal::tools {
 namespace {
 
@@ -19,6 +21,10 @@ struct Told {
   std::vector<std::int64_t> values;
   bool is_list = false;
 };
+
+bool is_nil_token(std::string_view token) {
+  return token == "nil" || token == "null" || token == "None";
+}
 
 // "17 nil [1, 2]", however a language writes a list: [1 2], (1, 2), {1,2}. Nothing for other words.
 std::optional<std::vector<Told>> read_told(std::string_view text) {
@@ -38,7 +44,7 @@ std::optional<std::vector<Told>> read_told(std::string_view text) {
     }
     const std::string_view word = text.substr(0, text.find_first_of(" \t,[](){}"));
     text.remove_prefix(word.size());
-    const bool is_nothing = word == "nil" || word == "null" || word == "None";
+    const bool is_nothing = is_nil_token(word);
     if (!in_list) told.emplace_back();
     if (is_nothing && !in_list) continue;
     std::int64_t value = 0;
@@ -78,14 +84,85 @@ bool take_told(const protocols::Operation& operation, std::vector<Told> told, Ou
   return true;
 }
 
+// Pairs of an offset and a value. Brackets may group them in any way.
+bool take_messages(std::string text, Outcome& outcome) {
+  const auto is_bracket = [](char c) {
+    return std::string_view("[](){}").find(c) != std::string_view::npos;
+  };
+  std::ranges::replace_if(text, is_bracket, ' ');
+  const auto told = read_told(text);
+  if (!told) return false;
+  if (told->size() == 1) return told->front().values.empty();  // nil
+  for (std::size_t i = 0; i + 1 < told->size(); i += 2) {
+    const Told &offset = (*told)[i], &value = (*told)[i + 1];
+    if (offset.values.empty() || value.values.empty()) return false;
+    outcome.parts.push_back({offset.values[0], value.values[0]});
+  }
+  return told->size() % 2 == 0;
+}
+
+bool take_id(std::string_view text, Outcome& outcome) {
+  text.remove_prefix(text.find_first_not_of(kBetween));
+  text = text.substr(0, text.find_last_not_of(kBetween) + 1);
+  std::int64_t number = 0;
+  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
+  if (error == std::errc() && end == text.data() + text.size() && std::to_string(number) == text) {
+    outcome.value = number;
+  } else {
+    outcome.error = text;
+  }
+  return !is_nil_token(text) && text.find_first_of(kBetween) == std::string_view::npos;
+}
+
+// Parses the text after `ok`. Returns false if it is not a result of the operation.
+bool take_result(const protocols::Operation& operation, Function function, std::string_view text,
+                 Outcome& outcome) {
+  const bool is_bare = text.find_first_not_of(kBetween) == std::string_view::npos;
+  if (!sees_something(function) || is_bank_transfer(operation)) return true;
+  if (is_bare &&
+      (function == Function::kAcquire || operation.function == protocols::Function::send)) {
+    return true;
+  }
+  if (operation.function == protocols::Function::poll) {
+    return !is_bare && take_messages(std::string(text), outcome);
+  }
+  if (operation.function == protocols::Function::generate)
+    return !is_bare && take_id(text, outcome);
+  auto told = read_told(text);
+  if (!told) return false;
+  if (function == Function::kRead && !operation.parts.empty() && told->size() == 1) {
+    const std::vector<std::int64_t> balances = std::move(told->front().values);  // as one list
+    told->clear();
+    for (const std::int64_t balance : balances) told->push_back({{balance}});
+  }
+  return take_told(operation, std::move(*told), outcome);
+}
+
+// The arguments of operations of logs and banks, which the history does not show in full. Empty
+// for other operations.
+std::string own_arguments(const protocols::Operation& operation, Function function,
+                          const std::string& mark) {
+  if (operation.function == protocols::Function::send ||
+      operation.function == protocols::Function::poll) {
+    return ' ' + operation.key + mark + ' ' + std::to_string(operation.value);
+  }
+  std::string text;
+  if (function == Function::kTxn) return text;
+  for (const protocols::MicroOperation& part : operation.parts) text += ' ' + part.key + mark;
+  if (is_bank_transfer(operation)) text += ' ' + std::to_string(operation.parts.back().value);
+  return text;
+}
+
 std::string clipped_answer(std::string_view line) { return std::string(line.substr(0, 80)); }
 
 }  // namespace
 
 std::string request_line(checkers::HistoryBuilder& history, const checkers::Invocation& invocation,
-                         std::string_view mark) {
+                         const protocols::Operation& operation, std::string_view mark) {
   const checkers::ValuePool& values = history.values();
   std::string line(history.function_name(invocation.function));
+  const std::string arguments = own_arguments(operation, invocation.function, std::string(mark));
+  if (!arguments.empty()) return line + arguments;
   const auto add = [&](Value value, bool is_key) {
     if (value.is_nil()) return;
     line += ' ' + values.plain(value);
@@ -120,16 +197,12 @@ Outcome read_answer(const protocols::Operation& operation, Function function,
   rest.remove_prefix(word.size());
   if (word == "fail") {
     outcome.ending = protocols::Ending::fail;
+    outcome.is_refusal = function == Function::kCas || is_bank_transfer(operation);
     outcome.error = rest.substr(std::min(rest.find_first_not_of(kBetween), rest.size()));
     return outcome;
   }
-  if (word != "ok") return Outcome::in_doubt(clipped_answer(line));
-  const bool is_bare = rest.find_first_not_of(kBetween) == std::string_view::npos;
-  if (!sees_something(function) || (function == Function::kAcquire && is_bare)) return outcome;
-  auto told = read_told(rest);
-  if (!told || !take_told(operation, std::move(*told), outcome))
-    return Outcome::in_doubt(clipped_answer(line));
-  return outcome;
+  if (word == "ok" && take_result(operation, function, rest, outcome)) return outcome;
+  return Outcome::in_doubt(clipped_answer(line));
 }
 
 }  // namespace ordeal::tools

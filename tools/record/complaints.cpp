@@ -17,17 +17,25 @@ Complaints::Complaints() {
 
 Complaints::~Complaints() { ::close(file_); }
 
-std::vector<std::string> Complaints::latest() const {
+std::string quoted_output(const std::vector<std::string>& lines) {
+  std::string text;
+  for (const std::string& line : lines) text += (text.empty() ? "; its output: " : " | ") + line;
+  return text;
+}
+
+std::vector<std::string> last_lines(int file, off_t offset) {
   constexpr off_t kBytesMax = 4096;
   constexpr std::size_t kLinesMax = 5;
   std::string text(kBytesMax, '\0');
-  const off_t from = std::max<off_t>(0, ::lseek(file_, 0, SEEK_END) - kBytesMax);
-  const ssize_t size = ::pread(file_, text.data(), text.size(), from);
+  const off_t from = std::max<off_t>(offset, ::lseek(file, 0, SEEK_END) - kBytesMax);
+  const ssize_t size = ::pread(file, text.data(), text.size(), from);
   text.resize(static_cast<std::size_t>(std::max<ssize_t>(0, size)));
   std::vector<std::string> lines;
-  if (from > 0) text.erase(0, text.find('\n') + 1);  // the rest of a line
+  if (from > offset) text.erase(0, text.find('\n') + 1);  // the rest of a line
   std::istringstream stream(text);
   for (std::string line; std::getline(stream, line);) {
+    std::ranges::replace_if(
+        line, [](unsigned char c) { return c < ' ' && c != '\t'; }, '?');
     if (line.empty() || std::ranges::find(lines, line) != lines.end()) continue;
     lines.push_back(line);
     if (lines.size() > kLinesMax) lines.erase(lines.begin());

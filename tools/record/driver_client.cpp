@@ -24,8 +24,11 @@ struct DriverFibers {
 class DriverClient final : public SystemClient, SocketWait {
  public:
   DriverClient(std::shared_ptr<DriverFibers> pools, const DriverRow& row, DriverPlace place,
-               std::string mark, int complaints)
-      : pools_(std::move(pools)), mark_(std::move(mark)), complaints_(complaints) {
+               std::string mark, bool failed_cas_is_evidence, int complaints)
+      : pools_(std::move(pools)),
+        mark_(std::move(mark)),
+        failed_cas_is_evidence_(failed_cas_is_evidence),
+        complaints_(complaints) {
     place.waiting = this;
     driver_ = row.make(place);
   }
@@ -39,7 +42,8 @@ class DriverClient final : public SystemClient, SocketWait {
     operation_ = asked.operation;
     operation_.key += mark_;
     for (protocols::MicroOperation& part : operation_.parts) part.key += mark_;
-    fiber_ = &pools_->fibers.begin([this] { outcome_ = driver_->run(operation_); });
+    id_ = asked.id;
+    fiber_ = &pools_->fibers.begin([this] { outcome_ = driver_->run(operation_, id_); });
     go_on();
   }
 
@@ -48,7 +52,10 @@ class DriverClient final : public SystemClient, SocketWait {
   std::optional<Outcome> answer(const AskedOperation* /*asked*/) override {
     if (fiber_ != nullptr) go_on();
     if (fiber_ != nullptr) return std::nullopt;
-    if (outcome_ && outcome_->ending != protocols::Ending::ok) {
+    if (outcome_ && outcome_->ending != protocols::Ending::ok && !outcome_->is_refusal) {
+      if (failed_cas_is_evidence_ && operation_.function == protocols::Function::cas) {
+        outcome_->ending = protocols::Ending::info;
+      }
       const std::string line = outcome_->error + '\n';
       [[maybe_unused]] const ssize_t written = ::write(complaints_, line.data(), line.size());
     }
@@ -71,9 +78,11 @@ class DriverClient final : public SystemClient, SocketWait {
 
   std::shared_ptr<DriverFibers> pools_;
   std::string mark_;
+  bool failed_cas_is_evidence_;
   int complaints_;
   std::unique_ptr<Driver> driver_;
   Operation operation_;
+  std::string id_;
   sim::Fiber* fiber_ = nullptr;  // while something is under way
   std::optional<Outcome> outcome_;
   pollfd awaits_ = {-1, 0, 0};
@@ -83,13 +92,15 @@ class DriverClient final : public SystemClient, SocketWait {
 
 StartClient start_drivers(const DriverPlan& plan, const std::string& mark, int complaints) {
   const DriverRow* row = find_driver(plan.addresses.front());
+  const auto addresses = std::make_shared<std::vector<std::string>>(plan.addresses);
   return [=, pools = std::make_shared<DriverFibers>()](
              std::size_t client, std::size_t life,
              std::string& /*error*/) -> std::unique_ptr<SystemClient> {
     // Whoever got no answer turns to the next.
-    const std::size_t home = (client + life) % plan.addresses.size();
-    const DriverPlace place{plan.addresses, home, plan.workload, plan.isolation};
-    return std::make_unique<DriverClient>(pools, *row, place, mark, complaints);
+    const std::size_t home = (client + life) % addresses->size();
+    const DriverPlace place{addresses, home, plan.workload, plan.isolation, plan.deduplicates};
+    return std::make_unique<DriverClient>(pools, *row, place, mark, plan.failed_cas_is_evidence,
+                                          complaints);
   };
 }
 

@@ -15,7 +15,11 @@ struct DriverPlan {
   std::vector<std::string>
       addresses;  ///< of stores, all of one kind; empty: no driver is asked for
   std::string workload;
-  std::string isolation;  ///< see DriverPlace
+  std::string isolation;      ///< see DriverPlace
+  bool deduplicates = false;  ///< see DriverPlace
+  /// The checker takes a failed cas as evidence of another value. A cas that fails for any other
+  /// reason is then recorded as indeterminate.
+  bool failed_cas_is_evidence = false;
 };
 
 /// `mark`: see request_line(). `complaints`: an open file, to which goes why operations were not

@@ -28,7 +28,9 @@ struct Key {
   std::vector<Write> added, written;
   std::vector<Read> reads;
   std::vector<Value> taken;  // out of a queue
+  std::size_t dequeues_in_doubt = 0;
   bool is_queue = false;
+  bool is_drained = true;
 };
 
 class HarmCount {
@@ -66,12 +68,13 @@ class HarmCount {
         break;
       case Function::kDequeue:
         if (operation.is_ok()) key.taken.push_back(operation.output);
+        key.dequeues_in_doubt += operation.is_info();
         break;
       case Function::kRead:
         if (operation.is_ok()) key.reads.push_back({id, operation.output});
         break;
       default:
-        break;
+        if (history_.function_name(operation.function) == "drain") key.is_drained = false;
     }
   }
 
@@ -99,7 +102,7 @@ class HarmCount {
     std::vector<Value> there = key.taken;
     EventNumber looked_at = checkers::kNever;
     if (!key.is_queue) {
-      if (last == key.reads.end()) return;
+      if (last == key.reads.end() || last->saw.is_integer()) return;  // or it is a counter
       looked_at = history_.operation(last->by).invoke_event;
       if (last->saw.is_list()) {
         const auto elements = history_.values().elements_of(last->saw);
@@ -107,11 +110,15 @@ class HarmCount {
       }
     }
     std::ranges::sort(there);
+    const std::size_t lost_before = harm_.lost.size();
     for (const Write& add : key.added) {
       const checkers::Operation& operation = history_.operation(add.by);
       if (!operation.is_ok() || operation.complete_event > looked_at) continue;
       harm_.acknowledged.push_back(add.by);
       if (!std::ranges::binary_search(there, add.value)) harm_.lost.push_back(add.by);
+    }
+    if (!key.is_drained || harm_.lost.size() - lost_before <= key.dequeues_in_doubt) {
+      harm_.lost.resize(lost_before);
     }
   }
 

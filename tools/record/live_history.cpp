@@ -35,13 +35,17 @@ void LiveHistory::begin(std::int64_t time_ns, std::int64_t process, std::string_
 }
 
 AskedOperation LiveHistory::invoke(std::int64_t time_ns, std::int64_t process,
-                                   const protocols::Operation& operation) {
-  if (++operations_ % kWordsMax == 0) words_ = checkers::HistoryBuilder();
+                                   const protocols::Operation& operation, OperationRole role) {
+  if (++ids_ % kWordsMax == 0) words_ = checkers::HistoryBuilder();
   const checkers::Invocation invocation = generator_.invocation(words_, operation);
   AskedOperation asked;
   asked.operation = operation;
   asked.function = invocation.function;
-  asked.request = request_line(words_, invocation, mark_);
+  asked.role = role;
+  asked.id = std::to_string(ids_) + mark_;
+  asked.request = request_line(words_, invocation, operation, mark_);
+  if (role == OperationRole::setup) return asked;
+  ++operations_;
   checkers::add_json_text(asked.subject, words_.function_name(invocation.function));
   if (!invocation.key.is_nil()) {
     asked.subject += ",\"key\":";
@@ -56,23 +60,29 @@ AskedOperation LiveHistory::invoke(std::int64_t time_ns, std::int64_t process,
   checkers::add_json_value(asked.value, words_.values(), invocation.input);
   if (is_cas) asked.value += ']';
   begin(time_ns, process, "invoke");
-  text_.append(asked.subject).append(",\"value\":").append(asked.value).append("}\n");
+  text_.append(asked.subject).append(",\"value\":").append(asked.value);
+  text_ += role == OperationRole::final_read ? ",\"final\":true}\n" : "}\n";
   return asked;
 }
 
 void LiveHistory::complete(std::int64_t time_ns, std::int64_t process, const AskedOperation& asked,
                            const protocols::Outcome& outcome) {
+  if (asked.role == OperationRole::setup) return;
   begin(time_ns, process, checkers::completion_name(recorded_completion(outcome.ending)));
   text_.append(asked.subject).append(",\"value\":");
   const bool echoes =
       asked.function == checkers::Function::kWrite || asked.function == checkers::Function::kCas;
+  const bool is_text_id = asked.operation.function == protocols::Function::generate &&
+                          outcome.ending == protocols::Ending::ok && !outcome.value;
   if (echoes) {
     text_ += asked.value;
+  } else if (is_text_id) {  // see read_answer()
+    checkers::add_json_text(text_, outcome.error);
   } else {
     const checkers::Value output = generator_.output(words_, asked.operation, outcome);
     checkers::add_json_value(text_, words_.values(), output);
   }
-  add_text_member(text_, "error", outcome.error);
+  if (!is_text_id) add_text_member(text_, "error", outcome.error);
   add_text_member(text_, "node", outcome.served_by);
   text_ += "}\n";
   if (text_.size() > kTextMax) flush();

@@ -12,10 +12,18 @@
 
 namespace ordeal::tools {
 
+enum class OperationRole {
+  ordinary,
+  setup,       ///< not part of the history
+  final_read,  ///< marked as final in the history
+};
+
 /// An operation that is under way.
 struct AskedOperation {
   protocols::Operation operation;
   checkers::Function function{};
+  OperationRole role = OperationRole::ordinary;
+  std::string id;       ///< unique among all operations of all recordings
   std::string request;  ///< the line for the client
   std::string subject;  ///< its function and key, and its value, as JSON has them
   std::string value;
@@ -27,7 +35,7 @@ class LiveHistory {
   LiveHistory(const std::string& file, const Generator& generator, std::string mark);
 
   AskedOperation invoke(std::int64_t time_ns, std::int64_t process,
-                        const protocols::Operation& operation);
+                        const protocols::Operation& operation, OperationRole role);
   void complete(std::int64_t time_ns, std::int64_t process, const AskedOperation& asked,
                 const protocols::Outcome& outcome);
   void note_fault(std::int64_t time_ns, std::string_view command, bool heals);
@@ -47,6 +55,7 @@ class LiveHistory {
   std::string text_;
   std::uint64_t events_ = 0;
   std::uint64_t operations_ = 0;
+  std::uint64_t ids_ = 0;
 };
 
 }  // namespace ordeal::tools

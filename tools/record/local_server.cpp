@@ -1,198 +1,181 @@
 #include "tools/record/local_server.hpp"
 
 #include <fcntl.h>
-#include <grp.h>
 #include <sys/stat.h>
+#include <sys/wait.h>
 #include <unistd.h>
 
 #include <algorithm>
-#include <charconv>
-#include <chrono>
+#include <cerrno>
 #include <csignal>
 #include <cstring>
-#include <filesystem>
-#include <fstream>
-#include <map>
-#include <set>
-#include <sstream>
 #include <thread>
+
+#include "tools/child/descriptor.hpp"
+#include "tools/record/complaints.hpp"
 
 namespace ordeal::tools {
 namespace {
 
-namespace fs = std::filesystem;
+constexpr std::chrono::seconds kSignalTimeout{10};
+constexpr std::chrono::seconds kShutdownTimeout{30};
+constexpr std::chrono::seconds kListenTimeout{60};
+constexpr std::chrono::seconds kDirectoryTimeout{2};  // a daemon may listen before its chdir()
 
-// "socket:[71]" for each socket that listens at the port.
-std::set<std::string> sockets_at(int port) {
-  std::set<std::string> sockets;
-  for (const char* table : {"/proc/net/tcp", "/proc/net/tcp6"}) {
-    std::ifstream file(table);
-    for (std::string line; std::getline(file, line);) {
-      std::istringstream words(line);
-      std::string number, local, remote, state, skipped, inode;
-      words >> number >> local >> remote >> state;
-      for (int i = 0; i < 5; ++i) words >> skipped;
-      words >> inode;
-      constexpr std::string_view kListens = "0A";
-      int its_port = 0;
-      const std::size_t colon = local.find(':');
-      if (state != kListens || colon == std::string::npos) continue;
-      std::from_chars(local.data() + colon + 1, local.data() + local.size(), its_port, 16);
-      if (its_port == port) sockets.insert("socket:[" + inode + ']');
-    }
+template <class Condition>
+bool wait_until(std::chrono::seconds timeout, Condition holds) {
+  const auto deadline = std::chrono::steady_clock::now() + timeout;
+  while (!holds()) {
+    if (std::chrono::steady_clock::now() > deadline) return false;
+    std::this_thread::sleep_for(std::chrono::milliseconds(1));
   }
-  return sockets;
+  return true;
 }
 
-std::map<pid_t, pid_t> parents_of_all() {
-  std::map<pid_t, pid_t> parents;
-  std::error_code error;
-  for (const auto& entry : fs::directory_iterator("/proc", error)) {
-    const std::string name = entry.path().filename();
-    pid_t pid = 0;
-    if (std::from_chars(name.data(), name.data() + name.size(), pid).ec != std::errc()) continue;
-    std::ifstream file(entry.path() / "stat");
-    std::string text;
-    std::getline(file, text);
-    // "71 (name) S 1 ...", and a name may hold anything.
-    std::istringstream words(text.substr(std::min(text.rfind(')') + 1, text.size())));
-    char state = 0;
-    words >> state >> parents[pid];
-  }
-  return parents;
-}
-
-bool holds_one_of(pid_t pid, const std::set<std::string>& sockets) {
-  std::error_code error;
-  for (const auto& entry : fs::directory_iterator("/proc/" + std::to_string(pid) + "/fd", error)) {
-    if (sockets.contains(fs::read_symlink(entry.path(), error).string())) return true;
-  }
-  return false;
-}
-
-// The process and all that it started, the eldest first.
-std::vector<pid_t> family_of(pid_t eldest) {
-  const std::map<pid_t, pid_t> parents = parents_of_all();
-  std::vector<pid_t> family = {eldest};
-  for (std::size_t i = 0; i < family.size(); ++i) {
-    for (const auto& [pid, parent] : parents) {
-      if (parent == family[i]) family.push_back(pid);
-    }
-  }
-  return family;
-}
-
-// Texts that end in a zero each.
-std::vector<std::string> texts_in(const fs::path& path) {
-  std::ifstream file(path, std::ios::binary);
-  std::vector<std::string> texts;
-  for (std::string text; std::getline(file, text, '\0');) texts.push_back(text);
-  return texts;
-}
-
-std::vector<char*> pointers_to(const std::vector<std::string>& texts) {
-  std::vector<char*> pointers;
-  for (const std::string& text : texts) pointers.push_back(const_cast<char*>(text.c_str()));
-  pointers.push_back(nullptr);
-  return pointers;
+std::string within(std::chrono::seconds timeout) {
+  return " within " + std::to_string(timeout.count()) + " s";
 }
 
 }  // namespace
 
-LocalServer::LocalServer(int port, std::string& error) : port_(port) {
-  const std::set<std::string> sockets = sockets_at(port);
+LocalServer::LocalServer(int port, std::string& error) : port_(port), sockets_(sockets_at(port)) {
   const std::string place = "port " + std::to_string(port) + " of this machine";
-  if (sockets.empty()) {
+  if (sockets_.empty()) {
     error = "nobody listens at " + place;
     return;
   }
-  const std::map<pid_t, pid_t> parents = parents_of_all();
-  std::set<pid_t> holders;
-  for (const auto& [pid, parent] : parents) {
-    if (pid != ::getpid() && holds_one_of(pid, sockets)) holders.insert(pid);
-  }
-  const auto eldest =
-      std::ranges::find_if(holders, [&](pid_t pid) { return !holders.contains(parents.at(pid)); });
-  if (eldest == holders.end()) {
-    error = "whoever listens at " + place + " belongs to another user: only root may harm it";
+  const pid_t owner = owner_of(sockets_);
+  if (owner == 0 || ::kill(owner, 0) != 0) {
+    error = "the process at " + place + " belongs to another user: run sim as that user or as root";
     return;
   }
-  const fs::path about = "/proc/" + std::to_string(*eldest);
-  std::error_code ignored;
-  processes_ = family_of(*eldest);
-  std::ifstream(about / "comm") >> name_;
-  command_ = texts_in(about / "cmdline");
-  // "redis-server *:6379", written over what it was started with.
-  if (command_.empty() || command_[0].find(' ') != std::string::npos) command_.clear();
-  environment_ = texts_in(about / "environ");
-  program_ = fs::read_symlink(about / "exe", ignored);
-  folder_ = fs::read_symlink(about / "cwd", ignored);
-  for (const std::string& variable :
-       environment_) {  // where it was started; some go elsewhere then
-    if (variable.starts_with("PWD=") && fs::is_directory(variable.substr(4), ignored)) {
-      folder_ = variable.substr(4);
+  processes_ = family_of(owner);
+  image_ = ProcessImage(owner);
+}
+
+std::string LocalServer::name() const {
+  return image_.name() + " at port " + std::to_string(port_);
+}
+
+// Returns whether the server itself got the signal.
+bool LocalServer::signal_all(int signal) {
+  const bool is_sent = ::kill(processes_.front(), signal) == 0;
+  for (std::size_t i = 1; i < processes_.size(); ++i) ::kill(processes_[i], signal);
+  return is_sent;
+}
+
+// kill() only queues the signal: on a busy machine, threads go on serving requests and forking for
+// some time. So the descendants are listed again after all known ones have stopped. A thread in an
+// uninterruptible wait stops when the wait ends, which for the parent in vfork() is never.
+StepState LocalServer::pause() {
+  const auto all_are = [this](std::string_view states) {
+    return std::ranges::all_of(processes_, [&](pid_t pid) { return all_threads_are(pid, states); });
+  };
+  for (std::vector<pid_t> stopped; stopped != processes_;) {
+    if (!signal_all(SIGSTOP)) return {StepState::Kind::failed, name() + " has already exited"};
+    if (!wait_until(std::chrono::seconds(1), [&] { return all_are("TtZX"); }) &&
+        !wait_until(kSignalTimeout, [&] { return all_are("TtZXD"); })) {
+      return {StepState::Kind::failed, name() + " did not stop" + within(kSignalTimeout)};
     }
+    stopped = std::exchange(processes_, family_of(processes_.front()));
   }
-  output_ = fs::read_symlink(about / "fd/1", ignored);
-  struct stat owner {};
-  ::stat(about.c_str(), &owner);
-  user_ = owner.st_uid;
-  group_ = owner.st_gid;
-}
-
-void LocalServer::signal_all(int signal) {
-  for (const pid_t pid : processes_) ::kill(pid, signal);
-}
-
-// Whom it started meanwhile is found the next time.
-void LocalServer::pause() {
-  signal_all(SIGSTOP);
-  for (std::size_t before = 0; before != processes_.size();) {
-    before = processes_.size();
-    processes_ = family_of(processes_.front());
-    signal_all(SIGSTOP);
-  }
+  return {};
 }
 
 void LocalServer::wake() { signal_all(SIGCONT); }
 
-// Trap: a killed process keeps its port until the kernel has freed its memory. start() would take
-// it for a server that somebody else has started again.
-void LocalServer::kill() {
-  constexpr auto kPatience = std::chrono::seconds(10);
-  const std::set<std::string> sockets = sockets_at(port_);
-  pause();
-  signal_all(SIGKILL);
-  const auto deadline = std::chrono::steady_clock::now() + kPatience;
-  const auto is_old = [&](const std::string& socket) { return sockets.contains(socket); };
-  while (std::ranges::any_of(sockets_at(port_), is_old) &&
-         std::chrono::steady_clock::now() < deadline) {
-    std::this_thread::sleep_for(std::chrono::milliseconds(2));
-  }
+// A process keeps its port until the kernel has freed its memory. start() would take it for a
+// server that a supervisor has restarted.
+bool LocalServer::is_gone() const {
+  const auto is_old = [this](const std::string& socket) { return sockets_.contains(socket); };
+  return has_exited(processes_.front()) && std::ranges::none_of(sockets_at(port_), is_old);
 }
 
-void LocalServer::start(std::string& error) const {
+StepState LocalServer::kill() {
+  pause();  // or its children would notice its death and clean up
+  if (!signal_all(SIGKILL)) return {StepState::Kind::failed, name() + " has already exited"};
+  const auto is_over = [this] { return std::ranges::all_of(processes_, has_exited) && is_gone(); };
+  if (wait_until(kSignalTimeout, is_over) || has_exited(processes_.front())) return {};
+  return {StepState::Kind::failed, name() + " did not exit" + within(kSignalTimeout)};
+}
+
+// After SIGTERM, PostgreSQL waits until all clients have disconnected; ours never do.
+void LocalServer::shut_down(int signal) {
+  const bool is_postgres = image_.name() == "postgres" || image_.name() == "postmaster";
+  ::kill(processes_.front(), signal != 0 ? signal : is_postgres ? SIGINT : SIGTERM);
+  deadline_ = Clock::now() + kShutdownTimeout;
+}
+
+StepState LocalServer::poll_shutdown() {
+  if (is_gone()) return {};
+  if (Clock::now() < deadline_) return {StepState::Kind::running};
+  return {StepState::Kind::failed, name() + " did not shut down" + within(kShutdownTimeout) +
+                                       "; choose a signal with {restart: PORT, signal: INT}"};
+}
+
+// The old server is our child if an earlier recording restarted it. While it is a zombie, the new
+// one would find the process in its lock file alive.
+void LocalServer::await_start() {
+  ::waitpid(processes_.front(), nullptr, WNOHANG);
+  deadline_ = Clock::now() + kListenTimeout;
+}
+
+void LocalServer::start(const std::string& log_file) {
+  await_start();
   if (!sockets_at(port_).empty()) return;
-  std::vector<char*> command = pointers_to(command_);
-  std::vector<char*> environment = pointers_to(environment_);
-  const pid_t pid = ::fork();
-  if (pid < 0) error = name_ + ": " + std::strerror(errno);
-  if (pid != 0) return;
-  ::setsid();
-  const bool is_file = output_.starts_with('/');
-  const int in = ::open("/dev/null", O_RDONLY);
-  const int out = ::open(is_file ? output_.c_str() : "/dev/null", O_WRONLY | O_APPEND);
-  ::dup2(in, STDIN_FILENO);
-  ::dup2(out, STDOUT_FILENO);
-  ::dup2(out, STDERR_FILENO);
-  ::close_range(3, ~0U, 0);
-  for (const int signal : {SIGPIPE, SIGINT, SIGTERM, SIGHUP}) ::signal(signal, SIG_DFL);
-  const bool is_other = user_ != ::getuid();
-  if (is_other && (::setgroups(1, &group_) != 0 || ::setgid(group_) != 0 || ::setuid(user_) != 0)) {
-    ::_exit(126);
+  for (const int descriptor : {STDOUT_FILENO, STDERR_FILENO}) {
+    const std::string file = image_.output(descriptor, log_file);
+    if (!outputs_.empty() && outputs_.front().first == file) continue;
+    struct stat about {};
+    ::stat(file.c_str(), &about);
+    outputs_.emplace_back(file, about.st_size);
   }
-  if (::chdir(folder_.c_str()) == 0) ::execve(program_.c_str(), command.data(), environment.data());
-  ::_exit(127);
+  child_ = image_.start(log_file);
+}
+
+StepState LocalServer::poll_start() {
+  if (child_ < 0) return {StepState::Kind::failed, "cannot fork to restart " + name()};
+  if (int status = 0; child_ > 0 && ::waitpid(child_, &status, WNOHANG) == child_) {
+    child_ = 0;
+    status_ = status;
+  }
+  if (restarted_ != 0 && !has_exited(restarted_)) return {};
+  const std::set<std::string> sockets = sockets_at(port_);
+  if (!sockets.empty()) return verify_directory(owner_of(sockets));
+  // The child exits with 0 before the server listens if it forks a daemon.
+  if (status_.value_or(0) != 0 || (restarted_ != 0 && child_ == 0)) {
+    const std::string how = status_.value_or(0) != 0 ? exit_text(*status_) : "exited";
+    return {StepState::Kind::failed,
+            name() + " was restarted and " + how + " again" + output_since_start()};
+  }
+  if (restarted_ != 0 || Clock::now() < deadline_) return {StepState::Kind::running};
+  return {StepState::Kind::failed,
+          name() + " did not listen again" + within(kListenTimeout) + output_since_start()};
+}
+
+// A server that we started in the wrong directory does not find its files, and would be blamed for
+// losing them.
+StepState LocalServer::verify_directory(pid_t pid) {
+  if (pid == 0) return {};  // it belongs to another user now
+  const std::string directory = ProcessImage(pid).directory();
+  if (outputs_.empty() || directory == image_.directory()) {
+    restarted_ = pid;
+    return {};
+  }
+  if (!listens_since_) listens_since_ = Clock::now();
+  if (Clock::now() < *listens_since_ + kDirectoryTimeout) return {StepState::Kind::running};
+  return {StepState::Kind::spoiled, name() + " ran in " + image_.directory() + " and now runs in " +
+                                        directory +
+                                        ": stop it, and use --heal COMMAND to start it"};
+}
+
+std::string LocalServer::output_since_start() const {
+  std::vector<std::string> lines;
+  for (const auto& [name, size] : outputs_) {
+    const Descriptor file(::open(name.c_str(), O_RDONLY | O_CLOEXEC));
+    for (std::string& line : last_lines(file.number(), size)) lines.push_back(std::move(line));
+  }
+  return quoted_output(lines);
 }
 
 }  // namespace ordeal::tools

@@ -1,43 +1,77 @@
 #pragma once
-// A server on this machine, found by the port that it listens at: whoever listens there, and all
-// that it started.
+// A server on this machine: the process that listens at a port, and its descendants.
 
 #include <sys/types.h>
 
+#include <chrono>
+#include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
+#include "tools/record/local_process.hpp"
+
 namespace ordeal::tools {
+
+/// The state of a step that takes time: a shutdown, a restart, a command.
+struct StepState {
+  enum class Kind {
+    running,
+    done,
+    failed,
+    spoiled,  ///< failed in a way that may have put false anomalies into the history
+  };
+  Kind kind = Kind::done;
+  std::string error{};  ///< why it failed
+};
 
 class LocalServer {
  public:
-  /// Requires a port that the user named. `error` says why there is none that we may touch.
+  /// Finds the server at a port that the user named. Sets `error` if there is none that we may
+  /// signal; no other function may be called then.
   LocalServer(int port, std::string& error);
 
-  int port() const { return port_; }
-  /// "redis-server"
-  const std::string& name() const { return name_; }
+  /// "redis-server at port 6379"
+  std::string name() const;
 
-  void pause();
+  /// Stops all its processes, and returns when all their threads have stopped.
+  StepState pause();
   void wake();
-  /// At once, as by a power cut: nothing is flushed or told to anybody.
-  void kill();
-  /// Could start() start it? Some write over what they were started with.
-  bool can_start() const { return !command_.empty(); }
-  /// Starts it as it was: its command, folder, environment, user, and what it writes to. It goes on
-  /// when we end. Nothing is done where somebody else has started it.
-  void start(std::string& error) const;
+  /// Kills all its processes at once, and returns when they are gone.
+  StepState kill();
+  /// Asks it to shut down cleanly. `signal` 0 selects SIGTERM, or SIGINT for PostgreSQL.
+  void shut_down(int signal);
+  /// Does not block. Done when the server has exited after shut_down().
+  StepState poll_shutdown();
+
+  bool can_start() const { return image_.can_start(); }
+  /// Starts it as it was (see ProcessImage), unless a supervisor has done so. It outlives us.
+  /// Output that did not go to a file before is appended to `log_file`.
+  void start(const std::string& log_file);
+  /// Like start(), if a command of the user starts the server.
+  void await_start();
+  /// Does not block. Done while the restarted server is up; failed if it exits or never listens.
+  StepState poll_start();
 
  private:
-  void signal_all(int signal);
+  using Clock = std::chrono::steady_clock;
+
+  bool signal_all(int signal);
+  bool is_gone() const;
+  StepState verify_directory(pid_t pid);
+  std::string output_since_start() const;
 
   int port_;
-  std::string name_;
-  std::vector<pid_t> processes_;  // it first
-  std::vector<std::string> command_, environment_;
-  std::string program_, folder_, output_;
-  uid_t user_ = 0;
-  gid_t group_ = 0;
+  ProcessImage image_;
+  std::set<std::string> sockets_;
+  std::vector<pid_t> processes_;  // the server first
+  Clock::time_point deadline_;    // of the current step
+
+  pid_t child_ = 0;            // started by start(), and not reaped yet
+  std::optional<int> status_;  // of that child, once it has exited
+  pid_t restarted_ = 0;        // the process that listens after the restart
+  std::optional<Clock::time_point> listens_since_;
+  std::vector<std::pair<std::string, off_t>> outputs_;  // files, with their sizes before start()
 };
 
 }  // namespace ordeal::tools

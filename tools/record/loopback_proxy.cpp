@@ -2,6 +2,7 @@
 
 #include <netinet/in.h>
 #include <netinet/tcp.h>
+#include <poll.h>
 #include <sys/prctl.h>
 #include <sys/socket.h>
 #include <sys/wait.h>
@@ -11,10 +12,14 @@
 #include <cerrno>
 #include <csignal>
 #include <cstring>
+#include <filesystem>
 #include <thread>
 
 namespace ordeal::tools {
 namespace {
+
+// The proxy process closes all descriptors but this one, so any others are its connections.
+constexpr int kProxyListener = 3;
 
 sockaddr_in loopback(int port) {
   sockaddr_in address{};
@@ -59,6 +64,7 @@ void serve_link(int client, int to) {
 
 LoopbackProxy::LoopbackProxy(int from, int to, std::string& error) {
   const int door = ::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
+  listener_ = Descriptor(door);
   const int on = 1;
   ::setsockopt(door, SOL_SOCKET, SO_REUSEADDR, &on, sizeof on);
   const sockaddr_in place = loopback(from);
@@ -74,12 +80,14 @@ LoopbackProxy::LoopbackProxy(int from, int to, std::string& error) {
     ::prctl(PR_SET_PDEATHSIG, SIGKILL);
     ::setpgid(0, 0);
     ::signal(SIGPIPE, SIG_IGN);
+    ::dup2(door, kProxyListener);
+    ::close_range(0, kProxyListener - 1, 0);
+    ::close_range(kProxyListener + 1, ~0U, 0);
     while (true) {
-      const int client = ::accept(door, nullptr, nullptr);
+      const int client = ::accept(kProxyListener, nullptr, nullptr);
       if (client >= 0) std::thread(serve_link, client, to).detach();
     }
   }
-  ::close(door);
 }
 
 LoopbackProxy::~LoopbackProxy() {
@@ -95,6 +103,14 @@ void LoopbackProxy::cut() {
   while (::waitid(P_PID, static_cast<id_t>(process_), &stop, WSTOPPED | WEXITED | WNOWAIT) != 0 &&
          errno == EINTR) {
   }
+}
+
+bool LoopbackProxy::is_in_use() const {
+  pollfd waiting = {listener_.number(), POLLIN, 0};
+  std::error_code ignored;
+  const std::filesystem::directory_iterator open("/proc/" + std::to_string(process_) + "/fd",
+                                                 ignored);
+  return ::poll(&waiting, 1, 0) > 0 || std::distance(begin(open), end(open)) > 1;
 }
 
 void LoopbackProxy::mend() { ::kill(process_, SIGCONT); }

@@ -6,6 +6,8 @@
 
 #include <string>
 
+#include "tools/child/descriptor.hpp"
+
 namespace ordeal::tools {
 
 /// Works in a process of its own, which ends with us.
@@ -21,8 +23,11 @@ class LoopbackProxy {
   /// packets do that are sent again and again.
   void cut();
   void mend();
+  /// Whether a connection is open or waits to be accepted. REQUIRES: the link is cut.
+  bool is_in_use() const;
 
  private:
+  Descriptor listener_;
   pid_t process_ = -1;
 };
 

@@ -14,7 +14,8 @@ void Oddities::note(const std::string& line) {
 }
 
 void ProgramClient::invoke(const AskedOperation& asked) {
-  program_.tell(asked.request + '\n');  // if it has ended, that is heard
+  // If the program has exited, answer() reports that.
+  program_.tell(asked.request + (sends_ids_ ? " id=" + asked.id : "") + '\n');
 }
 
 std::optional<Outcome> ProgramClient::answer(const AskedOperation* asked) {
@@ -31,8 +32,9 @@ std::optional<Outcome> ProgramClient::answer(const AskedOperation* asked) {
   return outcome;
 }
 
-StartClient start_programs(std::vector<std::string> command, int complaints, Oddities& oddities) {
-  return [command = std::move(command), complaints, &oddities](
+StartClient start_programs(std::vector<std::string> command, bool sends_ids, int complaints,
+                           Oddities& oddities) {
+  return [command = std::move(command), sends_ids, complaints, &oddities](
              std::size_t client, std::size_t /*life*/,
              std::string& error) -> std::unique_ptr<SystemClient> {
     constexpr std::string_view kNumber = "{client}";
@@ -42,7 +44,7 @@ StartClient start_programs(std::vector<std::string> command, int complaints, Odd
         word.replace(at, kNumber.size(), std::to_string(client + 1));
       }
     }
-    auto started = std::make_unique<ProgramClient>(words, complaints, oddities, error);
+    auto started = std::make_unique<ProgramClient>(words, sends_ids, complaints, oddities, error);
     if (!error.empty()) return nullptr;
     return started;
   };

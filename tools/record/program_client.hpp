@@ -24,9 +24,9 @@ class Oddities {
 class ProgramClient final : public SystemClient {
  public:
   /// Requires that `oddities` outlives it. For the rest see ClientProgram.
-  ProgramClient(const std::vector<std::string>& command, int complaints, Oddities& oddities,
-                std::string& error)
-      : program_(command, complaints, error), oddities_(oddities) {}
+  ProgramClient(const std::vector<std::string>& command, bool sends_ids, int complaints,
+                Oddities& oddities, std::string& error)
+      : program_(command, complaints, error), sends_ids_(sends_ids), oddities_(oddities) {}
 
   void invoke(const AskedOperation& asked) override;
   pollfd awaits() const override { return {program_.output(), POLLIN, 0}; }
@@ -34,10 +34,13 @@ class ProgramClient final : public SystemClient {
 
  private:
   ClientProgram program_;
+  bool sends_ids_;
   Oddities& oddities_;
 };
 
-/// Starts the command; `{client}` in it is the client's number, from 1.
-StartClient start_programs(std::vector<std::string> command, int complaints, Oddities& oddities);
+/// Starts the command; `{client}` in it is the client's number, from 1. `sends_ids`: each request
+/// ends with " id=" and the id of its operation.
+StartClient start_programs(std::vector<std::string> command, bool sends_ids, int complaints,
+                           Oddities& oddities);
 
 }  // namespace ordeal::tools

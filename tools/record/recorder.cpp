@@ -1,12 +1,15 @@
 #include "tools/record/recorder.hpp"
 
+#include <unistd.h>
+
 #include <algorithm>
 #include <chrono>
+#include <filesystem>
 #include <memory>
+#include <thread>
 #include <utility>
 
 #include "tools/record/complaints.hpp"
-#include "tools/record/fault_commands.hpp"
 #include "tools/record/growing_file.hpp"
 #include "tools/record/program_client.hpp"
 #include "tools/record/questions.hpp"
@@ -19,16 +22,16 @@ namespace {
 constexpr sim::Duration kTurn = std::chrono::milliseconds(100);  // between looks at anything else
 constexpr sim::Duration kBeginMax = std::chrono::seconds(60);    // until anybody is answered
 constexpr sim::Duration kOthersMax = std::chrono::seconds(10);   // until all others are, too
-constexpr sim::Duration kHarmingMax = std::chrono::seconds(10);  // then the command is the fault
-constexpr sim::Duration kHarmingTurn = std::chrono::milliseconds(5);
-constexpr sim::Duration kReadingMax = std::chrono::seconds(30);  // without any last read that is ok
+constexpr sim::Duration kFinalReadTimeout = std::chrono::seconds(30);  // without any progress
 
-// Names of keys end with it, or a recording would meet what an earlier one left behind. It counts
-// seconds, in digits and letters.
+// The suffix of all keys of a recording: the time in milliseconds and our process id, in base 36.
+// Neither an earlier recording nor a concurrent one has the same keys.
 std::string new_key_mark() {
+  constexpr std::uint64_t kProcessIds = 1 << 22;
   const auto now = std::chrono::system_clock::now().time_since_epoch();
+  const auto now_ms = static_cast<std::uint64_t>(now / std::chrono::milliseconds(1));
   std::string mark;
-  for (auto rest = std::chrono::duration_cast<std::chrono::seconds>(now).count(); rest > 0;
+  for (auto rest = now_ms * kProcessIds + static_cast<std::uint64_t>(::getpid()); rest > 0;
        rest /= 36) {
     mark += "0123456789abcdefghijklmnopqrstuvwxyz"[rest % 36];
   }
@@ -44,55 +47,77 @@ class Recorder {
         mark_(new_key_mark()),
         history_(plan.file, *generator_, mark_),
         reading_(plan.file),
+        work_(*generator_, plan.workload, plan.clients, plan.seed),
         clients_(plan.command.empty() ? start_drivers(plan.stores, mark_, complaints_.file())
-                                      : start_programs(plan.command, complaints_.file(), oddities_),
-                 plan.clients, plan.patience, history_),
-        commands_(complaints_.file()),
-        next_fault_(plan.faults.begin()) {}
+                                      : start_programs(plan.command, plan.retries > 0,
+                                                       complaints_.file(), oddities_),
+                 plan.clients, plan.patience, plan.retries, history_) {
+    if (!plan.fault) return;
+    fault_.emplace(*plan.fault, history_, std::filesystem::path(plan.file).parent_path());
+  }
   Recorder(const Recorder&) = delete;
   Recorder& operator=(const Recorder&) = delete;
-  ~Recorder() { heal(); }
+  ~Recorder() {
+    if (!fault_) return;
+    for (fault_->cancel(); !fault_->is_over();) {  // after an exception
+      fault_->advance(clients_.now_ns(), "");
+      std::this_thread::sleep_for(std::chrono::milliseconds(10));
+    }
+  }
 
   Recording run() {
-    WorkQuestions work(*generator_, plan_.clients, plan_.seed);
-    begin(work);
-    if (recording_.error.empty()) {
-      do_work(work);
+    if (set_up() && begin()) {
+      do_work();
       recording_.silence = clients_.longest_silence();
-      heal();
-      while (clients_.is_anybody_busy() && !StopSignal::is_urgent()) turn(nullptr, kTurn);
+      wind_down();
       read_everything();
+      if (fault_) report_fault();
     }
     history_.flush();
     if (!history_.is_written()) recording_.error = "cannot write " + plan_.file;
     recording_.history = reading_.finish();
     recording_.operations = history_.operation_count();
+    recording_.retried = clients_.retried_count();
     recording_.signal = StopSignal::first();
     recording_.oddities = oddities_.lines();
     recording_.complaints = complaints_.latest();
-    recording_.failed_faults = commands_.failures();
     return std::move(recording_);
   }
 
  private:
-  void turn(Questions* questions, sim::Duration most) {
-    clients_.serve(questions, most);
-    commands_.look_after(false);
+  void turn(Questions* questions, sim::Duration most = kTurn) {
+    clients_.serve(questions, fault_ ? fault_->time_to_next_step(clients_.now_ns(), most) : most);
+    if (fault_) fault_->advance(clients_.now_ns(), clients_.latest_writer());
     history_.flush();
     if (plan_.on_progress) plan_.on_progress(clients_.now_ns(), history_.operation_count());
   }
 
-  bool goes_on() const {
-    return StopSignal::first() == 0 && clients_.error().empty() && history_.is_written();
+  bool is_worth_waiting() const {
+    return !StopSignal::is_urgent() && history_.is_written() &&
+           !(fault_ && fault_->is_server_lost());
   }
 
-  // Until everybody was answered once. Whoever takes much longer than the others is not waited for.
-  void begin(Questions& work) {
-    std::int64_t end = kBeginMax.count();
-    while (goes_on() && clients_.answered_count() < plan_.clients && clients_.now_ns() < end &&
-           !clients_.is_all_in_vain()) {
+  bool goes_on() const {
+    return StopSignal::first() == 0 && clients_.error().empty() && is_worth_waiting();
+  }
+
+  bool set_up() {
+    Setup setup(*generator_, plan_.clients);
+    while (goes_on() && (!setup.is_over() || clients_.is_anybody_busy())) turn(&setup);
+    recording_.error = clients_.error();
+    if (recording_.error.empty() && (!setup.has_succeeded() || !goes_on())) {
+      recording_.error = "cannot set up the workload: is the system up, and does the client work?";
+    }
+    return recording_.error.empty();
+  }
+
+  // Works until every client has had a response, or a few clients take much longer than the rest.
+  bool begin() {
+    std::int64_t end = clients_.now_ns() + kBeginMax.count();
+    while (goes_on() && (clients_.answered_count() < plan_.clients || clients_.ok_count() == 0) &&
+           clients_.now_ns() < end && !clients_.is_all_in_vain()) {
       const bool is_first = clients_.ok_count() == 0;
-      turn(&work, kTurn);
+      turn(&work_);
       if (is_first && clients_.ok_count() > 0) end = clients_.now_ns() + kOthersMax.count();
     }
     clients_.know_start();
@@ -100,63 +125,72 @@ class Recorder {
     if (goes_on() && clients_.ok_count() == 0) {
       recording_.error = "no operation was ok: is the system up, and does the client work?";
     }
+    return recording_.error.empty();
   }
 
-  void do_work(Questions& work) {
-    const std::int64_t began = clients_.now_ns();
-    while (goes_on()) {
-      const sim::Duration passed = sim::Duration(clients_.now_ns() - began) - delay_;
-      if (passed >= plan_.length) return;
-      if (is_harmed_ && commands_.is_anything_under_way() && delay_ < kHarmingMax) {
-        turn(&work, kHarmingTurn);
-        delay_ += kHarmingTurn;
-        continue;
-      }
-      while (next_fault_ != plan_.faults.end() && next_fault_->at <= passed) apply_next_fault();
-      sim::Duration most = std::min(kTurn, plan_.length - passed);
-      if (next_fault_ != plan_.faults.end()) most = std::min(most, next_fault_->at - passed);
-      turn(&work, most);
+  void do_work() {
+    if (fault_) {
+      fault_->schedule(clients_.now_ns());
+      while (goes_on() && !fault_->has_begun()) turn(&work_);
+      before_fault_ = clients_.take_disturbance();
+      while (goes_on() && !fault_->is_over()) turn(&work_);
+      ok_before_recovery_ = clients_.ok_count();
+    }
+    const std::int64_t end = clients_.now_ns() + plan_.length.count();
+    while (goes_on() && clients_.now_ns() < end) {
+      turn(&work_, std::min(kTurn, sim::Duration(end - clients_.now_ns())));
     }
   }
 
-  void apply_next_fault() {
-    const PlannedFault& fault = *next_fault_++;
-    const std::int64_t now = clients_.now_ns();
-    std::string told = fault.command;
-    if (plan_.server_fault != nullptr) {
-      std::string error;
-      told = fault.heals ? plan_.server_fault->end(fault.command.empty(), error)
-                         : plan_.server_fault->begin(clients_.latest_writer(), error);
-      if (!error.empty()) commands_.note_failure(told + ": " + error);
-    }
-    history_.note_fault(now, told, fault.heals);
-    if (!fault.command.empty()) commands_.start(fault.command);
-    is_harmed_ = !fault.heals;
-  }
-
-  // Whoever ended the work: nothing stays as a fault left it.
-  void heal() {
-    while (is_harmed_ && next_fault_ != plan_.faults.end()) {
-      if (next_fault_->heals) {
-        apply_next_fault();
-      } else {
-        ++next_fault_;
-      }
-    }
-    commands_.look_after(true);
+  // Heals the fault if the work ended early, and waits for the operations in progress.
+  void wind_down() {
+    work_.stop();
+    if (fault_) fault_->cancel();
+    while (fault_ && !fault_->is_over()) turn(&work_);
+    while (clients_.is_anybody_busy() && is_worth_waiting()) turn(&work_);
+    since_fault_ = clients_.take_disturbance();
+    clients_.renew_all();
   }
 
   void read_everything() {
-    LastReads reads(*generator_);
-    clients_.renew_all();
-    std::int64_t latest = clients_.now_ns();
-    while (reads.left() > 0 && !StopSignal::is_urgent() && history_.is_written() &&
-           clients_.now_ns() - latest < kReadingMax.count()) {
-      const std::size_t before = reads.left();
-      turn(&reads, kTurn);
-      if (reads.left() < before) latest = clients_.now_ns();
+    if (generator_->final_reads().empty()) return;
+    const std::int64_t quiet_until = clients_.now_ns() + plan_.quiet_period.count();
+    while (clients_.now_ns() < quiet_until && is_worth_waiting()) turn(nullptr);
+    LastReads reads(*generator_, work_.take_expected(), plan_.clients, plan_.settle,
+                    plan_.marks_final_reads, clients_.now_ns());
+    while (!reads.unfinished().empty() && is_worth_waiting() &&
+           clients_.now_ns() - reads.last_progress_ns() < kFinalReadTimeout.count()) {
+      turn(&reads);
     }
-    recording_.unread = reads.left();
+    clients_.renew_all();
+    recording_.missing = reads.missing();
+    for (const protocols::Operation& read : reads.unfinished()) {
+      ++recording_.unread;
+      if (read.function != protocols::Function::dequeue) continue;
+      // As in Jepsen, an indeterminate drain tells the checker that elements may remain.
+      clients_.record_in_doubt(
+          {.function = protocols::Function::other, .key = read.key, .word = "drain"},
+          "the queue was not drained");
+    }
+  }
+
+  void report_fault() {
+    recording_.fault_failures = fault_->failures();
+    recording_.is_server_lost = fault_->is_server_lost();
+    if (fault_->is_history_spoiled()) {
+      recording_.error = recording_.fault_failures.back();
+      recording_.fault_failures.clear();
+    }
+    if (!fault_->failures().empty() || StopSignal::first() != 0) return;
+    const std::int64_t slow_ns = std::min(2 * before_fault_.slowest_ns,
+                                          plan_.fault->hold.value_or(plan_.length).count() / 2);
+    if (since_fault_.unserved == 0 && since_fault_.slowest_ns <= slow_ns) {
+      recording_.warnings.emplace_back(
+          "no operation failed or was delayed by the fault: check that it affects this system");
+    }
+    if (plan_.fault->hold && clients_.ok_count() == ok_before_recovery_) {
+      recording_.warnings.emplace_back("no operation succeeded after the fault was healed");
+    }
   }
 
   const RecordingPlan& plan_;
@@ -166,11 +200,11 @@ class Recorder {
   GrowingFile reading_;
   Complaints complaints_;
   Oddities oddities_;
+  WorkQuestions work_;
   WorkingClients clients_;
-  FaultCommands commands_;
-  std::vector<PlannedFault>::const_iterator next_fault_;
-  bool is_harmed_ = false;
-  sim::Duration delay_{};  // of all that was planned: the fault is held from when its command ended
+  std::optional<FaultInjector> fault_;
+  Disturbance before_fault_, since_fault_;
+  std::uint64_t ok_before_recovery_ = 0;
   Recording recording_;
 };
 

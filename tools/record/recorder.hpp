@@ -10,25 +10,18 @@
 #include <cstdint>
 #include <functional>
 #include <map>
-#include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
 #include "checkers/formats/read_history.hpp"
 #include "sim/core/time.hpp"
 #include "tools/record/driver_client.hpp"
-#include "tools/record/server_fault.hpp"
+#include "tools/record/fault_injector.hpp"
 #include "tools/record/working_clients.hpp"
 #include "tools/run/workloads/workload_row.hpp"
 
 namespace ordeal::tools {
-
-/// Something that harms the system, or heals it.
-struct PlannedFault {
-  sim::Duration at{};   ///< since the clients began to be answered
-  std::string command;  ///< of the user's; may be empty where there is a fault of ours
-  bool heals = false;
-};
 
 struct RecordingPlan {
   /// Starts a client; `{client}` in it is its number, from 1. Empty: `stores` says whom to ask.
@@ -36,11 +29,14 @@ struct RecordingPlan {
   DriverPlan stores;
   Workload workload;
   std::size_t clients = 10;
-  sim::Duration length{};                     ///< since the clients began to be answered
-  std::vector<sim::Duration> patience;        ///< the clients have them in turn
-  std::vector<PlannedFault> faults;           ///< in their order
-  std::shared_ptr<ServerFault> server_fault;  ///< what they do, beside their commands; or null
-  std::string file;                           ///< the history's
+  sim::Duration length{};  ///< from the end of the fault, or else from the clients' first responses
+  std::vector<sim::Duration> patience;  ///< the clients have them in turn
+  int retries = 0;  ///< how often an operation with an unknown outcome is sent again
+  std::optional<FaultPlan> fault;
+  sim::Duration quiet_period{};    ///< between the last operation and the final reads
+  sim::Duration settle{};          ///< see LastReads
+  bool marks_final_reads = false;  ///< for checkers of eventual consistency
+  std::string file;                ///< the history's
   std::uint64_t seed = 1;
   /// Called a few times a second with what has been done so far: for progress.
   std::function<void(std::int64_t time_ns, std::uint64_t operations)> on_progress;
@@ -54,8 +50,12 @@ struct Recording {
   int signal = 0;                                 ///< by which somebody wanted the end
   std::map<std::string, std::uint64_t> oddities;  ///< answers that made no sense: the first kinds
   std::vector<std::string> complaints;            ///< the last lines that programs wrote to stderr
-  std::vector<std::string> failed_faults;         ///< what was done, and why it did not work
-  std::uint64_t unread = 0;                       ///< last reads that nobody answered
+  std::vector<std::string> fault_failures;        ///< see FaultInjector::failures()
+  bool is_server_lost = false;                    ///< it did not come back after the fault
+  std::vector<std::string> warnings;
+  std::uint64_t retried = 0;  ///< operations that were sent more than once
+  std::uint64_t unread = 0;   ///< final reads that were not completed
+  std::uint64_t missing = 0;  ///< see LastReads::missing()
 };
 
 /// Whatever ends it, faults are healed, and the file holds what was finished.

@@ -7,7 +7,18 @@
 namespace ordeal::tools {
 namespace {
 
-constexpr std::string_view kKinds[] = {"pause", "kill", "cut"};
+constexpr ServerFaultKind kKinds[] = {
+    {"pause", ServerFaultKind::Action::pause, "resume_after"},
+    {"crash", ServerFaultKind::Action::kill, "restart_after"},
+    {"kill", ServerFaultKind::Action::kill, "restart_after"},
+    {"restart", ServerFaultKind::Action::shut_down, "restart_after"},
+    {"cut", ServerFaultKind::Action::cut, "heal_after"},
+};
+
+// The kind that the text names before its colon, or the end of kKinds.
+const ServerFaultKind* kind_in(std::string_view text) {
+  return std::ranges::find(kKinds, text.substr(0, text.find(':')), &ServerFaultKind::name);
+}
 
 // 0 for what is no port.
 int port_in(std::string_view text) {
@@ -19,23 +30,24 @@ int port_in(std::string_view text) {
 
 }  // namespace
 
-bool ServerFault::is_named_by(std::string_view word) {
-  const std::size_t colon = word.find(':');
-  return colon != std::string_view::npos &&
-         std::ranges::find(kKinds, word.substr(0, colon)) != std::end(kKinds);
+std::span<const ServerFaultKind> server_fault_kinds() { return kKinds; }
+
+bool ServerFault::is_named_by(std::string_view text) {
+  return text.find(':') != std::string_view::npos && kind_in(text) != std::end(kKinds);
 }
 
-ServerFault::ServerFault(std::string_view word, std::string& error)
-    : kind_(word.substr(0, word.find(':'))) {
-  std::istringstream list(std::string(word.substr(kind_.size() + 1)) + ',');
-  const bool is_cut = kind_ == "cut";
+ServerFault::ServerFault(std::string_view text, std::string& error, int signal)
+    : kind_(*kind_in(text)), signal_(signal) {
+  std::istringstream list(std::string(text.substr(kind_.name.size() + 1)) + ',');
+  const bool is_cut = kind_.action == Action::cut;
   for (std::string place; std::getline(list, place, ',');) {
     const std::size_t equals = is_cut ? std::min(place.find('='), place.size()) : 0;
     const Link link{is_cut ? port_in(place.substr(0, equals)) : 1,
                     port_in(place.substr(is_cut ? std::min(equals + 1, place.size()) : 0))};
     if (link.from == 0 || link.to == 0) {
-      error = kind_ + ": takes " + (is_cut ? "ports such as 7000=6379" : "ports such as 6379") +
-              ", not \"" + place + '"';
+      error = std::string(kind_.name) + ": takes " +
+              (is_cut ? "ports such as 7000=6379" : "ports such as 6379") + ", not \"" + place +
+              '"';
       return;
     }
     places_.push_back(link);
@@ -54,15 +66,21 @@ ServerFault::ServerFault(std::string_view word, std::string& error)
   }
 }
 
+bool ServerFault::stops_server() const {
+  return kind_.action == Action::kill || kind_.action == Action::shut_down;
+}
+
 bool ServerFault::needs_heal() const {
-  std::string error;
-  return kind_ == "kill" && std::ranges::any_of(places_, [&](const Link& place) {
+  return stops_server() && std::ranges::any_of(places_, [&](const Link& place) {
+           std::string error;
            const LocalServer server(place.to, error);
-           return !server.name().empty() && !server.can_start();
+           return error.empty() && !server.can_start();
          });
 }
 
-std::string ServerFault::begin(std::string_view writer, std::string& error) {
+std::string ServerFault::begin(std::string_view writer) {
+  beginning_ = {};
+  harmed_.reset();
   if (!proxies_.empty()) {
     for (const auto& proxy : proxies_) proxy->cut();
     return "cut " + std::to_string(proxies_.size()) + (proxies_.size() == 1 ? " link" : " links");
@@ -71,29 +89,57 @@ std::string ServerFault::begin(std::string_view writer, std::string& error) {
     return writer.substr(writer.rfind(':') + 1) == std::to_string(place.to);
   });
   if (wrote != places_.end()) std::rotate(places_.begin(), wrote, wrote + 1);
-  for (const Link& place : places_) {
-    error.clear();
-    LocalServer server(place.to, error);
+  for (auto place = places_.begin(); place != places_.end(); ++place) {
+    std::string error;
+    LocalServer server(place->to, error);
+    beginning_ = {StepState::Kind::failed, error};
     if (!error.empty()) continue;
-    kind_ == "pause" ? server.pause() : server.kill();
+    std::rotate(places_.begin(), place, place + 1);
+    if (kind_.action == Action::shut_down) {
+      server.shut_down(signal_);
+      beginning_ = {StepState::Kind::running};
+    } else {
+      beginning_ = kind_.action == Action::pause ? server.pause() : server.kill();
+    }
     harmed_ = std::move(server);
-    return kind_ + ' ' + harmed_->name() + " at port " + std::to_string(place.to);
+    return std::string(kind_.name) + ' ' + harmed_->name();
   }
-  return kind_;
+  return std::string(kind_.name);
 }
 
-std::string ServerFault::end(bool starts_killed, std::string& error) {
+StepState ServerFault::poll_begin() {
+  if (beginning_.kind == StepState::Kind::running) beginning_ = harmed_->poll_shutdown();
+  return beginning_;
+}
+
+std::string ServerFault::why_ineffective() const {
+  std::string ports;
+  for (std::size_t i = 0; i < proxies_.size(); ++i) {
+    if (proxies_[i]->is_in_use()) return "";
+    ports += (i == 0 ? "" : " or ") + std::to_string(places_[i].from);
+  }
+  if (ports.empty()) return "";
+  return "nothing was connected to port " + ports +
+         " during the cut; point clients or replicas there";
+}
+
+std::string ServerFault::end(const std::optional<std::string>& log_folder) {
   for (const auto& proxy : proxies_) proxy->mend();
   if (!proxies_.empty()) return "mended";
-  if (!harmed_) return "nothing to heal";
-  const std::string name = harmed_->name() + " at port " + std::to_string(harmed_->port());
-  if (kind_ == "pause") {
+  if (!harmed_) return "";
+  if (!stops_server()) {
     harmed_->wake();
-  } else if (starts_killed) {
-    harmed_->start(error);
+    return "wake " + harmed_->name();
   }
-  harmed_.reset();
-  return (kind_ == "pause" ? "wake " : "start ") + name;
+  if (beginning_.kind != StepState::Kind::done) return "";
+  if (log_folder) {
+    harmed_->start(*log_folder + "/server-" + std::to_string(places_.front().to) + ".log");
+  } else {
+    harmed_->await_start();
+  }
+  return "start " + harmed_->name();
 }
+
+StepState ServerFault::poll_end() { return harmed_->poll_start(); }
 
 }  // namespace ordeal::tools

@@ -1,13 +1,15 @@
 #pragma once
-// Faults that need no command of the user's: servers of this machine are paused or killed, or a
-// link between them is cut. They touch what the user named by its port, and nothing else.
+// Built-in faults for servers of this machine. They affect only the ports that the user named.
 //
-//   pause:6379            it stands still, and all that it started
-//   kill:6379,6380        it is killed, and started again as it was; of several, whoever wrote last
-//   cut:7000=6379         port 7000 leads to 6379 all the while, except during the fault
+//   pause:6379         stops the server and its descendants
+//   crash:6379,6380    kills it and starts it again; of several, the one that wrote last
+//   kill:6379          the same as crash
+//   restart:6379       shuts it down cleanly and starts it again
+//   cut:7000=6379      forwards port 7000 to 6379, except during the fault
 
 #include <memory>
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -17,32 +19,54 @@
 
 namespace ordeal::tools {
 
+struct ServerFaultKind {
+  enum class Action { pause, kill, shut_down, cut };
+  std::string_view name;
+  Action action;
+  std::string_view duration_key;  ///< as in scenarios: "restart_after"
+};
+
+std::span<const ServerFaultKind> server_fault_kinds();
+
 class ServerFault {
  public:
-  /// Is it one of the above, rather than a command?
-  static bool is_named_by(std::string_view word);
-  /// Requires such a word. `error` says what is wrong with it, or why it cannot be done. Links can
-  /// be used from now on, and until it is destroyed.
-  ServerFault(std::string_view word, std::string& error);
+  /// Whether the text has one of the forms above, and is not a command.
+  static bool is_named_by(std::string_view text);
+  /// Sets `error` if the ports are malformed or unusable. Links work until the object is destroyed.
+  /// `signal` begins a clean shutdown; see LocalServer::shut_down(). REQUIRES: is_named_by(text).
+  ServerFault(std::string_view text, std::string& error, int signal = 0);
 
-  /// A killed server would not be started again without a command of the user's.
+  /// Whether the server exits and has to be started again.
+  bool stops_server() const;
+  /// Whether only a command of the user can start it again.
   bool needs_heal() const;
-  /// `writer`: who did what was written last, such as "127.0.0.1:6380"; may be empty. What was
-  /// done: "pause redis-server at port 6380"; or why it could not be, in `error`.
-  std::string begin(std::string_view writer, std::string& error);
-  /// What was done about it. A killed server is left to the user's command, if there is one.
-  std::string end(bool starts_killed, std::string& error);
+
+  /// Begins the fault and returns its description: "pause redis-server at port 6380". `writer` is
+  /// the node that served the latest write, such as "127.0.0.1:6380"; it may be empty.
+  std::string begin(std::string_view writer);
+  /// Does not block. Done when the fault is in effect.
+  StepState poll_begin();
+  /// After the fault has been held: why it had no effect, or empty.
+  std::string why_ineffective() const;
+  /// Begins to heal and returns a description of that; empty if there is nothing to heal. If
+  /// `log_folder` is unset, a command of the user starts the server.
+  std::string end(const std::optional<std::string>& log_folder);
+  /// Does not block. Done while the server is up again. REQUIRES: end() has restarted a server.
+  StepState poll_end();
 
  private:
+  using Action = ServerFaultKind::Action;
   struct Link {
     int from = 0;
     int to = 0;
   };
 
-  std::string kind_;
-  std::vector<Link> places_;  // of servers, only `to`
+  const ServerFaultKind& kind_;
+  int signal_;
+  std::vector<Link> places_;  // of servers, only `to`; the affected one comes first
   std::vector<std::unique_ptr<LoopbackProxy>> proxies_;
   std::optional<LocalServer> harmed_;
+  StepState beginning_;
 };
 
 }  // namespace ordeal::tools

@@ -29,7 +29,7 @@ class SystemClient {
 };
 
 /// Starts a client for a process: `client` counts from 0 and stays, `life` counts from 0 how often
-/// it went on as another process. Null, with the reason in `error`, where none can be started.
+/// it was started again. Null, with the reason in `error`, where none can be started.
 using StartClient = std::function<std::unique_ptr<SystemClient>(
     std::size_t client, std::size_t life, std::string& error)>;
 

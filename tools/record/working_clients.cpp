@@ -16,9 +16,10 @@ using protocols::Ending;
 using protocols::Outcome;
 
 constexpr std::int64_t kMs = 1'000'000;
-constexpr std::int64_t kLookEvery = 2 * kMs;      // for those whose patience or rest has ended
-constexpr std::int64_t kStartMax = 60'000 * kMs;  // of the first programs
-constexpr std::int64_t kRestMax = 100 * kMs;      // of whoever asks in vain
+constexpr std::int64_t kLookEvery = 2 * kMs;        // for those whose patience or rest has ended
+constexpr std::int64_t kStartMax = 60'000 * kMs;    // of the first programs
+constexpr std::int64_t kRestMax = 100 * kMs;        // of whoever asks in vain
+constexpr std::int64_t kRetryPauseMin = 100 * kMs;  // doubles up to four times
 
 std::int64_t steady_ns() {
   return std::chrono::nanoseconds(std::chrono::steady_clock::now().time_since_epoch()).count();
@@ -27,9 +28,11 @@ std::int64_t steady_ns() {
 }  // namespace
 
 WorkingClients::WorkingClients(StartClient start, std::size_t count,
-                               std::vector<sim::Duration> patience, LiveHistory& history)
+                               std::vector<sim::Duration> patience, int retries,
+                               LiveHistory& history)
     : start_(std::move(start)),
       patience_(std::move(patience)),
+      retries_(retries),
       history_(history),
       clients_(count),
       began_ns_(steady_ns()),
@@ -63,17 +66,20 @@ Silence WorkingClients::longest_silence() const {
   return ok_ > 0 && now.length_ns > silence_.length_ns ? now : silence_;
 }
 
+// Starts the client's program or driver unless it is running. Returns false if that fails.
+bool WorkingClients::start(std::size_t index) {
+  Client& client = clients_[index];
+  if (client.system == nullptr) client.system = start_(index, client.starts++, error_);
+  return client.system != nullptr;
+}
+
 void WorkingClients::ask(std::size_t index, Questions& questions) {
   Client& client = clients_[index];
-  const std::optional<protocols::Operation> operation = questions.next(index);
-  if (!operation) return;
-  if (client.system == nullptr) {
-    const auto life = static_cast<std::size_t>(client.process - 1) / clients_.size();
-    client.system = start_(index, life, error_);
-    if (client.system == nullptr) return;
-  }
+  const std::optional<protocols::Operation> operation = questions.next(index, now_ns());
+  if (!operation || !start(index)) return;
   client.since_ns = now_ns();
-  client.asked = history_.invoke(client.since_ns, client.process, *operation);
+  client.retries = 0;
+  client.asked = history_.invoke(client.since_ns, client.process, *operation, questions.role());
   client.system->invoke(*client.asked);
 }
 
@@ -86,11 +92,31 @@ void WorkingClients::listen(std::size_t index, Questions* questions) {
   if (outcome->ending != Ending::info) {
     if (client.is_new) {
       slowest_start_ns_ = std::max(slowest_start_ns_, now_ns() - client.since_ns);
+    } else {
+      disturbance_.slowest_ns = std::max(disturbance_.slowest_ns, now_ns() - client.since_ns);
     }
     client.is_new = false;
-    client.has_answered = true;
+    client.has_answered |= client.asked->role != OperationRole::setup;
   }
-  conclude(index, *outcome, questions);
+  end_attempt(index, *outcome, questions);
+}
+
+// Schedules a retry or concludes the operation. After an attempt with an unknown outcome, only
+// success is definite: the earlier attempt may take effect although a later one fails.
+void WorkingClients::end_attempt(std::size_t index, Outcome outcome, Questions* questions) {
+  Client& client = clients_[index];
+  const bool is_served = outcome.ending == Ending::ok || outcome.is_refusal;
+  disturbance_.unserved += !is_served;
+  if (outcome.ending == Ending::fail && client.retries > 0) {
+    outcome = Outcome::in_doubt("the retry failed: " + outcome.error);
+  }
+  if (outcome.ending != Ending::info || is_served || client.retries == retries_) {
+    return conclude(index, outcome, questions);
+  }
+  retried_ += client.retries == 0;
+  client.rests_until_ns = now_ns() + (kRetryPauseMin << std::min(client.retries++, 4));
+  client.system.reset();
+  client.is_new = true;
 }
 
 // Whoever is not served goes on asking, but not a hundred thousand times a second.
@@ -100,8 +126,10 @@ void WorkingClients::conclude(std::size_t index, const Outcome& outcome, Questio
   client.asked.reset();
   const std::int64_t now = now_ns();
   history_.complete(now, client.process, asked, outcome);
-  if (questions != nullptr) questions->ended(index, asked.operation, outcome);
-  if (outcome.ending == Ending::ok) {
+  if (questions != nullptr) questions->ended(index, asked.operation, outcome, now);
+  if (outcome.ending == Ending::ok && asked.role == OperationRole::setup) {
+    client.in_vain = 0;
+  } else if (outcome.ending == Ending::ok) {
     silence_ = longest_silence();
     latest_ok_ns_ = now;
     ++ok_;
@@ -109,7 +137,7 @@ void WorkingClients::conclude(std::size_t index, const Outcome& outcome, Questio
     if (!outcome.served_by.empty() && !only_reads(asked.operation)) {
       latest_writer_ = outcome.served_by;
     }
-  } else {
+  } else if (!outcome.is_refusal) {
     client.rests_until_ns = now + std::min(kMs << std::min(client.in_vain++, 10), kRestMax);
     if (outcome.ending == Ending::info) renew(client);
     return;
@@ -124,15 +152,30 @@ void WorkingClients::renew(Client& client) {
 }
 
 void WorkingClients::renew_all() {
-  for (Client& client : clients_) renew(client);
+  for (std::size_t i = 0; i < clients_.size(); ++i) {
+    if (clients_[i].asked) conclude(i, Outcome::in_doubt("no answer"), nullptr);
+    renew(clients_[i]);
+  }
+}
+
+void WorkingClients::record_in_doubt(const protocols::Operation& operation,
+                                     const std::string& why) {
+  Client& client = clients_.front();
+  client.asked = history_.invoke(now_ns(), client.process, operation, OperationRole::ordinary);
+  conclude(0, Outcome::in_doubt(why), nullptr);
 }
 
 void WorkingClients::look_after(std::size_t index, Questions* questions) {
   Client& client = clients_[index];
   const std::int64_t now = now_ns();
-  if (client.asked) {
+  if (client.asked && client.system == nullptr) {  // it waits to retry
+    if (now < client.rests_until_ns) return;
+    if (!start(index)) return conclude(index, Outcome::in_doubt(error_), questions);
+    client.since_ns = now;
+    client.system->invoke(*client.asked);
+  } else if (client.asked) {
     if (now - client.since_ns > patience_ns(index)) {
-      conclude(index, Outcome::in_doubt("no answer"), questions);
+      end_attempt(index, Outcome::in_doubt("no answer"), questions);
     }
   } else if (questions != nullptr && now >= client.rests_until_ns) {
     ask(index, *questions);
