@@ -2,7 +2,6 @@
 // tests/tools/store_driver.sh.
 
 #include <doctest/doctest.h>
-
 #include <netinet/in.h>
 #include <sys/socket.h>
 #include <sys/wait.h>

@@ -34,4 +34,5 @@ recorded "postgres://app@127.0.0.1:$pool/app" --workload set # this user may not
 
 for _ in 1 2 3 4 5 6 7 8; do
   psql -XAt "$store" -c "select current_setting('transaction_isolation'), current_setting('deadlock_timeout')"
-done | sort -u | diff - <(echo 'read committed|1s')
+done | sort -u >settings
+diff settings - <<<'read committed|1s'

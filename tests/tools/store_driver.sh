@@ -50,7 +50,7 @@ recorded() {
 level=(--isolation serializable)
 [[ $1 != redis ]] || level=()
 for workload in set cas-register list-append rw-register log unique-ids bank; do
-  recorded --workload "$workload" "${level[@]}" --for 500ms --output "$workload"
+  recorded --workload "$workload" "${level[@]}" --for 500ms --output "plain-$workload"
   echo "$workload: $(tail -n 1 page)"
 done
 

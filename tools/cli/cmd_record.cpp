@@ -42,13 +42,14 @@ std::string recheck_command(const std::string& file, const CheckRequest& check) 
 // Makes a verdict unknown if the recording does not support it: a pass needs the fault and all
 // final reads, and the loss of an element needs the final reads.
 void withdraw_unsupported_verdict(const Recording& recording, checkers::Report& report) {
-  const bool is_valid = report.verdict == checkers::Verdict::kValid;
+  const bool is_invalid = report.verdict == checkers::Verdict::kInvalid;
   const bool is_loss =
       report.code == checkers::kSetLostElement || report.code == checkers::kKafkaUnseen;
   checkers::Report unknown;
-  if (is_valid && !recording.fault_failures.empty()) {
-    unknown.refusal = "no anomaly was found, but the fault failed";
-  } else if ((is_valid || is_loss) && recording.unread > 0) {
+  if (!is_invalid && !recording.fault_failures.empty()) {
+    unknown.refusal =
+        "no anomaly was found, but the fault was not injected and healed as requested";
+  } else if ((!is_invalid || is_loss) && recording.unread > 0) {
     unknown.refusal = "the final reads did not complete, so lost data would not be known";
   } else {
     return;

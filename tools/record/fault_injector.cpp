@@ -58,7 +58,7 @@ void FaultInjector::cancel() {
 sim::Duration FaultInjector::time_to_next_step(std::int64_t now_ns, sim::Duration most) const {
   if (phase_ == Phase::injecting || phase_ == Phase::healing) return kStepPollInterval;
   if (phase_ == Phase::over || !due_ns_) return most;
-  return std::clamp(sim::Duration(*due_ns_ - now_ns), sim::Duration{}, most);
+  return std::clamp(sim::Duration(*due_ns_ - now_ns), std::min(kStepPollInterval, most), most);
 }
 
 void FaultInjector::advance(std::int64_t now_ns, std::string_view writer) {
@@ -71,7 +71,8 @@ void FaultInjector::advance(std::int64_t now_ns, std::string_view writer) {
       await_effect(now_ns);
       break;
     case Phase::holding:
-      if (now_ns >= *due_ns_ || is_cancelled_) heal(now_ns);
+      if (now_ns < *due_ns_ && !is_cancelled_) break;
+      if (!plan_.server || plan_.server->is_ready_to_end()) heal(now_ns);
       break;
     case Phase::healing:
       await_recovery(now_ns);

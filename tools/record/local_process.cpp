@@ -140,6 +140,8 @@ pid_t owner_of(const std::set<std::string>& sockets) {
   return eldest == holders.end() ? 0 : *eldest;
 }
 
+pid_t parent_of(pid_t pid) { return status_of(proc_path(pid)).parent; }
+
 std::vector<pid_t> family_of(pid_t eldest) {
   const std::map<pid_t, pid_t> parents = parents_of_all();
   std::vector<pid_t> family = {eldest};
@@ -252,9 +254,8 @@ std::string ProcessImage::guess_start_directory(pid_t pid) const {
   }
   if (votes_for_pwd != 0) return votes_for_pwd > 0 ? pwd : current;
   // Bash sets $_ to the program that it executes, and keeps $PWD correct.
-  const pid_t parent = status_of(proc_path(pid)).parent;
-  const bool is_from_shell =
-      is_same_file(variable("_"), program_) && !is_same_file(proc_path(parent) + "/exe", program_);
+  const bool is_from_shell = is_same_file(variable("_"), program_) &&
+                             !is_same_file(proc_path(parent_of(pid)) + "/exe", program_);
   return has_pwd && is_from_shell ? pwd : current;
 }
 

@@ -18,6 +18,9 @@ std::set<std::string> sockets_at(int port);
 /// The process that has one of the sockets open and whose parent does not; 0 if we can see none.
 pid_t owner_of(const std::set<std::string>& sockets);
 
+/// The parent of the process; 0 if the process does not exist.
+pid_t parent_of(pid_t pid);
+
 /// The process, followed by its descendants.
 std::vector<pid_t> family_of(pid_t eldest);
 

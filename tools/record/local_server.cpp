@@ -113,12 +113,18 @@ StepState LocalServer::poll_shutdown() {
                                        "; choose a signal with {restart: PORT, signal: INT}"};
 }
 
-// The old server is our child if an earlier recording restarted it. While it is a zombie, the new
-// one would find the process in its lock file alive.
-void LocalServer::await_start() {
-  ::waitpid(processes_.front(), nullptr, WNOHANG);
-  deadline_ = Clock::now() + kListenTimeout;
+// The init process of some containers reaps only every few seconds. Other parents reap at once or
+// never.
+bool LocalServer::is_awaiting_reaper() {
+  const pid_t pid = processes_.front();
+  ::waitpid(pid, nullptr, WNOHANG);  // it is our child if we have restarted it before
+  const pid_t parent = parent_of(pid);
+  if (parent == 0 || !has_exited(pid)) return false;
+  if (!zombie_since_) zombie_since_ = Clock::now();
+  return Clock::now() - *zombie_since_ < std::chrono::milliseconds(parent == 1 ? 5000 : 500);
 }
+
+void LocalServer::await_start() { deadline_ = Clock::now() + kListenTimeout; }
 
 void LocalServer::start(const std::string& log_file) {
   await_start();

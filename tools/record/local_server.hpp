@@ -44,6 +44,10 @@ class LocalServer {
   /// Does not block. Done when the server has exited after shut_down().
   StepState poll_shutdown();
 
+  /// Does not block. Whether it has exited and its parent can be expected to reap it soon. A new
+  /// server would take the zombie in its lock file for a running server.
+  bool is_awaiting_reaper();
+
   bool can_start() const { return image_.can_start(); }
   /// Starts it as it was (see ProcessImage), unless a supervisor has done so. It outlives us.
   /// Output that did not go to a file before is appended to `log_file`.
@@ -66,6 +70,7 @@ class LocalServer {
   std::set<std::string> sockets_;
   std::vector<pid_t> processes_;  // the server first
   Clock::time_point deadline_;    // of the current step
+  std::optional<Clock::time_point> zombie_since_;
 
   pid_t child_ = 0;            // started by start(), and not reaped yet
   std::optional<int> status_;  // of that child, once it has exited

@@ -48,6 +48,8 @@ class ServerFault {
   StepState poll_begin();
   /// After the fault has been held: why it had no effect, or empty.
   std::string why_ineffective() const;
+  /// Does not block. False while a restart should wait; see LocalServer::is_awaiting_reaper().
+  bool is_ready_to_end() { return !harmed_ || !harmed_->is_awaiting_reaper(); }
   /// Begins to heal and returns a description of that; empty if there is nothing to heal. If
   /// `log_folder` is unset, a command of the user starts the server.
   std::string end(const std::optional<std::string>& log_folder);
