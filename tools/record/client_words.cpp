@@ -90,15 +90,15 @@ bool take_messages(std::string text, Outcome& outcome) {
     return std::string_view("[](){}").find(c) != std::string_view::npos;
   };
   std::ranges::replace_if(text, is_bracket, ' ');
-  const auto told = read_told(text);
-  if (!told) return false;
-  if (told->size() == 1) return told->front().values.empty();  // nil
-  for (std::size_t i = 0; i + 1 < told->size(); i += 2) {
-    const Told &offset = (*told)[i], &value = (*told)[i + 1];
+  const auto items = read_told(text);
+  if (!items) return false;
+  if (items->size() == 1) return items->front().values.empty();  // nil
+  for (std::size_t i = 0; i + 1 < items->size(); i += 2) {
+    const Told &offset = (*items)[i], &value = (*items)[i + 1];
     if (offset.values.empty() || value.values.empty()) return false;
     outcome.parts.push_back({offset.values[0], value.values[0]});
   }
-  return told->size() % 2 == 0;
+  return items->size() % 2 == 0;
 }
 
 bool take_id(std::string_view text, Outcome& outcome) {
@@ -128,14 +128,14 @@ bool take_result(const protocols::Operation& operation, Function function, std::
   }
   if (operation.function == protocols::Function::generate)
     return !is_bare && take_id(text, outcome);
-  auto told = read_told(text);
-  if (!told) return false;
-  if (function == Function::kRead && !operation.parts.empty() && told->size() == 1) {
-    const std::vector<std::int64_t> balances = std::move(told->front().values);  // as one list
-    told->clear();
-    for (const std::int64_t balance : balances) told->push_back({{balance}});
+  auto items = read_told(text);
+  if (!items) return false;
+  if (function == Function::kRead && !operation.parts.empty() && items->size() == 1) {
+    const std::vector<std::int64_t> balances = std::move(items->front().values);  // as one list
+    items->clear();
+    for (const std::int64_t balance : balances) items->push_back({{balance}});
   }
-  return take_told(operation, std::move(*told), outcome);
+  return take_told(operation, std::move(*items), outcome);
 }
 
 // The arguments of operations of logs and banks, which the history does not show in full. Empty
