@@ -129,7 +129,9 @@ void SnapshotProperties::on_assembled(const Assembled& fact, sim::Node&) {
                                                        "the snapshot does not say so");
 }
 
+// A paused node or a slow link delays markers until it is healed, so the timeout starts then.
 void SnapshotProperties::finish() {
+  if (world_.now() - mended_ < options_.patience) return;
   for (const auto& [snapshot, when] : begun_) {
     if (world_.now() - when < options_.patience) continue;
     broke(snapshots_complete_,

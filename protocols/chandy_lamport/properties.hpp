@@ -14,6 +14,7 @@ namespace ordeal::protocols::chandy_lamport {
 class SnapshotProperties final : public WatchingProperties {
  public:
   SnapshotProperties(const Cluster& cluster, const Options& options);
+  void before_mending() override { mended_ = world_.now(); }
   void finish() override;
 
  private:
@@ -46,6 +47,7 @@ class SnapshotProperties final : public WatchingProperties {
   const std::size_t cut_was_no_instant_;
   const std::size_t stable_was_detected_;
 
+  sim::Time mended_{};
   std::set<Place> served_;
   std::map<SnapshotId, sim::Time> begun_;  // and not assembled yet
 };

@@ -52,10 +52,14 @@ struct NodeLog {
 class Properties {
  public:
   virtual ~Properties() = default;
-  /// The run is over: settle what `eventually` claims.
+  /// Checks the `eventually` properties at the end of the run. Not called if the run was cut short
+  /// by a limit or another failure.
   virtual void finish() {}
   /// The faults are about to be mended: the last look at the cluster as they have left it.
   virtual void before_mending() {}
+  /// Returns false if an eventually consistent protocol has had too little time since the faults
+  /// were healed. An update that the final reads missed then makes the run inconclusive.
+  virtual bool had_time_to_converge() const { return true; }
   /// What else there is to tell, once the run is over; nothing, for most.
   virtual std::vector<Finding> findings() const { return {}; }
   virtual Determinism determinism() const { return Determinism::full; }

@@ -93,6 +93,19 @@ using TellCut = std::function<void(const std::string& cut, const std::string& wo
 struct ClientOptions {
   sim::Duration timeout{};  ///< of one operation, retries included
   bool retries = true;      ///< may it send an operation again?
+  /// A client calls this whenever the service answers that a blocking operation must keep waiting,
+  /// for example for a lock that another client holds. The availability check counts it as service.
+  std::function<void()> on_blocked = [] {};
+};
+
+/// The extra liveness condition of a leader-based protocol. Timeouts replace a leader that has
+/// failed completely. A node with a gray failure (slow or lossy links, a slow processor, a stalled
+/// disk) may keep the leadership, or keep disrupting elections, without serving any request. No
+/// service is guaranteed while such a node has one of `roles`.
+struct LeaderCondition {
+  std::vector<std::string> roles;  ///< of a node that leads or tries to; empty: no condition
+  /// If false, partial connectivity (`one_way`, `ring`) counts as a gray failure.
+  bool tolerates_partial_cuts = false;
 };
 
 struct Room {
@@ -130,6 +143,8 @@ struct Room {
   /// are, are up and connected to each other and to clients, whatever befalls the others. Null: it
   /// needs them all.
   std::function<std::size_t(const Settings&, std::size_t nodes)> serves_with;
+  /// Restricts `serves_with` for these settings. Null: no restriction.
+  std::function<LeaderCondition(const Settings&)> leader_condition;
   /// What the machine `node` of the cluster runs. It is asked again for each version, with that
   /// version's variant and settings.
   std::function<std::shared_ptr<const sim::Boot>(const Cluster&, sim::NodeId node)> boot;

@@ -68,7 +68,7 @@ void GroupProperties::before_mending() {
 
 // To catch up takes some rebalances and the backlog. A run that ends before is not asked to.
 void GroupProperties::finish() {
-  if (world_.now() < caught_up_by_) return;
+  if (!had_time_to_converge()) return;
   for (std::uint64_t i = 0; i < ends_when_mended_.size(); ++i) {
     const Offset committed = input()[i].committed;
     expect(catches_up_, committed >= ends_when_mended_[i], [&] {

@@ -22,6 +22,7 @@ class GroupProperties final : public WatchingProperties {
   GroupProperties(sim::World& world, const Options& options);
   void before_mending() override;
   void finish() override;
+  bool had_time_to_converge() const override { return world_.now() >= caught_up_by_; }
   /// Counts the records that were processed once, more often, and never.
   std::vector<Finding> findings() const override;
 

@@ -36,6 +36,7 @@ class CoordinationClient final : public Client {
 
   // locks.cpp
   Outcome acquire(const Operation& operation, sim::Duration deadline);
+  Outcome abandon(const Operation& operation);
   std::int64_t next_in_the_way(const Answer& lock, std::int64_t number, bool is_shared) const;
   Outcome write_guarded(const Operation& operation);
   Outcome release(const Operation& operation, sim::Duration deadline);

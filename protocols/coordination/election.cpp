@@ -36,8 +36,13 @@ void Server::become_looking() {
   changed_.notify_all();
 }
 
+// Blocks until a leader is elected, and returns it. A vote must describe the history on disk, and a
+// former leader may have proposals that are not synced yet. If it voted with those, it could win
+// the election with a history that a crash then takes away.
 sim::NodeId Server::elect() {
   become_looking();
+  votes_.clear();
+  history_.sync();
   vote_ = {vote_.round + 1, history_.standing(), node_.id(), false};
   votes_ = {{node_.id(), vote_}};
   node_.note(Told{vote_.standing});
@@ -61,7 +66,7 @@ void Server::on(const Vote& vote, sim::NodeId from) {
   if (role_ == Role::leader && !vote.leads) {
     node_.send(from, Vote{vote.round, history_.standing(), node_.id(), true});
   }
-  if (role_ != Role::looking) return;
+  if (role_ != Role::looking || votes_.empty()) return;
   if (vote.leads) {
     vote_ = vote;
   } else if (vote.round < vote_.round) {

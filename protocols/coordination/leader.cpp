@@ -43,11 +43,12 @@ bool Server::discover() {
   return wait_for_quorum_of(promised_);
 }
 
-// Phase 2: a quorum gets our history, and has it. With that, all of it is decided.
+// Phase 2: waits until a quorum has stored our history, which commits all of it. A single server is
+// a quorum by itself and gets no Ack, so our own acknowledgement is counted here.
 bool Server::synchronise() {
   history_.adopt({epoch_, history_.last(), {}});
   acked_[node_.id()] = history_.last();
-  changed_.notify_all();
+  count_acks();
   return wait_for_quorum_of(acked_);
 }
 

@@ -17,21 +17,29 @@ Outcome CoordinationClient::acquire(const Operation& operation, sim::Duration de
   const Request look = about(operation, Action::get);
   while (true) {
     const Answer lock = ask(look, deadline);
-    if (lock.status != Status::ok) return Outcome::in_doubt("timeout");
+    if (lock.status != Status::ok) return abandon(operation);
     if (std::ranges::count(lock.queue, number) == 0)
       return Outcome::refused("the session has ended");
     const std::int64_t before = next_in_the_way(lock, number, is_shared);
     if (before == 0) break;
+    options_.on_blocked();
     // Trap: whoever was before may have given up, and not given back: somebody else has the lock.
     Request watch = look;
     watch.path += "/" + std::to_string(before);
     watch.watches = 1;  // it was made, and the next change is its end
     const Answer seen = ask(watch, deadline);
-    if (seen.status != Status::ok) return Outcome::in_doubt("timeout");
+    if (seen.status != Status::ok) return abandon(operation);
     if (!seen.value && !settings_.rules.waiter_looks_again) break;
   }
   machine_.note(Locked{look.path, number, is_shared});
   return Outcome::ok(number);
+}
+
+// Deletes the znode of an acquire that timed out. Left to expire with its session, it would make
+// the next waiters time out and leave their znodes too, and the lock would never be granted again.
+Outcome CoordinationClient::abandon(const Operation& operation) {
+  release(operation, machine_.clock().monotonic() + settings_.answer_timeout);
+  return Outcome::in_doubt("timeout");
 }
 
 // Returns 0 if nobody is. Trap: the reader just before us may be waiting for a writer itself.

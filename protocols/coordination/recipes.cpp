@@ -31,7 +31,10 @@ Outcome CoordinationClient::read(const Operation& operation, sim::Duration deadl
   while (true) {
     const Answer answer = ask(request, deadline);
     if (answer.status != Status::ok) return Outcome::failed("timeout");
-    if (request.watches && answer.changes <= *request.watches) continue;
+    if (request.watches && answer.changes <= *request.watches) {
+      options_.on_blocked();
+      continue;
+    }
     changes_seen_[operation.key] = answer.changes;
     Outcome outcome = ending_of(answer);
     outcome.values = answer.queue;
@@ -56,6 +59,7 @@ Outcome CoordinationClient::enter(const Operation& operation, sim::Duration dead
     const bool passes = opens || barrier.value.has_value();
     machine_.note(AtBarrier{look.path, operation.value, seen_, passes});
     if (passes) return Outcome::ok();
+    options_.on_blocked();
     look.watches = barrier.changes;
   }
 }

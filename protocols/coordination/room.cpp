@@ -139,6 +139,9 @@ Room room() {
   room.role_number = "epoch";
   room.object = object;
   room.serves_with = [](const Settings&, std::size_t nodes) { return nodes / 2 + 1; };
+  room.leader_condition = [](const Settings&) {
+    return LeaderCondition{.roles = {"prospective", "leader"}, .tolerates_partial_cuts = true};
+  };
   room.furnish = [](const Cluster& cluster) {
     const auto boot = sim::runs<Files>(options_of(cluster));
     cluster.world.start(cluster.world.add_node("files", boot).id());

@@ -6,7 +6,8 @@
 // "ZooKeeper: Wait-free coordination for Internet-scale systems", 2010).
 //
 // Tolerates: crashes, with the loss of anything not synced, while a majority is up; messages lost,
-// delayed, doubled and out of order; clocks and pauses of any kind.
+// delayed, doubled and out of order; clocks and pauses of any kind. As in ZooKeeper, a leader whose
+// disk stalls still answers its followers and is not replaced: see LeaderCondition.
 //
 //   election.cpp   phase 0: who leads        leader.cpp     phases 1 to 3, as the leader
 //   history.cpp    what is on disk           follower.cpp   the same three, as a follower
@@ -119,7 +120,7 @@ class Server {
 
   // of who looks for a leader
   Vote vote_;
-  std::map<sim::NodeId, Vote> votes_;  // of this round, ours included
+  std::map<sim::NodeId, Vote> votes_;  // of this round, ours included; empty until we have voted
 
   // of a leader, who counts itself
   bool gives_up_ = false;                // a follower has promised more than we lead, or knows more

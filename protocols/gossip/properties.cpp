@@ -86,7 +86,7 @@ void GossipProperties::check_insert(const Change& change, const sim::Node& node)
 }
 
 void GossipProperties::finish() {
-  if (world_.now() - mended_ < kSettling) return;
+  if (!had_time_to_converge()) return;
   const bool is_quiet = world_.now() - last_change_ >= kSettling;
   const Store* first = nullptr;
   for (const sim::NodeId id : options_.nodes) {

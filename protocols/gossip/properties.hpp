@@ -21,6 +21,7 @@ class GossipProperties final : public WatchingProperties {
   GossipProperties(const Cluster& cluster, const Options& options);
   void before_mending() override;
   void finish() override;
+  bool had_time_to_converge() const override { return world_.now() - mended_ >= kSettling; }
   /// Says how long crashes stayed unnoticed, and how often somebody who lived was suspected.
   std::vector<Finding> findings() const override;
 

@@ -37,6 +37,7 @@ Outcome LockClient::acquire(const std::string& lock) {
       held_[lock] = {grant->token, now + options_.lease};
       return Outcome::ok(grant->token);
     }
+    if (grant) client_.on_blocked();
     is_in_doubt = is_in_doubt || !grant;
     const bool has_time = machine_.clock().monotonic() + kPause < deadline;
     if (!client_.retries || !has_time) break;

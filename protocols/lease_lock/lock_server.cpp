@@ -1,5 +1,7 @@
 #include "protocols/lease_lock/lock_server.hpp"
 
+#include <utility>
+
 namespace ordeal::protocols::lease_lock {
 
 LockServer::LockServer(sim::Node& node, const Options& options)
@@ -24,13 +26,9 @@ Grant LockServer::on(const Acquire& asked, sim::NodeId /*from*/) {
   }
   // Trap: the lease stands before the disk is waited for, or two who ask at once both get it.
   const Token token = ++last_token_;
-  const sim::Duration until = now + options_.lease;
-  lease = {asked, token, until};
+  lease = {asked, token, now, now + options_.lease};
   file_.append({token});
-  const Grant grant = tell(asked.lock, token);
-  if (grant.token == 0) return grant;
-  node_.note(Granted{asked.lock, asked.holder, token, now.count(), until.count()});
-  return grant;
+  return tell(asked.lock, token);
 }
 
 // Trap: a copy of the question comes while the token is being written. Answered at once, it tells
@@ -38,7 +36,14 @@ Grant LockServer::on(const Acquire& asked, sim::NodeId /*from*/) {
 // disk is at work may find that the lease has run out and passed on.
 Grant LockServer::tell(const std::string& lock, Token token) {
   if (options_.rules.token_is_synced) file_.sync();
-  return {leases_[lock].token == token ? token : 0};
+  Lease& lease = leases_[lock];
+  if (lease.token != token) return {};
+  // The sync for a duplicate request can finish before that for the original. The first reply is
+  // the grant: the client may release the lock before the other handler resumes.
+  if (!std::exchange(lease.is_granted, true)) {
+    node_.note(Granted{lock, lease.wish.holder, token, lease.from.count(), lease.until.count()});
+  }
+  return {token};
 }
 
 Released LockServer::on(const Release& asked, sim::NodeId /*from*/) {

@@ -49,7 +49,9 @@ class LockServer {
   struct Lease {
     Acquire wish;
     Token token = 0;
-    sim::Duration until{};  // by this machine's monotonic clock
+    sim::Duration from{};  // by this machine's monotonic clock
+    sim::Duration until{};
+    bool is_granted = false;  // a reply has carried the token
   };
 
   sim::Node& node_;

@@ -321,7 +321,7 @@ void StoreProperties::check_convergence(const std::string& name) {
 // Claimed only of a run that has been quiet for some rounds of what is to bring this about: a
 // scenario that wants it leaves time to recover.
 void StoreProperties::finish() {
-  const sim::Duration quiet = world_.now() - last_asked_;
+  const sim::Duration quiet = world_.now() - std::max(last_asked_, mended_);
   const auto has_time = [&](sim::Duration round) {
     return round > sim::Duration::zero() && quiet >= 6 * round + std::chrono::seconds(1);
   };

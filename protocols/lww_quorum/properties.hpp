@@ -22,6 +22,7 @@ class StoreProperties final : public WatchingProperties {
   /// Watches the nodes and the clients of the cluster, from before they start.
   StoreProperties(const Cluster& cluster, const Options& options);
 
+  void before_mending() override { mended_ = world_.now(); }
   void finish() override;
 
  private:
@@ -85,6 +86,7 @@ class StoreProperties final : public WatchingProperties {
   std::size_t siblings_met_;
 
   sim::Time last_asked_{};
+  sim::Time mended_{};
   std::uint64_t numbered_ = 0;
   std::map<std::string, Key> keys_;
   std::map<Dot, WriteId> dots_;

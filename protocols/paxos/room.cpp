@@ -161,6 +161,7 @@ Room room() {
   room.marks = {"promise_unsynced", "vote_unsynced", "chosen"};
   room.role_number = "ballot";
   room.object = object;
+  room.leader_condition = [](const Settings&) { return LeaderCondition{{"proposer", "leader"}}; };
   room.serves_with = [](const Settings& given, std::size_t nodes) {
     const Quorums quorums = quorums_of(given, nodes);
     return std::max(quorums.prepare, quorums.accept);

@@ -109,6 +109,15 @@ std::size_t serves_with(const Settings& given, std::size_t nodes) {
   return nodes - (std::min<std::uint64_t>(members, nodes) - 1) / 2;
 }
 
+// Without pre-vote, a candidate that cannot win still deposes every leader. Partial connectivity
+// needs check-quorum as well (Howard and Abraham, "Raft does not Guarantee Liveness in the face of
+// Network Faults", 2020).
+LeaderCondition leader_condition(const Settings& given) {
+  const SettingsReader settings(given);
+  if (settings.word("pre_vote", "off") == "off") return {{"candidate", "leader"}};
+  return {{"leader"}, settings.word("check_quorum", "off") == "on"};
+}
+
 std::vector<CommandRow> commands() {
   return {{"transfer",
            "the leader hands over to another server",
@@ -198,6 +207,7 @@ Room room() {
   room.commands = commands();
   room.role_number = "term";
   room.serves_with = serves_with;
+  room.leader_condition = leader_condition;
   room.boot = [](const Cluster& cluster, sim::NodeId) {
     return sim::runs<Raft>(options_of(cluster));
   };

@@ -121,9 +121,10 @@ Entries protocols_of(const Rooms& rooms) {
     if (!room.settings.empty()) entry.parts.push_back(settings_of(room));
     if (room.serves_with) {
       constexpr std::size_t kNodes = 5;
-      entry.parts.push_back({"promises", "to serve while " +
-                                             std::to_string(room.serves_with({}, kNodes)) + " of " +
-                                             std::to_string(kNodes) + " nodes are whole"});
+      entry.parts.push_back(
+          {"promises", "to serve while " + std::to_string(room.serves_with({}, kNodes)) + " of " +
+                           std::to_string(kNodes) + " nodes are whole" +
+                           (room.leader_condition ? ", unless a leader has a gray failure" : "")});
     }
     add_words_of_scripts(room, entry);
     entries.push_back(std::move(entry));

@@ -29,6 +29,7 @@ constexpr std::array kRuns = {
            "a verdict rests on what nobody said: what reads of nil mean, or keys held first"},
     OwnRow{"EVD006", "a regression passes, and was not on its way to what it guards against"},
     OwnRow{"EVD007", "a node got a message that its program does not handle"},
+    OwnRow{"EVD012", "the run did not read the final state, so lost updates could not be checked"},
     OwnRow{"RUN001", "no such run is kept, or its folder cannot be read"},
     OwnRow{"RUN002", "the run does not fail, so there is nothing to keep or to make smaller"},
     OwnRow{"RUN003", "no smaller run was found that fails in the same way"},

@@ -8,7 +8,8 @@
 // there is no outage, but a pause between two waits that were both in vain belongs to it. What an
 // answer takes is no outage: nothing counts that is shorter than half a second, or than three times
 // the median of the run's answers, unless less is allowed. Nor does a cluster's start: up to a
-// second before the first answer.
+// second before the first answer. The answer that a blocking operation must keep waiting (for a
+// held lock, say) counts as service: see ClientOptions::on_blocked.
 
 #include <optional>
 #include <vector>

@@ -1,12 +1,15 @@
 #include "tools/run/judge.hpp"
 
 #include <algorithm>
+#include <array>
 #include <cstdint>
 #include <string>
+#include <string_view>
 #include <utility>
 
 #include "checkers/border.hpp"
 #include "checkers/certify.hpp"
+#include "checkers/codes.hpp"
 #include "checkers/registry.hpp"
 #include "tools/report/certificate_text.hpp"
 #include "tools/run/idle_gates.hpp"
@@ -17,6 +20,7 @@ namespace {
 
 constexpr const char* kPropertyCode = "PRP001";
 constexpr const char* kVacuousCode = "EVD002";
+constexpr const char* kNoFinalStateCode = "EVD012";
 
 RunVerdict run_verdict(checkers::Verdict verdict) {
   switch (verdict) {
@@ -40,14 +44,59 @@ void certify_verdict(checkers::Judge& judge, const checkers::Report& report, Che
   outcome.title = outcome.name + ": " + outcome.certificate;
 }
 
-CheckResult ask_checker(const Check& check, const Workload& workload, RunResult& result) {
+// Returns true if the checker takes the last reads of the history for the final state.
+bool relies_on_final_reads(const checkers::Report& report) {
+  constexpr std::array<std::string_view, 3> kCheckers = {"set", "total-queue", "convergence"};
+  return report.model == "eventual" || std::ranges::count(kCheckers, report.checker) != 0;
+}
+
+// Returns true if the history is invalid only because of missing updates, which a later read might
+// have seen.
+bool finds_only_missing_updates(const checkers::Report& report) {
+  constexpr std::array<std::string_view, 5> kCodes = {
+      checkers::kSetLostElement, checkers::kQueueLostElement, checkers::kDiverged,
+      checkers::kCounterTooLow, checkers::kCounterNoSum};
+  if (report.verdict != checkers::Verdict::kInvalid) return false;
+  return std::ranges::all_of(report.anomalies, [&](const checkers::AnomalyReport& anomaly) {
+    return !anomaly.is_forbidden || std::ranges::count(kCodes, anomaly.code) != 0;
+  });
+}
+
+// Returns true if the run ended before it could read the final state. With `final_reads: none`, the
+// scenario chooses its last reads itself.
+bool lacks_final_state(const Scenario& scenario, const RunResult& result) {
+  if (scenario.workload.final_reads == FinalReads::none) return result.failure.has_value();
+  return !result.has_final_reads || !result.had_time_to_converge;
+}
+
+std::string no_final_state_text(const Scenario& scenario, const RunResult& result) {
+  if (result.failure) return "the final state is unknown: the run was cut short";
+  return std::string("the final state is unknown: ") +
+         (result.has_final_reads ? "the cluster had no time to converge"
+                                 : "the final reads did not succeed") +
+         " within time.recover (" + sim::duration_text(scenario.recovery_time) + "); increase it";
+}
+
+CheckResult ask_checker(const Check& check, const Scenario& scenario, RunResult& result) {
   CheckResult outcome;
   outcome.check = check;
   outcome.name = check.name;
   const checkers::CheckerRow* row = checkers::find_checker(check.name);
   sim::require(row != nullptr, "a scenario's checkers exist");
-  checkers::Judge judge(result.history, check_options_of(check, workload));
+  checkers::Judge judge(result.history, check_options_of(check, scenario.workload));
   checkers::Report report = judge.ask(*row);
+  if (relies_on_final_reads(report) && lacks_final_state(scenario, result)) {
+    const std::string text = no_final_state_text(scenario, result);
+    if (finds_only_missing_updates(report)) {
+      outcome.verdict = RunVerdict::inconclusive;
+      outcome.code = kNoFinalStateCode;
+      outcome.title = text;
+      return outcome;
+    }
+    if (!result.has_final_reads && !result.failure && report.verdict == checkers::Verdict::kValid) {
+      result.warnings.push_back(kNoFinalStateCode + (": " + text));
+    }
+  }
   outcome.verdict = run_verdict(report.verdict);
   outcome.code = report.code;
   outcome.title = report.title;
@@ -137,7 +186,7 @@ void judge(const Scenario& scenario, RunResult& result) {
   for (const Check& check : scenario.checks) {
     switch (check.kind) {
       case Check::Kind::checker:
-        result.checks.push_back(ask_checker(check, scenario.workload, result));
+        result.checks.push_back(ask_checker(check, scenario, result));
         break;
       case Check::Kind::available:
         result.checks.push_back(judge_availability(scenario, check, result));

@@ -60,11 +60,17 @@ std::optional<BrokenPromise> broken_promise(const std::vector<Outage>& outages,
     for (const sim::FaultRecord& fault : result.faults) {
       if (fault.ended && *fault.ended > outage.began) beginnings.push_back(*fault.ended);
     }
+    for (const RoleChange& change : result.roles) {
+      if (change.time > outage.began && change.time < outage.ended)
+        beginnings.push_back(change.time);
+    }
     std::ranges::sort(beginnings);
     for (const sim::Time begin : beginnings) {
       if (outage.ended - begin <= within) break;
       std::vector<sim::NodeId> whole = whole_nodes(result.faults, machines, begin, begin + within);
-      if (whole.size() >= result.nodes_needed) return {{{begin, outage.ended}, std::move(whole)}};
+      if (whole.size() < result.nodes_needed) continue;
+      if (gray_failure_of_leader(result, begin, begin + within) != nullptr) continue;
+      return {{{begin, outage.ended}, std::move(whole)}};
     }
   }
   return std::nullopt;
@@ -86,6 +92,9 @@ void judge_promise(const Scenario& scenario, sim::Duration within, const RunResu
     if (!longest || longest->length() <= within) return;
     outcome.summary += "; an outage of " + sim::seconds_text(longest->length()) +
                        " nobody had promised to prevent";
+    if (const auto* fault = gray_failure_of_leader(result, longest->began, longest->ended)) {
+      outcome.summary += " (gray failure of a leader or candidate: " + fault->text + ")";
+    }
     return;
   }
   std::vector<std::string> whole;
@@ -116,7 +125,10 @@ CheckResult judge_availability(const Scenario& scenario, const Check& check,
   const sim::Time end = sim::Time{} + std::min(scenario.run_time, result.simulated);
   const Availability found = availability_of(result.waits, end, check.outage_at_most);
   outcome.outage = found.longest();
-  outcome.title = complain_of_time(check, found, outcome.summary);
+  // The share applies to all of time.run, so it is unknown if the run ended earlier.
+  Check applicable = check;
+  if (result.simulated < scenario.run_time) applicable.at_least_percent = 0;
+  outcome.title = complain_of_time(applicable, found, outcome.summary);
   if (!outcome.title.empty()) {
     outcome.verdict = RunVerdict::violation;
     outcome.code = kOutageCode;

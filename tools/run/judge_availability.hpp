@@ -1,7 +1,8 @@
 #pragma once
 // The check `available` demands two things. Clients are served for a share of the time, whatever
 // faults there were. And they are served soon while as many nodes are whole as the protocol needs
-// (Room::serves_with): an outage with fewer nodes is no violation.
+// (Room::serves_with): an outage with fewer nodes is no violation, and neither is one that the
+// protocol's LeaderCondition excludes.
 
 #include "tools/run/run.hpp"
 #include "tools/scenario/scenario.hpp"

@@ -80,6 +80,7 @@ class OngoingRun::Run {
     versions_ = add_nodes(scenario, room, cluster_);
     const std::size_t nodes = scenario.nodes.size();
     nodes_needed_ = room.serves_with ? room.serves_with(cluster_.settings, nodes) : nodes;
+    if (room.leader_condition) leader_condition_ = room.leader_condition(cluster_.settings);
     if (room.furnish) room.furnish(cluster_);
     if (room.properties) properties_ = room.properties(cluster_);
     if (room.client) workload_ = std::make_unique<WorkloadDriver>(cluster_, room, scenario);
@@ -145,6 +146,7 @@ class OngoingRun::Run {
       result.operations = workload_->operation_count();
       result.operations_ok = workload_->ok_count();
       result.has_asked = workload_->has_asked();
+      result.has_final_reads = workload_->has_final_reads();
       result.waits = workload_->waits();
       result.asked = workload_->asked();
       result.history = workload_->take_history();
@@ -155,8 +157,10 @@ class OngoingRun::Run {
     result.marks.insert(world_.marks().begin(), world_.marks().end());
     result.role_number = role_number_;
     result.nodes_needed = nodes_needed_;
+    result.leader_condition = leader_condition_;
     if (properties_) {
-      properties_->finish();
+      if (!world_.failure()) properties_->finish();
+      result.had_time_to_converge = properties_->had_time_to_converge();
       result.properties = properties_->all();
       result.findings = properties_->findings();
       result.determinism = properties_->determinism();
@@ -204,7 +208,7 @@ class OngoingRun::Run {
   }
   bool end_faults() {
     if (script_) script_->finish();
-    if (properties_) properties_->before_mending();
+    if (properties_ && !world_.failure()) properties_->before_mending();
     if (world_.failure() || scenario_.recovery_time == sim::Duration::zero()) return false;
     mend_everything(world_, *faults_, cluster_.nodes);
     if (workload_) workload_->wind_down();
@@ -249,6 +253,7 @@ class OngoingRun::Run {
   const RunOptions& options_;
   const std::string role_number_;
   std::size_t nodes_needed_ = 0;
+  protocols::LeaderCondition leader_condition_;
   sim::World world_;
   protocols::Cluster cluster_;
   std::deque<protocols::Cluster> versions_;

@@ -109,8 +109,11 @@ struct RunResult {
   std::uint64_t operations_ok = 0;
   std::uint64_t operations_stated = 0;  ///< that ended as a script said they would
   bool has_asked = false;               ///< did clients ask for anything?
+  bool has_final_reads = false;         ///< some client completed its final reads
+  bool had_time_to_converge = true;     ///< see Properties::had_time_to_converge()
   std::vector<Waiting> waits;
   std::size_t nodes_needed = 0;  ///< so many nodes have to be whole for the protocol to serve
+  protocols::LeaderCondition leader_condition;
   std::vector<sim::FaultRecord> faults;
   std::vector<RoleChange> roles;
   std::set<std::string> marks;  ///< that were reached

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "sim/faults/plan.hpp"
+#include "tools/run/run.hpp"
 
 namespace ordeal::tools {
 
@@ -21,5 +22,10 @@ struct Machines {
 /// if a fault touches a client: what that one waits for says little about the nodes.
 std::vector<sim::NodeId> whole_nodes(const std::vector<sim::FaultRecord>& faults,
                                      const Machines& machines, sim::Time begin, sim::Time end);
+
+/// Returns a fault that breaks the protocol's leader condition between `begin` and `end`: a gray
+/// failure of a node while it has one of the condition's roles. Returns null if there is none.
+const sim::FaultRecord* gray_failure_of_leader(const RunResult& result, sim::Time begin,
+                                               sim::Time end);
 
 }  // namespace ordeal::tools

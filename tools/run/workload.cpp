@@ -97,7 +97,7 @@ void WorkloadDriver::open_and_run() {
     first.machine->note(Completed{first.number, outcome_text(outcome)});
     first.busy = false;
     if (outcome.ending == Ending::info) renew(first);
-    is_open_ = outcome.ending == Ending::ok;
+    is_open_ = first.has_seen_opening = outcome.ending == Ending::ok;
     if (is_open_) break;
     first.machine->sleep(std::chrono::milliseconds(10));
   }
@@ -110,15 +110,27 @@ void WorkloadDriver::read_everything() {
   const FinalReads who = scenario_.workload.final_reads;
   for (std::size_t client = 0; client < processes_.size(); ++client) {
     if (who == FinalReads::none || (who == FinalReads::one && client > 0)) return;
-    processes_[client].machine->spawn("final reads", [this, client] {
-      while (is_busy(client)) machine(client).sleep(std::chrono::milliseconds(10));
-      processes_[client].is_at_final_reads = true;
-      for (const Operation& read : generator_->final_reads()) {
-        while (generator_->leaves_more(perform(client, read))) {
-        }
-      }
-    });
+    machine(client).spawn("final reads", [this, client] { perform_final_reads(client); });
   }
+}
+
+// Repeats each read until it succeeds or the run ends. Without a final read, a checker would take
+// an earlier read for the final state.
+void WorkloadDriver::perform_final_reads(std::size_t client) {
+  constexpr sim::Duration kRetryDelay = std::chrono::milliseconds(100);
+  while (is_busy(client)) machine(client).sleep(std::chrono::milliseconds(10));
+  processes_[client].is_at_final_reads = true;
+  for (const Operation& read : generator_->final_reads()) {
+    while (true) {
+      const Outcome outcome = perform(client, read);
+      if (outcome.ending != Ending::ok) {
+        machine(client).sleep(kRetryDelay);
+      } else if (!generator_->leaves_more(outcome)) {
+        break;
+      }
+    }
+  }
+  has_final_reads_ = true;
 }
 
 void WorkloadDriver::run(std::size_t client) {
@@ -156,6 +168,13 @@ Outcome WorkloadDriver::perform(std::size_t client, const Operation& asked) {
   remember(process, operation);
   record_invocation(process, operation);
   Outcome outcome = process.client->perform(operation);
+  // The set-up is not in the history, and a store with stale reads may show a new session the state
+  // before it. The same result later in a session, or from a final read, means that data was lost.
+  const bool may_precede_opening = !process.has_seen_opening && !process.is_at_final_reads;
+  if (may_precede_opening && generator_->precedes_opening(operation, outcome)) {
+    outcome = Outcome::refused("stale read from before the set-up");
+  }
+  if (outcome.ending == Ending::ok) process.has_seen_opening = true;
   record_completion(process, operation, outcome);
   process.busy = false;
   generator_->learn({*process.machine, client, process.asked}, operation, outcome);
@@ -213,8 +232,14 @@ void WorkloadDriver::record_completion(const Process& process, const Operation& 
 void WorkloadDriver::renew(Process& process) {
   if (process.client) process.number += static_cast<std::int64_t>(processes_.size());
   generator_->forget(static_cast<std::size_t>(&process - processes_.data()));
+  process.has_seen_opening = false;
+  const auto on_blocked = [this, &process] {
+    if (!process.waits_since) return;
+    waits_.push_back({*process.waits_since, world_.now(), true});
+    process.waits_since = world_.now();
+  };
   process.client = room_.client(cluster_, *process.machine, static_cast<int>(process.number),
-                                {scenario_.clients.timeout, scenario_.clients.retries});
+                                {scenario_.clients.timeout, scenario_.clients.retries, on_blocked});
 }
 
 }  // namespace ordeal::tools

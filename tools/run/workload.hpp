@@ -48,6 +48,8 @@ class WorkloadDriver {
   /// As Workload::final_reads says, after the other operations: what was written last should be
   /// seen, and by everybody.
   void read_everything();
+  /// Returns true once some client has completed all of its final reads successfully.
+  bool has_final_reads() const { return has_final_reads_; }
 
   std::size_t client_count() const { return processes_.size(); }
   sim::Node& machine(std::size_t client) { return *processes_[client].machine; }
@@ -82,6 +84,7 @@ class WorkloadDriver {
     bool is_down = false;
     bool is_held_back = false;
     bool is_at_final_reads = false;
+    bool has_seen_opening = false;         // an operation of this session has succeeded
     std::optional<sim::Time> waits_since;  // with an operation, and with its machine at work
   };
 
@@ -89,6 +92,7 @@ class WorkloadDriver {
   void go_on(std::size_t client);
   void open_and_run();
   void run(std::size_t client);
+  void perform_final_reads(std::size_t client);
   void pace(Process& process);
   void record_invocation(const Process& process, const protocols::Operation& operation);
   void record_completion(const Process& process, const protocols::Operation& operation,
@@ -109,6 +113,7 @@ class WorkloadDriver {
   int openings_ = 0;
   bool is_open_ = false;
   bool winding_down_ = false;
+  bool has_final_reads_ = false;
   bool is_listening_ = false;
   std::vector<Step> asked_;
 };

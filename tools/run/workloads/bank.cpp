@@ -46,6 +46,14 @@ class Bank final : public Generator {
     return over_all_accounts(MicroFunction::write, balance_);
   }
 
+  // One transaction opens all accounts, so a read that misses only some of them is an anomaly.
+  bool precedes_opening(const Operation& operation,
+                        const protocols::Outcome& outcome) const override {
+    return outcome.ending == protocols::Ending::ok && is_audit(operation) &&
+           outcome.parts.size() == accounts_ &&
+           std::ranges::all_of(outcome.parts, [](const auto& seen) { return seen.empty(); });
+  }
+
   Operation next(const Asker& asker) override {
     const auto percent = static_cast<int>(asker.machine.draw_below("function", 100));
     if (percent < read_percent_) return over_all_accounts(MicroFunction::read, 0);

@@ -215,6 +215,11 @@ Workload Workload::standard(std::string_view kind) {
 
 std::optional<protocols::Operation> Generator::opening(int /*attempt*/) { return std::nullopt; }
 
+bool Generator::precedes_opening(const protocols::Operation& /*operation*/,
+                                 const protocols::Outcome& /*outcome*/) const {
+  return false;
+}
+
 protocols::Operation Generator::as_asked(const Asker& /*asker*/,
                                          protocols::Operation operation) const {
   return operation;

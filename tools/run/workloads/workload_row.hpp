@@ -61,6 +61,9 @@ class Generator {
   /// again, with the next attempt, until it is ok; an attempt that is in doubt may still take
   /// effect at any time and must not matter to the next. Nothing, for most workloads.
   virtual std::optional<protocols::Operation> opening(int attempt);
+  /// Returns true if `outcome` is a successful read of the state before the opening operation.
+  virtual bool precedes_opening(const protocols::Operation& operation,
+                                const protocols::Outcome& outcome) const;
   virtual protocols::Operation next(const Asker& asker) = 0;
   /// The operation as this process asks for it. A script says "write x = 1"; the token of the lock
   /// that the process holds is the generator's to add.
