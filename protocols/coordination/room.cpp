@@ -139,8 +139,10 @@ Room room() {
   room.role_number = "epoch";
   room.object = object;
   room.serves_with = [](const Settings&, std::size_t nodes) { return nodes / 2 + 1; };
+  // A looking server with the newest history attracts the votes, however bad its links are.
   room.leader_condition = [](const Settings&) {
-    return LeaderCondition{.roles = {"prospective", "leader"}, .tolerates_partial_cuts = true};
+    return LeaderCondition{.roles = {"looking", "prospective", "leader"},
+                           .tolerates_partial_cuts = true};
   };
   room.furnish = [](const Cluster& cluster) {
     const auto boot = sim::runs<Files>(options_of(cluster));

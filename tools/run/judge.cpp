@@ -69,12 +69,24 @@ bool lacks_final_state(const Scenario& scenario, const RunResult& result) {
   return !result.has_final_reads || !result.had_time_to_converge;
 }
 
-std::string no_final_state_text(const Scenario& scenario, const RunResult& result) {
-  if (result.failure) return "the final state is unknown: the run was cut short";
-  return std::string("the final state is unknown: ") +
-         (result.has_final_reads ? "the cluster had no time to converge"
-                                 : "the final reads did not succeed") +
-         " within time.recover (" + sim::duration_text(scenario.recovery_time) + "); increase it";
+// Returns an inconclusive result that says why the final state is unknown.
+CheckResult unknown_final_state(const Check& check, const Scenario& scenario,
+                                const RunResult& result) {
+  CheckResult outcome;
+  outcome.check = check;
+  outcome.name = check.name;
+  outcome.verdict = RunVerdict::inconclusive;
+  outcome.code = kNoFinalStateCode;
+  outcome.title = "the final state is unknown: ";
+  if (result.failure) {
+    outcome.title += "the run was cut short";
+    return outcome;
+  }
+  outcome.title += result.has_final_reads ? "the cluster had no time to converge"
+                                          : "the final reads did not succeed";
+  outcome.title +=
+      " within time.recover (" + sim::duration_text(scenario.recovery_time) + "); increase it";
+  return outcome;
 }
 
 CheckResult ask_checker(const Check& check, const Scenario& scenario, RunResult& result) {
@@ -86,15 +98,10 @@ CheckResult ask_checker(const Check& check, const Scenario& scenario, RunResult&
   checkers::Judge judge(result.history, check_options_of(check, scenario.workload));
   checkers::Report report = judge.ask(*row);
   if (relies_on_final_reads(report) && lacks_final_state(scenario, result)) {
-    const std::string text = no_final_state_text(scenario, result);
-    if (finds_only_missing_updates(report)) {
-      outcome.verdict = RunVerdict::inconclusive;
-      outcome.code = kNoFinalStateCode;
-      outcome.title = text;
-      return outcome;
-    }
+    if (finds_only_missing_updates(report)) return unknown_final_state(check, scenario, result);
     if (!result.has_final_reads && !result.failure && report.verdict == checkers::Verdict::kValid) {
-      result.warnings.push_back(kNoFinalStateCode + (": " + text));
+      const CheckResult unknown = unknown_final_state(check, scenario, result);
+      result.warnings.push_back(unknown.code + ": " + unknown.title);
     }
   }
   outcome.verdict = run_verdict(report.verdict);

@@ -158,14 +158,7 @@ class OngoingRun::Run {
     result.role_number = role_number_;
     result.nodes_needed = nodes_needed_;
     result.leader_condition = leader_condition_;
-    if (properties_) {
-      if (!world_.failure()) properties_->finish();
-      result.had_time_to_converge = properties_->had_time_to_converge();
-      result.properties = properties_->all();
-      result.findings = properties_->findings();
-      result.determinism = properties_->determinism();
-      result.logs = properties_->logs();
-    }
+    if (properties_) finish_properties(result);
     result.failure = world_.failure();
     result.node_names = node_names_;
     warn_of_unheard(result);
@@ -176,6 +169,16 @@ class OngoingRun::Run {
     result.unused_overrides = world_.decisions().unused();
     result.bad_overrides = world_.decisions().bad();
     return result;
+  }
+
+  // Copies the properties into `result`. End-of-run checks are skipped if the run was cut short.
+  void finish_properties(RunResult& result) {
+    if (!world_.failure()) properties_->finish();
+    result.had_time_to_converge = properties_->had_time_to_converge();
+    result.properties = properties_->all();
+    result.findings = properties_->findings();
+    result.determinism = properties_->determinism();
+    result.logs = properties_->logs();
   }
 
   // Somebody has forgotten a handler.
