@@ -5,6 +5,7 @@
 #include "tools/cli/check_picture.hpp"
 #include "tools/cli/usage.hpp"
 #include "tools/report/check_page.hpp"
+#include "tools/report/printable.hpp"
 #include "tools/report/run_record.hpp"
 
 namespace ordeal::tools {
@@ -80,7 +81,7 @@ void CheckSession::tell_unreadable(const CheckedFile& file) {
 }
 
 void CheckSession::complain(const std::string& text) {
-  around_.err << err_style_.painted(Tint::bad, "error:") << ' ' << text << '\n';
+  around_.err << err_style_.painted(Tint::bad, "error:") << ' ' << without_line_feeds(text) << '\n';
 }
 
 }  // namespace ordeal::tools

@@ -10,6 +10,7 @@
 #include "tools/cli/usage.hpp"
 #include "tools/exec/room.hpp"
 #include "tools/report/atlas_page.hpp"
+#include "tools/report/printable.hpp"
 #include "tools/report/version.hpp"
 #include "tools/scenario/suggest.hpp"
 #include "tools/search/run_watch.hpp"
@@ -124,7 +125,17 @@ ExitCode dispatch(const std::vector<std::string>& arguments,
 }  // namespace
 
 int run_cli(const std::vector<std::string>& arguments, const std::vector<protocols::Room>& rooms,
-            Surroundings& around) {
+            Surroundings& unescaped) {
+  EscapingStream out(unescaped.out);
+  EscapingStream err(unescaped.err);
+  Surroundings around{unescaped.in,
+                      out,
+                      err,
+                      unescaped.out_is_terminal,
+                      unescaped.err_is_terminal,
+                      unescaped.variable,
+                      unescaped.shared,
+                      unescaped.terminal};
   terminal() = around.terminal;
   std::vector<protocols::Room> all_rooms = rooms;
   all_rooms.push_back(exec_room());

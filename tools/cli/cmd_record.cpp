@@ -12,6 +12,7 @@
 #include "tools/cli/usage.hpp"
 #include "tools/record/recording_page.hpp"
 #include "tools/report/numbers.hpp"
+#include "tools/report/printable.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -116,12 +117,12 @@ class RecordSession {
   bool make(RecordingPlan plan) {
     if (around_.err_is_terminal) {
       plan.on_progress = [this](std::int64_t time_ns, std::uint64_t operations) {
-        around_.err << "\r\033[K" << simulated_text(time_ns) << "  "
+        around_.err << erase_line() << simulated_text(time_ns) << "  "
                     << counted(operations, "operation") << std::flush;
       };
     }
     Recording recording = record(plan);
-    if (around_.err_is_terminal) around_.err << "\r\033[K" << std::flush;
+    if (around_.err_is_terminal) around_.err << erase_line() << std::flush;
     signal_ = recording.signal;
     silence_ = recording.silence;
     history_ = std::move(recording.history);

@@ -6,6 +6,8 @@
 #include <array>
 #include <cstdio>
 
+#include "tools/report/printable.hpp"
+
 namespace ordeal::tools {
 namespace {
 
@@ -38,7 +40,7 @@ LiveLine::LiveLine(Surroundings& around, ProgressMode mode, const Scenario* scen
 }
 
 LiveLine::~LiveLine() {
-  if (live.shown && live.rewrites) around_.err << "\r\x1b[K" << std::flush;
+  if (live.shown && live.rewrites) around_.err << erase_line() << std::flush;
   live.on = false;
 }
 

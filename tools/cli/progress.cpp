@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "tools/report/numbers.hpp"
+#include "tools/report/printable.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -63,7 +64,7 @@ void Progress::update(std::uint64_t finished, std::uint64_t failures, std::int64
     if (now - told_at_ < kRewriteSeconds) return;
     told_at_ = now;
     is_live_ = true;
-    around_.err << "\r\x1b[K"
+    around_.err << erase_line()
                 << clipped(line(finished, failures, simulated_ns), terminal().columns - 1)
                 << std::flush;
     return;
@@ -83,7 +84,7 @@ void Progress::update(std::uint64_t finished, std::uint64_t failures, std::int64
 }
 
 void Progress::finish() {
-  if (is_live_) around_.err << "\r\x1b[K" << std::flush;
+  if (is_live_) around_.err << erase_line() << std::flush;
   is_live_ = false;
 }
 

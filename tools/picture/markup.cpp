@@ -1,40 +1,20 @@
 #include "tools/picture/markup.hpp"
 
+#include "tools/report/printable.hpp"
+
 namespace ordeal::tools {
 namespace {
 
 constexpr std::string_view kReplacement = "\xEF\xBF\xBD";
 constexpr std::string_view kEllipsis = "\xE2\x80\xA6";
-constexpr char32_t kNone = 0xFFFF'FFFF;
 
-struct Letter {
-  char32_t code = kNone;  // kNone: the byte is no UTF-8
-  std::size_t bytes = 1;
-};
-
-// The letter that begins here. Requires: at < text.size().
-Letter letter_at(std::string_view text, std::size_t at) {
-  const auto byte = [&](std::size_t i) { return static_cast<unsigned char>(text[i]); };
-  const unsigned char first = byte(at);
-  if (first < 0x80) return {first, 1};
-  const std::size_t bytes = first >= 0xF0 ? 4 : first >= 0xE0 ? 3 : 2;
-  if (first < 0xC2 || first > 0xF4 || at + bytes > text.size()) return {};
-  char32_t code = first & (0xFFU >> (bytes + 1));
-  for (std::size_t i = 1; i < bytes; ++i) {
-    if ((byte(at + i) & 0xC0U) != 0x80) return {};
-    code = (code << 6) | (byte(at + i) & 0x3FU);
-  }
-  constexpr char32_t kLeast[] = {0, 0, 0x80, 0x800, 0x10000};
-  const bool is_surrogate = code >= 0xD800 && code <= 0xDFFF;
-  if (code < kLeast[bytes] || code > 0x10FFFF || is_surrogate) return {};
-  return {code, bytes};
-}
-
-bool is_hidden(char32_t code) {
-  const bool is_control = code < 0x20 || (code >= 0x7F && code < 0xA0);
-  const bool turns = (code >= 0x202A && code <= 0x202E) || (code >= 0x2066 && code <= 0x2069) ||
-                     code == 0x200E || code == 0x200F || code == 0x061C;
-  return is_control || turns || code == 0xFFFE || code == 0xFFFF || code == kNone;
+// Returns true for the last character of "##[", or of a "::" that may start a line. A CI runner
+// would execute these if a job printed the file.
+bool completes_runner_command(std::string_view text, std::size_t at) {
+  const std::string_view before = text.substr(0, at);
+  if (text[at] == '[') return before.ends_with("##");
+  return text[at] == ':' && before.ends_with(':') &&
+         (at == 1 || static_cast<signed char>(text[at - 2]) <= ' ');
 }
 
 std::size_t columns_of_letter(char32_t code) {
@@ -51,10 +31,12 @@ std::string escaped(std::string_view text) {
   std::string out;
   out.reserve(text.size());
   for (std::size_t at = 0; at < text.size();) {
-    const Letter letter = letter_at(text, at);
-    if (is_hidden(letter.code)) {
+    const CodePoint letter = code_point_at(text, at);
+    if (is_unprintable(letter.code)) {
       const bool is_blank = letter.code == U'\n' || letter.code == U'\t';
       out += is_blank ? text.substr(at, 1) : kReplacement;
+    } else if (completes_runner_command(text, at)) {
+      out += "&#" + std::to_string(text[at]) + ';';
     } else if (letter.code == U'&') {
       out += "&amp;";
     } else if (letter.code == U'<') {
@@ -84,7 +66,7 @@ std::string attribute(std::string_view name, std::int64_t value) {
 std::size_t picture_columns(std::string_view text) {
   std::size_t columns = 0;
   for (std::size_t at = 0; at < text.size();) {
-    const Letter letter = letter_at(text, at);
+    const CodePoint letter = code_point_at(text, at);
     columns += columns_of_letter(letter.code);
     at += letter.bytes;
   }
@@ -96,7 +78,7 @@ std::string shortened(std::string_view text, std::size_t columns) {
   std::size_t taken = 0;
   std::size_t cut = 0;  // where the ellipsis would go
   for (std::size_t at = 0; at < text.size();) {
-    const Letter letter = letter_at(text, at);
+    const CodePoint letter = code_point_at(text, at);
     taken += columns_of_letter(letter.code);
     if (taken > columns) return std::string(text.substr(0, cut)) + std::string(kEllipsis);
     at += letter.bytes;

@@ -7,6 +7,7 @@
 
 #include "checkers/history/describe.hpp"
 #include "tools/report/operation_cells.hpp"
+#include "tools/report/printable.hpp"
 #include "tools/report/run_record.hpp"
 
 namespace ordeal::tools {
@@ -340,7 +341,7 @@ std::string SpaceTime::data(const Scenario& scenario, const protocols::Room& roo
     out["cuts"].push_back({part.index, columns.number_of(part.cut), columns.number_of(part.words)});
   }
   columns.write(out);
-  std::string text = out.dump(-1, ' ', false, Json::error_handler_t::replace);
+  std::string text = Escaper().escape(out.dump(-1, ' ', false, Json::error_handler_t::replace));
   for (std::size_t at = 0; (at = text.find('<', at)) != std::string::npos;) {
     text.replace(at, 1, "\\u003c");
   }

@@ -3,6 +3,7 @@
 
 #include "tools/picture/markup.hpp"
 #include "tools/report/numbers.hpp"
+#include "tools/report/printable.hpp"
 #include "tools/report/test_case.hpp"
 
 namespace ordeal::tools {
@@ -26,6 +27,9 @@ std::string in_command(std::string_view text, std::string_view reserved) {
   return out;
 }
 
+// The start of an annotation, in a form that an EscapingStream lets pass.
+std::string error_command() { return std::string(verbatim_marker()) + "::error "; }
+
 std::string property(std::string_view name, std::string_view value) {
   return std::string(name) + '=' + in_command(value, ":,");
 }
@@ -48,7 +52,7 @@ std::string kind_text(const Tally::Kind& kind) {
 std::string annotation(const TestCase& test, const TestCase::Failure& failure) {
   // The runner finds out what that is in the repository.
   const std::filesystem::path file = std::filesystem::absolute(test.file).lexically_normal();
-  std::string out = "::error " + property("file", file.string());
+  std::string out = error_command() + property("file", file.string());
   if (failure.kind.line != 0) out += ',' + property("line", std::to_string(failure.kind.line));
   out += ',' + property("title", test.name + ": " + kind_text(failure.kind));
   return out + "::" +
@@ -77,7 +81,7 @@ std::string github_annotations(const TestCases& cases) {
   if (all.size() > kAnnotationsMax) {
     const std::size_t more = all.size() - kAnnotationsMax + 1;
     all.resize(kAnnotationsMax - 1);
-    all.push_back("::error title=and " + std::to_string(more) +
+    all.push_back(error_command() + "title=and " + std::to_string(more) +
                   " more::the job's summary lists them all\n");
   }
   return std::accumulate(all.begin(), all.end(), std::string());
@@ -93,8 +97,8 @@ std::string github_summary(const TestCases& cases) {
     for (const TestCase::Failure& failure : test.failures) {
       if (rows.size() < kBytesMax) rows += row(test, failure);
     }
-    const std::string page = "\n<details><summary>" + escaped(test.name) + "</summary>\n\n<pre>\n" +
-                             escaped(test.page) + "</pre>\n</details>\n";
+    const std::string page = "\n<details><summary>" + escaped(without_line_feeds(test.name)) +
+                             "</summary>\n\n<pre>\n" + escaped(test.page) + "</pre>\n</details>\n";
     if (pages.size() + page.size() < kBytesMax) pages += page;
   }
   if (failed == 0) return {};

@@ -4,21 +4,23 @@
 #include <array>
 #include <utility>
 
+#include "tools/report/printable.hpp"
+
 namespace ordeal::tools {
 namespace {
 
-std::string_view escape_of(Tint tint) {
+std::string_view color_code(Tint tint) {
   switch (tint) {
     case Tint::good:
-      return "\x1b[32m";
+      return "32m";
     case Tint::bad:
-      return "\x1b[31m";
+      return "31m";
     case Tint::doubt:
-      return "\x1b[33m";
+      return "33m";
     case Tint::dim:
-      return "\x1b[2m";
+      return "2m";
     case Tint::strong:
-      return "\x1b[1m";
+      return "1m";
   }
   return "";
 }
@@ -56,22 +58,27 @@ std::string as_typed(std::string_view words) {
 
 std::string Style::painted(Tint tint, std::string_view text) const {
   if (!color) return std::string(text);
-  return std::string(escape_of(tint)) + std::string(text) + "\x1b[0m";
+  return control_sequence(color_code(tint)) + std::string(text) + control_sequence("0m");
 }
 
 std::size_t columns_of(std::string_view text) {
   std::size_t columns = 0;
-  for (std::size_t at = 0; at < text.size(); ++at) {
-    if (text[at] == '\x1b') {
+  for (std::size_t at = 0; at < text.size();) {
+    const auto [code, bytes] = code_point_at(text, at);
+    if (code == U'\x1b' && text.substr(at).starts_with(control_sequence(""))) {
       at = std::min(text.find('m', at), text.size());
-    } else if (!continues(text[at])) {
-      ++columns;
+    } else if (code == U'\n') {
+      columns += 2;  // \n
+    } else {
+      columns += code != U'\t' && is_unprintable(code) ? 6 : 1;  // \uXXXX
     }
+    at += bytes;
   }
   return columns;
 }
 
 std::string padded(std::string text, std::size_t columns) {
+  text = without_line_feeds(text);
   const std::size_t have = columns_of(text);
   if (have < columns) text.append(columns - have, ' ');
   return text;
@@ -88,7 +95,9 @@ std::string clipped(const std::string& text, std::size_t columns) {
 }
 
 std::vector<std::string> wrapped(std::string_view text, std::size_t columns) {
-  if (columns_of(text) <= columns) return {std::string(text)};
+  const std::string whole = without_line_feeds(text);
+  if (columns_of(whole) <= columns) return {whole};
+  text = whole;
   std::vector<std::string> lines(1);
   while (!text.empty()) {
     const std::size_t blanks = std::min(text.find_first_not_of(' '), text.size());
@@ -111,13 +120,13 @@ std::vector<std::string> wrapped(std::string_view text, std::size_t columns) {
 std::string hanging(const std::string& lead, std::string_view text) {
   constexpr std::size_t kNarrowest = 24;  // a text is not squeezed into less
   const std::size_t columns = terminal().columns;
-  std::string out = lead;
+  std::string out = without_line_feeds(lead);
   std::size_t indent = columns_of(lead);
   if (indent + std::min(columns_of(text), kNarrowest) > columns) {
     const std::size_t words_begin = lead.find_first_not_of(' ');
     const bool is_blank = words_begin == std::string::npos;
     indent = is_blank ? 4 : words_begin + 4;
-    out = is_blank ? "" : lead.substr(0, lead.find_last_not_of(' ') + 1) + '\n';
+    out = is_blank ? "" : out.substr(0, out.find_last_not_of(' ') + 1) + '\n';
     out += std::string(indent, ' ');
   }
   bool is_first = true;
@@ -129,7 +138,7 @@ std::string hanging(const std::string& lead, std::string_view text) {
 }
 
 std::string listed_line(const std::string& lead, std::string_view text) {
-  return terminal().is_screen ? hanging(lead, text) : lead + std::string(text) + '\n';
+  return terminal().is_screen ? hanging(lead, text) : lead + without_line_feeds(text) + '\n';
 }
 
 std::string command_lines(const std::string& lead, std::string_view command) {
@@ -146,7 +155,7 @@ std::string command_lines(const std::string& lead, std::string_view command) {
       out += line + " \\\n";
       line = std::string(columns_of(lead) + 3, ' ');
     }
-    line += part;
+    line += without_line_feeds(part);
     begin = at;
   }
   return out + line + '\n';
@@ -158,9 +167,9 @@ std::string facts_line(const std::vector<std::string>& facts, std::size_t indent
   for (const std::string& fact : facts) {
     if (!line.empty() && columns_of(line) + 3 + columns_of(fact) > terminal().columns) {
       out += line + '\n';
-      line = std::string(indent, ' ') + fact;
+      line = std::string(indent, ' ') + without_line_feeds(fact);
     } else {
-      line += (line.empty() ? "" : "   ") + fact;
+      line += (line.empty() ? "" : "   ") + without_line_feeds(fact);
     }
   }
   return out + line + '\n';

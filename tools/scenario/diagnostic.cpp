@@ -4,6 +4,7 @@
 #include <string_view>
 #include <tuple>
 
+#include "tools/report/printable.hpp"
 #include "tools/report/style.hpp"
 #include "tools/scenario/source_text.hpp"
 
@@ -17,7 +18,7 @@ struct Paint {
   bool color;
   std::string operator()(std::string_view escape, const std::string& text) const {
     if (!color || text.empty()) return text;
-    return "\x1b[" + std::string(escape) + "m" + text + "\x1b[0m";
+    return control_sequence(std::string(escape) + "m") + text + control_sequence("0m");
   }
 };
 constexpr std::string_view kRed = "1;31";
@@ -31,7 +32,7 @@ struct Excerpt {
   std::size_t caret_column = 0;  // from 0
 };
 
-// Control characters of a file must not reach the terminal.
+// Gives each control character one column, so that the carets line up with the source.
 std::string harmless(const std::string& text) {
   std::string shown;
   for (const char c : text) {

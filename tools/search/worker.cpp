@@ -11,6 +11,7 @@
 #include <nlohmann/json.hpp>
 #include <system_error>
 
+#include "tools/report/printable.hpp"
 #include "tools/search/run_watch.hpp"
 
 namespace ordeal::tools {
@@ -156,7 +157,10 @@ void Worker::pass_on_complaints() {
     if (got < 0 && errno == EINTR) continue;
     if (got <= 0) break;
     const auto size = static_cast<std::size_t>(got);
-    write_all(STDERR_FILENO, chunk.data(), size);
+    // All workers share our stderr, so they share the state of its current line.
+    static Escaper escaper;
+    const std::string shown = escaper.escape({chunk.data(), size});
+    write_all(STDERR_FILENO, shown.data(), shown.size());
     last_words_.append(chunk.data(), size);
     if (last_words_.size() > kRemembered) last_words_.erase(0, last_words_.size() - kRemembered);
   }
