@@ -91,6 +91,7 @@ namespace ordeal::checkers {
   CODE(kQueueFutureElement, "QUE005", "element from the future",                                   \
        "it came out before it was enqueued")                                                       \
   CODE(kDuplicateId, "UID001", "duplicate id", "one id was given to two")                          \
+  CODE(kWrongEcho, "ECH001", "wrong echo", "a response differs from its request")                  \
   CODE(kMutexHeldTwice, "MTX001", "held twice", "two processes had the lock at one time")          \
   CODE(kMutexStaleHolder, "MTX002", "stale holder",                                                \
        "a write was let in although one with a greater token was")                                 \

@@ -4,6 +4,7 @@
 #include <array>
 
 #include "checkers/checker_names.hpp"
+#include "checkers/history/told_names.hpp"
 #include "checkers/linearizability/linearizable.hpp"
 #include "checkers/sessions/sessions.hpp"
 #include "checkers/transactions/check_level.hpp"
@@ -12,6 +13,35 @@
 
 namespace ordeal::checkers {
 namespace {
+
+// Values of CheckerRow::options that several checkers share.
+constexpr std::string_view kSetOptions = " fail failed-adds nil-read duplicates ";
+constexpr std::string_view kObjectOptions =
+    " initial missing fail failed-cas nil-read budget memory ";
+constexpr std::string_view kSessionOptions = " initial missing fail nil-read budget memory ";
+constexpr std::string_view kTransactionOptions =
+    " initial missing fail sessions wfr-keys sequential-keys linearizable-keys budget memory ";
+constexpr std::string_view kCausalOptions =
+    " initial missing fail nil-read sessions wfr-keys sequential-keys linearizable-keys budget "
+    "memory ";
+
+// Options that only some of the built-in models read. A model that add_model() added may read any.
+struct ModelOptions {
+  std::string_view options;
+  std::string_view models;
+};
+constexpr ModelOptions kModelOptions[] = {
+    {" initial ", " register cas-register multi-register rw-register counter "},
+    {" missing ", " register cas-register multi-register rw-register "},
+    {" nil-read ", " register cas-register multi-register "},
+    {" failed-cas ", " register cas-register "},
+    {" sessions wfr-keys sequential-keys linearizable-keys ", " rw-register "}};
+
+// The built-in models of the checkers that have the options above.
+constexpr std::string_view kBuiltInModels =
+    " register cas-register multi-register queue stack priority-queue mutex fenced-lock set "
+    "counter "
+    "append-list kv list-append rw-register ";
 
 std::vector<std::string_view> names_of_linearizability_models() {
   std::vector<std::string_view> names;
@@ -59,7 +89,13 @@ bool fits_level(const History& history) {
 
 template <Level level>
 constexpr CheckerRow level_row(std::string_view name, std::string_view about) {
-  return {name, about, &transaction_models, &fits_level<level>, &check_level<level>, level};
+  return {name,
+          about,
+          &transaction_models,
+          &fits_level<level>,
+          &check_level<level>,
+          kTransactionOptions,
+          level};
 }
 
 // Plain causal consistency of registers (Bouajjani and others 2017). Whoever asks for it of
@@ -80,27 +116,30 @@ Report check_sequential(const History& history, const CheckOptions& options) {
 }
 
 constexpr std::array kCheckers = {
-    CheckerRow{"bank", "money is moved, none is made or lost", &no_models, &fits_bank, &check_bank},
+    CheckerRow{"bank", "money is moved, none is made or lost", &no_models, &fits_bank, &check_bank,
+               " total negative-balance "},
     CheckerRow{"set-full", "elements that were added stay: none is lost, stale or duplicated",
-               &set_models, &fits_set, &check_set_full},
+               &set_models, &fits_set, &check_set_full, kSetOptions},
     CheckerRow{"set", "the last read has every element that was added", &no_models, &fits_set,
-               &check_set},
+               &check_set, kSetOptions},
     CheckerRow{"counter", "reads lie between what was and what may have been added",
-               &counter_models, &fits_counter, &check_counter},
+               &counter_models, &fits_counter, &check_counter, " initial fail nil-read "},
     CheckerRow{"unique-ids", "no id is given twice", &no_models, &fits_unique_ids,
                &check_unique_ids},
+    CheckerRow{"echo", "every response repeats its request", &no_models, &fits_echo, &check_echo},
     CheckerRow{"write-skew", "of two inserts that exclude each other one succeeds", &no_models,
                &fits_write_skew, &check_write_skew},
     CheckerRow{"atomic-commit", "all decide the same, and commit what all voted for", &no_models,
                &fits_atomic_commit, &check_atomic_commit},
     CheckerRow{"kafka", "logs lose, double, reorder and skip no message", &no_models, &fits_kafka,
-               &check_kafka},
+               &check_kafka, " fail unseen-messages "},
     CheckerRow{"causal-reverse", "who sees a write sees all that were over before it began",
                &no_models, &fits_causal_reverse, &check_causal_reverse},
     CheckerRow{"sequential-inserts", "who sees a row sees those that were inserted before it",
                &no_models, &fits_sequential_inserts, &check_sequential_inserts},
     CheckerRow{"linearizable", "every operation takes effect at one moment while it runs",
-               &names_of_linearizability_models, &fits_linearizability, &check_linearizable},
+               &names_of_linearizability_models, &fits_linearizability, &check_linearizable,
+               kObjectOptions},
     level_row<Level::kStrictSerializable>(
         "strict-serializable", "serializable, in an order that keeps the order of real time"),
     level_row<Level::kStrongSessionSerializable>(
@@ -137,31 +176,37 @@ constexpr std::array kCheckers = {
                &no_models, [](const History& history) { return history.is_transactional(); },
                &check_long_fork},
     CheckerRow{"sequential-consistency", "one order of all, keeping that of every process",
-               &names_of_linearizability_models, &fits_sequential_consistency, &check_sequential},
+               &names_of_linearizability_models, &fits_sequential_consistency, &check_sequential,
+               kObjectOptions},
     CheckerRow{"causal-convergence", "causal, and all see concurrent writes in one order",
-               &register_model, &fits_registers, &check_sessions<SessionModel::kCausalConvergence>},
+               &register_model, &fits_registers, &check_sessions<SessionModel::kCausalConvergence>,
+               kSessionOptions},
     CheckerRow{"causal", "what is seen includes all that it depends on", &causal_models,
-               &fits_registers, &check_causal, Level::kCausal},
+               &fits_registers, &check_causal, kCausalOptions, Level::kCausal},
     CheckerRow{"causal-memory", "each process can order all it knows so that its reads fit",
-               &register_model, &fits_registers, &check_sessions<SessionModel::kCausalMemory>},
+               &register_model, &fits_registers, &check_sessions<SessionModel::kCausalMemory>,
+               kSessionOptions},
     CheckerRow{"pram", "each process sees the writes of every other in their order",
-               &register_model, &fits_registers, &check_sessions<SessionModel::kPram>},
+               &register_model, &fits_registers, &check_sessions<SessionModel::kPram>,
+               kSessionOptions},
     CheckerRow{"writes-follow-reads", "who sees a write sees what its writer had read",
-               &register_model, &fits_registers, &check_sessions<SessionModel::kWritesFollowReads>},
+               &register_model, &fits_registers, &check_sessions<SessionModel::kWritesFollowReads>,
+               kSessionOptions},
     CheckerRow{"monotonic-writes", "who sees a write sees what its writer wrote before",
-               &register_model, &fits_registers, &check_sessions<SessionModel::kMonotonicWrites>},
+               &register_model, &fits_registers, &check_sessions<SessionModel::kMonotonicWrites>,
+               kSessionOptions},
     CheckerRow{"monotonic-reads", "what a process has read does not become older", &register_model,
-               &fits_registers, &check_sessions<SessionModel::kMonotonicReads>},
+               &fits_registers, &check_sessions<SessionModel::kMonotonicReads>, kSessionOptions},
     CheckerRow{"read-your-writes", "a process sees what it wrote", &register_model, &fits_registers,
-               &check_sessions<SessionModel::kReadYourWrites>},
+               &check_sessions<SessionModel::kReadYourWrites>, kSessionOptions},
     CheckerRow{"mutex", "one holder at a time; with fencing, no stale holder is let in",
-               &lock_models, &fits_mutex, &check_mutex},
+               &lock_models, &fits_mutex, &check_mutex, " fail "},
     CheckerRow{"total-queue", "all that was enqueued comes out, once", &no_models, &fits_queue,
-               &check_total_queue},
+               &check_total_queue, " fail failed-adds duplicates "},
     CheckerRow{"queue", "what comes out was enqueued, and comes out once", &no_models, &fits_queue,
-               &check_queue},
+               &check_queue, " fail failed-adds "},
     CheckerRow{"convergence", "after the last update, all read the same", &no_models,
-               &fits_one_convergence, &check_convergence},
+               &fits_one_convergence, &check_convergence, " nil-read "},
 };
 
 }  // namespace
@@ -172,6 +217,28 @@ const CheckerRow* find_checker(std::string_view name) {
   const std::string_view registered = registered_name(name);
   const auto row = std::ranges::find(kCheckers, registered, &CheckerRow::name);
   return row == kCheckers.end() ? nullptr : &*row;
+}
+
+bool reads_option(const CheckerRow& checker, std::string_view model, std::string_view option) {
+  if (option == "model") return !checker.models().empty();
+  if (!is_one_of(checker.options, option)) return false;
+  return !is_one_of(kBuiltInModels, model) ||
+         std::ranges::all_of(kModelOptions, [&](const ModelOptions& entry) {
+           return !is_one_of(entry.options, option) || is_one_of(entry.models, model);
+         });
+}
+
+std::string where_option_applies(const CheckerRow& checker, std::string_view option) {
+  std::string names;
+  const auto add = [&](std::string_view name) { names.append(names.empty() ? "" : ", ") += name; };
+  for (const std::string_view model : checker.models()) {
+    if (reads_option(checker, model, option)) add(model);
+  }
+  if (!names.empty()) return "it applies to the models " + names;
+  for (const CheckerRow& other : kCheckers) {
+    if (reads_option(other, "", option)) add(other.name);
+  }
+  return "it applies to the checkers " + names;
 }
 
 const CheckerRow* checker_that_fits(const History& history) {

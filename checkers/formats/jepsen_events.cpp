@@ -4,6 +4,7 @@
 #include <array>
 #include <vector>
 
+#include "checkers/formats/function_renaming.hpp"
 #include "checkers/history/usual_words.hpp"
 
 namespace ordeal::checkers {
@@ -96,7 +97,8 @@ Semantics JepsenEvents::semantics() const {
 Function JepsenEvents::function_called(std::string_view name) {
   const auto known = functions_.find(name);
   if (known != functions_.end()) return known->second;
-  return functions_[std::string(name)] = builder.function(usual_function_name(name));
+  return functions_[std::string(name)] =
+             builder.function(usual_function_name(renamed_function(name)));
 }
 
 void JepsenEvents::add(JepsenEvent& event) {

@@ -8,6 +8,7 @@
 
 #include <algorithm>
 
+#include "checkers/formats/function_renaming.hpp"
 #include "checkers/formats/line_scanner.hpp"
 #include "checkers/history/told_names.hpp"
 
@@ -20,9 +21,9 @@ struct CalledObject {
   Function put, take;
 };
 constexpr CalledObject kCalledObjects[] = {
-    {"queue", " enq enqueue add push ", " deq dequeue remove pop ", Function::kEnqueue,
+    {"queue", " enq enqueue add push put ", " deq dequeue remove rem pop get ", Function::kEnqueue,
      Function::kDequeue},
-    {"stack", " push add ", " pop remove ", Function::kPush, Function::kPop}};
+    {"stack", " push add put ", " pop remove rem get ", Function::kPush, Function::kPop}};
 
 class CallReturnReader {
  public:
@@ -84,7 +85,7 @@ class CallReturnReader {
 
   // The argument is `(7)`, ` 7`, `()` or nothing.
   std::optional<HistoryProblem> read_call(Value thread) {
-    const std::string_view method = word();
+    const std::string_view method = renamed_function(word());
     const bool puts = is_one_of(object_->puts, method);
     if (!puts && !is_one_of(object_->takes, method))
       line_.refuse_at(word_start_, "a ", object_->name, " has no method \"", method, "\"");
@@ -98,15 +99,19 @@ class CallReturnReader {
     return builder_.invoke({0, thread, puts ? object_->put : object_->take, {}, input});
   }
 
+  // A removal that returns no value found the object empty, unless the file may have been cut off
+  // just before the value.
   std::optional<HistoryProblem> read_return(Value thread) {
     const std::string_view text = word();
     expect_end();
     const Operation* open = builder_.open_operation(thread);
-    if (open != nullptr && (open->function == object_->take) == text.empty()) {
-      line_.refuse_at(word_start_,
-                      text.empty() ? "expected what it took, or empty" : "it returns no value");
+    const bool takes = open != nullptr && open->function == object_->take;
+    if (open != nullptr && !takes && !text.empty())
+      line_.refuse_at(word_start_, "it returns no value");
+    if (takes && text.empty() && line_.is_unterminated()) {
+      line_.refuse_at(word_start_, "expected what it took, or empty");
     }
-    const Value output = text == "empty" ? Value::nil() : value_of(text);
+    const Value output = is_one_of(" empty nil null ", text) ? Value::nil() : value_of(text);
     if (line_.is_unterminated() && !output.is_nil())
       last_word_ = {line_.place(word_start_), {}, output, "empty"};
     return builder_.complete({.process = thread, .output = output});

@@ -1,10 +1,11 @@
 // Jepsen's text logs and history.txt: one event a line,
 //   INFO  jepsen.util - 3	:invoke	:cas	[1 4]
 //   10:00:00,123{GMT}	INFO	[jepsen worker 3] jepsen.util: 3	:invoke	:cas	[1 4]
-//   3	:ok	:read	4
-// The first event decides: in a log only lines of jepsen.util are events, and what else is there,
+//   10:00:00,123{GMT}	INFO	[jepsen worker 3] jepsen.util: [ 1350999542 ] 3	:ok	:cas	[1
+//   4] 3	:ok	:read	4
+// The first event decides: in a log only lines of that logger are events, and what else is there,
 // such as a checker's report that repeats some of them, is passed over; a history.txt has nothing
-// else. Values are EDN.
+// else. Values are EDN. The order of the lines is the order of the events; times are ignored.
 
 #include <string>
 
@@ -14,20 +15,51 @@
 namespace ordeal::checkers {
 namespace {
 
-constexpr std::string_view kLogger = "jepsen.util";
+// Returns the position after the name of the logger that prints operations, or npos if the line has
+// none. The name depends on the version of Jepsen.
+std::size_t end_of_logger(std::string_view line) {
+  for (const std::string_view logger : {"jepsen.util", "jepsen.print"}) {
+    const std::size_t at = line.find(logger);
+    if (at != std::string_view::npos) return at + logger.size();
+  }
+  return std::string_view::npos;
+}
+
+// Returns true if the text begins with a process and a keyword. A number before :nemesis is a time.
+bool begins_with_process(TextCursor text) {
+  if (!text.take(":nemesis") && text.take_while(is_digit).empty()) return false;
+  return text.skip_blanks() && text.peek() == ':' && !text.take(":nemesis");
+}
+
+// Skips a time or an index that some versions print before the process: "[ 1350999542 ]", "17",
+// "07:53:02.859". Returns false if there is none.
+bool skip_stamp(TextCursor& line) {
+  if (line.take('[')) {
+    line.take_until("]");
+    if (!line.take(']')) return false;
+  } else if (is_digit(line.peek())) {
+    line.take_while([](char c) { return is_digit(c) || contains("-+:.,TZ", {&c, 1}); });
+  } else {
+    return false;
+  }
+  return line.skip_blanks();
+}
 
 // Moves to "3\t:invoke", and returns whether the line has that. A line that is an event as far as
 // its process and then goes wrong is an error, not passed over.
 bool find_logged_event(TextCursor& line) {
-  if (const std::size_t logger = line.text().find(kLogger); logger != std::string_view::npos) {
-    line.move_to(logger + kLogger.size());
+  if (const std::size_t end = end_of_logger(line.text()); end != std::string_view::npos) {
+    line.move_to(end);
     line.take(" -");
     line.take(':');
   }
   line.take_all(' ');
-  TextCursor event = line;
-  if (!event.take(":nemesis")) event.take_while(is_digit);
-  return event.skip_blanks() && event.peek() == ':';
+  while (!begins_with_process(line)) {
+    if (skip_stamp(line)) continue;
+    TextCursor rest = line;
+    return rest.skip_blanks() && rest.peek() == ':';  // an event that lacks its process
+  }
+  return true;
 }
 
 // Reads the process, the type, the function, and perhaps a value and an error.
@@ -66,7 +98,7 @@ HistoryFile read_jepsen_log(ByteSource& bytes) {
   bool is_of_etcd = false;
   std::optional<LastWord> last_word;
   for (std::string text; lines.next_line();) {
-    const bool is_logged = contains(lines.text(), kLogger);
+    const bool is_logged = end_of_logger(lines.text()) != std::string_view::npos;
     if (is_log == true && !is_logged) continue;
     if (!find_logged_event(lines)) {
       if (is_log != false || lines.text().empty()) continue;

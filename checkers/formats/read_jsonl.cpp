@@ -14,6 +14,7 @@
 #include <string>
 #include <utility>
 
+#include "checkers/formats/function_renaming.hpp"
 #include "checkers/formats/jepsen_events.hpp"
 #include "checkers/formats/json_line.hpp"
 #include "checkers/history/describe.hpp"
@@ -186,7 +187,7 @@ class JsonlReader {
     if (!type)
       event_.refuse(kType, "type ", event_[kType].text,
                     R"( is none of "invoke", "ok", "fail", "info")");
-    const Function function = builder_.function(text_of(kF));
+    const Function function = builder_.function(renamed_function(text_of(kF)));
     if (type == EventType::kInvoke)
       return invoke({time_ns, process, function, value_of(kKey), value_of(kValue)});
     complete({time_ns, process, static_cast<Completion>(*type)}, function);

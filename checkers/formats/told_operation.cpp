@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "checkers/formats/function_renaming.hpp"
 #include "checkers/history/usual_words.hpp"
 
 namespace ordeal::checkers {
@@ -18,6 +19,7 @@ std::optional<std::size_t> arguments_of(std::string_view function) {
 
 // Our name for a function that is called SET, Put, compareAndSwap or ReadRequest elsewhere.
 std::string our_name_for(std::string_view written) {
+  written = renamed_function(written);
   const std::string plain = plain_name(written);
   if (plain == "del" || plain == "delete") return "delete";
   const std::string_view usual = plain == "transaction" ? "txn" : usual_function_name(plain);
@@ -142,7 +144,10 @@ void ToldOperation::settle_function() {
   constexpr std::string_view kNumbered[] = {"read", "write", "append"};
   const Field& told = member(Told::kFunction);
   const std::int64_t number = told.value.is_integer() ? told.value.as_integer() : -1;
-  if (number >= 0 && number < std::ssize(kNumbered)) {
+  if (const std::string digits = number >= 0 ? std::to_string(number) : "";
+      renamed_function(digits) != digits) {
+    function = our_name_for(digits);
+  } else if (number >= 0 && number < std::ssize(kNumbered)) {
     function = kNumbered[number];
   } else if (told.value.is_string() || (phase == Phase::kReturn && told.value.is_nil())) {
     function = our_name_for(forms_.text(told.value));

@@ -109,6 +109,20 @@ History History::select(std::span<const OperationId> ids) const {
   return chosen;
 }
 
+History History::with_nil_as(Value value, bool in_reads) const {
+  const auto replace = [&](Value& content) {
+    if (content.is_nil()) content = value;
+  };
+  History copy = *this;
+  for (Operation& operation : copy.operations_) {
+    const Function function = operation.function;
+    if (in_reads && function == Function::kRead && operation.is_ok()) replace(operation.output);
+    if (function == Function::kWrite || function == Function::kCas) replace(operation.input);
+    if (function == Function::kCas) replace(operation.expected);
+  }
+  return copy;
+}
+
 std::vector<std::vector<OperationId>> History::by_key() const {
   std::vector<std::vector<OperationId>> groups(names_->keys.size());
   for (OperationId id = 0; id < operations_.size(); ++id) {

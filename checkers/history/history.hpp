@@ -94,6 +94,12 @@ class History {
   // Requires: the ids are valid. They may be unsorted and contain duplicates.
   History select(std::span<const OperationId> ids) const;
 
+  // Returns a copy in which `value` replaces nil as a register's content: in what writes
+  // (deletes) wrote, what a cas expected or wrote and, if `in_reads`, what reads returned.
+  // Transactions are unchanged.
+  // Requires: `value` is an integer or from this history's pool.
+  History with_nil_as(Value value, bool in_reads) const;
+
   // The operations of each key, ascending; keys in order of first appearance.
   std::vector<std::vector<OperationId>> by_key() const;
 

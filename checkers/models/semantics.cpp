@@ -75,7 +75,10 @@ bool set_switch(std::string_view name, std::string_view value, Semantics& semant
   if (name == "failed-cas") return set(kFailedCas, value, semantics.failed_cas);
   if (name == "negative-balance") return set(kNegativeBalance, value, semantics.negative_balance);
   if (name == "failed-adds") return set(kFail, value, semantics.failed_adds);
-  if (name == "duplicates") return set(kDuplicates, value, semantics.duplicates);
+  if (name == "duplicates") {
+    return set(kDuplicates, value, semantics.duplicates) &&
+           set(kDuplicates, value, semantics.set_duplicates);
+  }
   if (name == "unseen-messages") return set(kUnseenMessages, value, semantics.unseen_messages);
   if (name == "sessions") return set(kSessions, value, semantics.sessions);
   if (name == "wfr-keys") return set(kAssumed, value, semantics.wfr_keys);

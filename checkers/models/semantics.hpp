@@ -41,7 +41,7 @@ enum class UnseenMessages : std::uint8_t {
   kForbidden,  // the workload polls until it has seen all messages (Jepsen)
 };
 
-// Whether a total queue may deliver an element twice.
+// Whether a total queue may deliver an element twice, or one read of a set return it twice.
 enum class Duplicates : std::uint8_t {
   kForbidden,
   kAllowed,  // at-least-once delivery (Jepsen)
@@ -78,6 +78,9 @@ struct Semantics {
   Assumed wfr_keys = Assumed::kYes;               // a transaction's read precedes its later write
   Assumed sequential_keys = Assumed::kNo;         // the versions of a key keep process order
   Assumed linearizable_keys = Assumed::kNo;       // the versions of a key keep real-time order
+  // The switch "duplicates" sets this too. It is a separate field because the default differs:
+  // Jepsen allows duplicates in a queue, but not in a set.
+  Duplicates set_duplicates = Duplicates::kForbidden;
   // Not a switch: the pool of the history, for models that look into strings and lists.
   const ValuePool* values = nullptr;
 

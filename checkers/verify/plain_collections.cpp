@@ -128,9 +128,11 @@ Judgement judge_set(const History& history, const Claim& claim) {
       if (operation.is_ok()) member.known = std::min(member.known, operation.complete_event);
     }
   }
+  const bool forbids_duplicates = claim.switches.set_duplicates == Duplicates::kForbidden;
   const bool forbids_staleness = claim.model == "no-stale-reads";
   return broken_if(std::ranges::any_of(sets, [&](const auto& row) {
-    return row.second.has_twice || std::ranges::any_of(row.second.members, [&](const auto& member) {
+    return (forbids_duplicates && row.second.has_twice) ||
+           std::ranges::any_of(row.second.members, [&](const auto& member) {
              return is_broken(row.second, member, forbids_staleness);
            });
   }));

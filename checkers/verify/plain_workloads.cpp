@@ -16,6 +16,20 @@ Judgement judge_unique_ids(const History& history, const Claim&) {
   }));
 }
 
+// Every response is the request, or a map whose first field "echo" is the request.
+Judgement judge_echo(const History& history, const Claim&) {
+  const ValuePool& pool = history.values();
+  return broken_if(std::ranges::any_of(history.operations(), [&](const Operation& echo) {
+    if (!echo.is_ok() || pool.is_same(echo.input, echo.output)) return false;
+    for (const Value field : elements_in(history, echo.output)) {
+      const auto pair = elements_in(history, field);
+      const std::string name = pair.size() == 2 ? pool.plain(pair[0]) : "";
+      if (name == "echo" || name == ":echo") return !pool.is_same(echo.input, pair[1]);
+    }
+    return true;
+  }));
+}
+
 // At most one insert of a pair succeeds.
 Judgement judge_write_skew(const History& history, const Claim&) {
   std::set<std::pair<KeyId, Value>> pairs;

@@ -17,6 +17,7 @@ using Members = std::vector<bool>;
 // The definitions of workloads, a second time, for the verifier alone. Each looks at the whole
 // history, in the plainest way. Requires: the checker of that name judged the history.
 Judgement judge_unique_ids(const History& history, const Claim& claim);
+Judgement judge_echo(const History& history, const Claim& claim);
 Judgement judge_write_skew(const History& history, const Claim& claim);
 Judgement judge_atomic_commit(const History& history, const Claim& claim);
 Judgement judge_long_fork(const History& history, const Claim& claim);

@@ -12,6 +12,7 @@ struct PlainWorkload {
   bool (*is_broken)(const History& history, const Claim& claim, const Members& members) = nullptr;
 };
 constexpr PlainWorkload kWorkloads[] = {{"unique-ids", &judge_unique_ids},
+                                        {"echo", &judge_echo},
                                         {"write-skew", &judge_write_skew},
                                         {"bank", &judge_bank},
                                         {"counter", &judge_counter},

@@ -32,6 +32,10 @@ class SetCheck : WorkloadCheck {
     if (is_full_) choose_model("eventual", {"eventual", "no-stale-reads"});
     allow(kSetStaleElement, report_.model != "no-stale-reads");
     allow(kSetNeverRead, true);
+    if (options_.semantics.set_duplicates == Duplicates::kAllowed) {
+      report_.switches.emplace_back("duplicates", "allowed");
+      allow(kSetDuplicateElement, true);
+    }
     judge_keys([&](const Ids& ids) { judge_set(ids); });
     report_.evidence = {{"elements attempted", attempted_},
                         {"elements stable", stable_},

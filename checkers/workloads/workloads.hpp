@@ -46,6 +46,11 @@ bool fits_queue(const History& history);
 Report check_unique_ids(const History& history, const CheckOptions& options);
 bool fits_unique_ids(const History& history);
 
+// Every successful "echo" returns its input, either alone or as the field "echo" of a map, which is
+// how Maelstrom records the body of the response.
+Report check_echo(const History& history, const CheckOptions& options);
+bool fits_echo(const History& history);
+
 // Locks: "acquire", "release" and "write" [token value]. Model mutex: no process acquires the lock
 // while another one certainly holds it, and only the holder releases it. Model fenced-lock (the
 // default if acquires return tokens): leases may expire, but tokens grow, and no write succeeds

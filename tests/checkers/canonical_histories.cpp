@@ -85,6 +85,7 @@ const Canonical kWorkloads[] = {
     {"queue", "", "QUE004",
      "0 enqueue nil 1 1 ok\n0 dequeue nil nil 1 ok\n1 dequeue nil nil 1 ok\n"},
     {"queue", "", "QUE005", "0 dequeue nil nil 1 ok\n0 enqueue nil 1 1 ok\n"},
+    {"echo", "", "ECH001", "0 echo nil 7 8 ok\n"},
     {"unique-ids", "", "UID001", "0 generate nil nil 7 ok\n1 generate nil nil 7 ok\n"},
     {"mutex", "", "MTX001", "0 acquire nil nil nil ok\n1 acquire nil nil nil ok\n"},
     {"mutex", "", "MTX002",

@@ -55,4 +55,26 @@ TEST_CASE("each code of a violation has a canonical history") {
   }
 }
 
+TEST_CASE("a switch that a checker does not declare changes none of its verdicts") {
+  for (const auto all : {canonical_objects(), canonical_workloads()}) {
+    for (const Canonical& one : all) {
+      const History history = one_by_one(one.history);
+      const CheckerRow& checker = *find_checker(one.checker);
+      CheckOptions usual;
+      usual.model = one.model;
+      const Report report = checker.check(history, usual);
+      for (const std::string_view name :
+           {"fail", "failed-cas", "nil-read", "negative-balance", "failed-adds", "duplicates",
+            "unseen-messages", "sessions", "wfr-keys"}) {
+        if (reads_option(checker, report.model, name)) continue;
+        CAPTURE(one.history);
+        CAPTURE(name);
+        CheckOptions changed = usual;
+        REQUIRE(set_switch(name, switch_values(name).back(), changed.semantics));
+        CHECK(checker.check(history, changed).verdict == report.verdict);
+      }
+    }
+  }
+}
+
 }  // namespace ordeal::checkers::testing

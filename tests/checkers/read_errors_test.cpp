@@ -121,7 +121,8 @@ TEST_CASE("calls and returns that are none") {
   CHECK(error_read(queue + "[1] call enq(@)\n") == "expected the value it puts in");
   CHECK(error_read(queue + "[1] call deq(@3)\n") == "it takes no value");
   CHECK(error_read(queue + "[1] call enq(3@\n") == "expected ')'");
-  CHECK(error_read(queue + "[1] call deq\n[1] return@\n") == "expected what it took, or empty");
+  CHECK(error_read(queue + "[1] call deq\n[1] return@")
+            .starts_with("expected what it took, or empty"));
   CHECK(error_read(queue + "[1] call enq(3)\n[1] return @3\n") == "it returns no value");
   CHECK(error_read(queue + "@[1] return\n") ==
         "process c1 completes an operation it has not invoked");

@@ -45,6 +45,7 @@ class Objects {
     if (f == "pop") return take(inside, inside.empty() ? inside.end() : inside.end() - 1);
     if (f == "all") return {true, inside, ""};
     if (f == "poll") return poll(inside, positions_[{ask.client, ask.key}]);
+    if (f == "echo") return {true, ask.numbers, ""};
     if (f == "generate") return {true, {++last_}, ""};
     if (f == "acquire" || f == "release" || f == "write") return lock(ask);
     if (f == "insert") return {taken_.insert(ask.numbers[0]).second, {}, ""};

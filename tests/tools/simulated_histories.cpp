@@ -61,6 +61,7 @@ const std::vector<Source>& sources() {
       {"one machine", "mutex", ""},
       {"one machine", "fenced-lock", ""},
       {"one machine", "unique-ids", ""},
+      {"one machine", "echo", ""},
       {"one machine", "write-skew", ""},
       {"one machine", "atomic-commit", ""},
       {"one machine", "long-fork", ""},

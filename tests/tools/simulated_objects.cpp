@@ -273,6 +273,12 @@ const Kind kKinds[] = {
      [](User& user, auto) {
        user.perform("generate", "", Value::nil(), {.function = "generate"}, number_or_nil);
      }},
+    {"echo", true,
+     [](User& user, auto) {
+       const std::int64_t payload = user.new_value();
+       user.perform("echo", "", Value::integer(payload), {.function = "echo", .numbers = {payload}},
+                    number_or_nil);
+     }},
     {"write-skew", true, &insert_one_of_pair},
     {"atomic-commit", true,
      [](User& user, std::int64_t round) {

@@ -18,6 +18,12 @@ class Echo final : public Generator {
     return operation;
   }
   std::vector<Operation> final_reads() const override { return {}; }
+  // A client that reports no value has compared the response with the request itself.
+  checkers::Value output(checkers::HistoryBuilder& /*history*/, const Operation& operation,
+                         const protocols::Outcome& outcome) const override {
+    if (outcome.ending != protocols::Ending::ok) return checkers::Value::nil();
+    return checkers::Value::integer(outcome.value.value_or(operation.value));
+  }
 
  private:
   std::size_t clients_;
