@@ -264,7 +264,8 @@ TEST_CASE("--time is seconds or a span, --memory has units, --budget is no span"
   }
   for (const char* memory : {"50M", "50MB", "50MiB", "1G", "1GiB", "64kB", "64KiB"}) {
     CAPTURE(memory);
-    CHECK(place.sim({"check", "hard.edn", "--checker", "bank", "--memory", memory}).exit == 2);
+    CHECK(place.sim({"check", "hard.edn", "--checker", "serializable", "--memory", memory}).exit ==
+          2);
   }
   for (const Arguments& wrong :
        {Arguments{"--time", "0"}, Arguments{"--time", "soon"}, Arguments{"--memory", "50 M"},

@@ -8,17 +8,44 @@
 
 #include "checkers/stop.hpp"
 #include "tools/cli/check_readings.hpp"
+#include "tools/cli/missing_value.hpp"
+#include "tools/cli/usage.hpp"
 
 namespace ordeal::tools {
 namespace {
 
-checkers::Report no_checker_fits(const checkers::History& history) {
+std::set<std::string> function_names_in(const checkers::History& history) {
   std::set<std::string> names;
   for (const checkers::Operation& operation : history.operations()) {
     names.emplace(history.function_name(operation.function));
   }
+  return names;
+}
+
+// Adds to a refusal the flags that would map the functions that no checker knows.
+void suggest_function_flags(const checkers::History& history, checkers::Report& report) {
+  if (report.refusal.empty()) return;
+  std::vector<std::string> ours = {"transfer", "generate", "echo", "insert", "drain",
+                                   "vote",     "decide",   "send", "poll"};
+  for (auto i = static_cast<int>(checkers::Function::kOther); i-- > 0;) {
+    ours.emplace(ours.begin(), checkers::known_function_name(static_cast<checkers::Function>(i)));
+  }
+  std::string flags;
+  for (const std::string& name : function_names_in(history)) {
+    if (std::ranges::find(ours, name) == ours.end())
+      flags += " --function " + shell_word(name + "=NAME");
+  }
+  if (flags.empty()) return;
+  report.refusal +=
+      ". If the file has its own names for our functions, add" + flags + ", where NAME is one of";
+  for (const std::string& name : ours)
+    report.refusal += (&name == &ours.front() ? " " : ", ") + name;
+}
+
+checkers::Report no_checker_fits(const checkers::History& history) {
   std::string list;
-  for (const std::string& name : names) list += (list.empty() ? "" : ", ") + name;
+  for (const std::string& name : function_names_in(history))
+    list += (list.empty() ? "" : ", ") + name;
   checkers::Report report;
   report.verdict = checkers::Verdict::kUnknown;
   report.refusal = "no checker fits a history of " + (list.empty() ? "nothing" : list) +
@@ -74,6 +101,8 @@ void judge(CheckedFile& file, const CheckRequest& request, checkers::CheckOption
   if (rows.empty()) rows.push_back(checkers::checker_that_fits(*file.history));
   for (const checkers::CheckerRow* row : rows) {
     file.reports.push_back(row == nullptr ? no_checker_fits(*file.history) : judge.ask(*row));
+    suggest_function_flags(*file.history, file.reports.back());
+    if (row != nullptr && !request.missing) suggest_missing_value(judge, *row, file.reports.back());
     if (row != nullptr && file.format != "jsonl") tell_readings(judge, *row, file.reports.back());
     if (file.format == "operations") tell_missing_times(judge, file.reports.back());
     record_info(request.info, file.reports.back());
@@ -94,10 +123,12 @@ CheckedFile read_and_judge(const CheckInput& input, const CheckRequest& request,
     time_is_up.emplace([end] { return std::chrono::steady_clock::now() >= end; });
   }
   std::string name = input.name == "-" ? "stdin" : input.name;
+  checkers::FunctionRenaming renaming(request.functions);
   CheckedFile file = check_read_file(
       input, request,
       stream == nullptr ? read_logs(input, name) : checkers::read_history(*stream, request.format));
   file.name = std::move(name);
+  file.renamed_functions = renaming.used();
   return file;
 }
 
@@ -111,7 +142,7 @@ CheckedFile check_read_file(const CheckInput& input, const CheckRequest& request
   if (!read.history) {
     file.error = read.error;
     const bool is_other = read.format.empty() || !read.error.has_place();
-    file.outcome = input.is_found && input.logs.empty() && is_other
+    file.outcome = input.is_found && !input.is_jepsen_run && input.logs.empty() && is_other
                        ? CheckedFile::Outcome::passed_over
                        : CheckedFile::Outcome::unreadable;
     return file;
@@ -122,6 +153,9 @@ CheckedFile check_read_file(const CheckInput& input, const CheckRequest& request
   checkers::CheckOptions options = request.options;
   options.semantics = read.semantics;
   options.keep_order = request.verify || request.picture;
+  if (request.missing)
+    set_missing(parse_history_value(*request.missing, *file.history), *file.history,
+                options.semantics);
   if (!request.initial.empty()) set_initial(request.initial, *file.history, options.semantics);
   for (const auto& [name, value] : request.switches) {
     checkers::set_switch(name, value, options.semantics);

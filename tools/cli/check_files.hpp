@@ -2,11 +2,13 @@
 // The histories `sim check` was given, and what their checkers say.
 
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
 #include "checkers/border.hpp"
 #include "checkers/certify.hpp"
+#include "checkers/formats/function_renaming.hpp"
 #include "checkers/formats/read_history.hpp"
 #include "checkers/registry.hpp"
 #include "sim/core/time.hpp"
@@ -22,6 +24,10 @@ struct CheckRequest {
   checkers::CheckOptions options;     ///< its semantics are the format's, then those of `switches`
   std::vector<std::pair<std::string, std::string>> switches;  ///< "fail" -> "in-doubt", ...
   std::vector<std::string> initial;                           ///< the words of --initial
+  std::optional<std::string> missing;                         ///< the argument of --missing
+  checkers::FunctionNames functions;                          ///< from --function
+  /// The given flags that only some checkers read, without dashes; see CheckerRow::options.
+  std::vector<std::string> checker_flags;
   /// How far to look for where a history stands among the models; unset: not at all.
   std::optional<checkers::BorderLimits> border;
   std::string info = "in-doubt";      ///< what info means; else never-happened
@@ -40,6 +46,7 @@ struct CheckedFile {
   std::optional<checkers::History> history;  ///< when judged
   std::vector<checkers::FaultNote> faults;   ///< that the file tells of
   std::vector<checkers::Report> reports;     ///< one for each checker; at least one when judged
+  std::set<std::string> renamed_functions;   ///< the names of --function that the file has
 
   std::vector<checkers::Certification> certifications;  ///< of the reports, if asked for
   /// Where a picture needs more than its report says, and is not the reports' to have.

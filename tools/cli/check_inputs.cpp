@@ -9,6 +9,7 @@
 
 #include "checkers/formats/log_files.hpp"
 #include "checkers/formats/utf8.hpp"
+#include "tools/cli/jepsen_store.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -98,10 +99,7 @@ std::vector<CheckInput> inputs_below(const std::string& folder, const std::strin
     operations[home.string()].push_back(std::move(name));
   };
   std::error_code failure;
-  for (fs::recursive_directory_iterator at(folder, failure), end; !failure && at != end;
-       at.increment(failure)) {
-    if (!at->is_regular_file(failure)) continue;
-    const fs::path& path = at->path();
+  for (const fs::path& path : files_outside_jepsen_runs(folder, format, inputs)) {
     const bool is_log = path.extension() == ".log" && (format.empty() || is_logger(format));
     if (is_log) {
       logs[path.parent_path().string()].push_back(path.string());
@@ -137,6 +135,7 @@ std::vector<CheckInput> check_inputs(const std::vector<std::string>& words,
     }
     for (CheckInput& input : inputs_below(word, format)) inputs.push_back(std::move(input));
   }
+  remove_linked_jepsen_runs(inputs);
   return inputs;
 }
 

@@ -16,13 +16,16 @@ struct CheckInput {
   std::vector<std::string> logs = {};
   /// Of such a folder, the format of its files: cobra, viper or operations.
   std::string logger = {};
+  /// The history of a Jepsen run's folder: reported even if it turns out to be unreadable.
+  bool is_jepsen_run = false;
 };
 
 /// The words as files: "-" is stdin, a folder all the files below it, in the order of their names.
 /// The *.log files of a folder are one history where one of them is a log of Cobra or of Viper, or
 /// the format says so: such a log alone reads what others wrote. So are several files of operations
-/// in a folder, or in its folders client-1, client-2 and so on. `format` is empty when nobody told
-/// it.
+/// in a folder, or in its folders client-1, client-2 and so on. The folder of a Jepsen or Maelstrom
+/// run is one history too, and its other files are ignored. `format` is empty unless --format is
+/// given.
 std::vector<CheckInput> check_inputs(const std::vector<std::string>& words,
                                      const std::string& format);
 

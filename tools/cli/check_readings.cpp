@@ -118,6 +118,10 @@ void tell_initial_values(const checkers::Judge& judge, checkers::Report& report)
 
 }  // namespace
 
+checkers::Value parse_history_value(const std::string& word, checkers::History& history) {
+  return value_of(word, history);
+}
+
 bool may_hold_something(const std::string& model) {
   return model.ends_with("register") || model == "counter";
 }

@@ -17,6 +17,10 @@ namespace ordeal::tools {
 void set_initial(const std::vector<std::string>& words, checkers::History& history,
                  checkers::Semantics& semantics);
 
+/// Returns the value that a command-line argument stands for, as in set_initial(). A text is added
+/// to the history's pool.
+checkers::Value parse_history_value(const std::string& word, checkers::History& history);
+
 /// Is --initial of any use to that model? Sets, lists and texts begin empty.
 bool may_hold_something(const std::string& model);
 

@@ -6,6 +6,7 @@
 #include "checkers/linearizability/model_row.hpp"
 #include "sim/core/time.hpp"
 #include "tools/cli/check_readings.hpp"
+#include "tools/cli/flag_effects.hpp"
 #include "tools/cli/run_flags.hpp"
 #include "tools/scenario/whole_number.hpp"
 
@@ -53,14 +54,27 @@ void add_conventions(CheckWords& words, CommandLine& line) {
             "of sets and queues, as --fail: what failed to be added may be there all the same; "
             "default: the format's"},
            words.failed_adds);
-  line.add(
-      {"--duplicates", "MEANING", "of a total queue: forbidden, or allowed; default: the format's"},
-      words.duplicates);
+  line.add({"--duplicates", "MEANING",
+            "of sets and total queues: forbidden, or allowed; default: forbidden for sets, the "
+            "format's for queues"},
+           words.duplicates);
   line.add({"--unseen-messages", "MEANING",
             "of logs: allowed, or forbidden: all that was sent is polled at last; default: the "
             "format's"},
            words.unseen_messages);
   add_conventions_of_registers(words, line);
+}
+
+// The flags that translate the names and values of the recording client into ours.
+void add_translation_flags(CheckWords& words, CommandLine& line) {
+  line.add({"--function", "THEIRS=OURS",
+            "reads the file's function THEIRS as our function OURS: put-member=add. May be given "
+            "several times"},
+           words.functions);
+  line.add({"--missing", "VALUE",
+            "the value that a read returns for a key that does not exist, such as Go's '' or 0; "
+            "default: nil"},
+           words.missing);
 }
 
 void add_places(CheckWords& words, CommandLine& line) {
@@ -103,6 +117,7 @@ CommandLine check_command_line(CheckWords& words) {
   line.add({"--format", "NAME",
             "of the files, see " + as_typed("list formats") + "; default: what each looks like"},
            words.format);
+  add_translation_flags(words, line);
   add_conventions(words, line);
   line.add({"--total", "NUMBER", "what a bank holds in all; default: what most reads say"},
            words.total);
@@ -152,7 +167,7 @@ std::optional<UsageError> check_names(const CheckWords& words) {
   if (words.model) {
     const checkers::ModelRow* row = checkers::find_model(*words.model);
     const bool is_alias = row != nullptr && std::ranges::find(models, row->name) != models.end();
-    if (!is_alias) {
+    if (!is_alias && !models.empty()) {
       if (auto error = check_choice("--model", *words.model, models)) return error;
     }
     if (!words.initial.empty() && !may_hold_something(*words.model)) {
@@ -222,6 +237,42 @@ std::optional<UsageError> read_budgets(const CheckWords& words, CheckRequest& re
   return std::nullopt;
 }
 
+std::optional<UsageError> read_translation_flags(const CheckWords& words, CheckRequest& request) {
+  request.missing = words.missing;
+  const auto without_colon = [](const std::string& name) {
+    return name.substr(name.starts_with(':') ? 1 : 0);
+  };
+  for (const std::string& word : words.functions) {
+    const std::size_t sign = std::min(word.rfind('='), word.size());
+    const std::string theirs = without_colon(word.substr(0, sign));
+    const std::string ours = without_colon(word.substr(std::min(sign + 1, word.size())));
+    if (theirs.empty() || ours.empty()) {
+      return UsageError{
+          "CLI006", "--function takes THEIRS=OURS, such as put-member=add, not \"" + word + '"'};
+    }
+    if (!request.functions.emplace(theirs, ours).second) {
+      return UsageError{"CLI007", "--function is given twice for " + theirs};
+    }
+  }
+  return std::nullopt;
+}
+
+// Lists the given flags that only some checkers read, and rejects one that no named checker reads.
+// Without --checker that is known only after the files are read.
+std::optional<UsageError> check_flag_effects(const CheckWords& words, CheckRequest& request) {
+  const std::pair<const char*, bool> flags[] = {
+      {"model", words.model.has_value()},     {"initial", !words.initial.empty()},
+      {"missing", words.missing.has_value()}, {"total", words.total.has_value()},
+      {"budget", words.budget.has_value()},   {"memory", words.memory.has_value()}};
+  for (const auto& [name, is_given] : flags) {
+    if (is_given) request.checker_flags.emplace_back(name);
+  }
+  for (const auto& [name, value] : request.switches) request.checker_flags.push_back(name);
+  FlagEffects effects;
+  for (const std::string& name : request.checkers) effects.add_checker(name, request.options.model);
+  return effects.error(request);
+}
+
 }  // namespace
 
 std::optional<UsageError> read_check_words(const CheckWords& words, CheckRequest& request) {
@@ -260,7 +311,9 @@ std::optional<UsageError> read_check_words(const CheckWords& words, CheckRequest
     request.options.total = total;
   }
   if (auto error = read_info(words, request)) return error;
-  return read_budgets(words, request);
+  if (auto error = read_translation_flags(words, request)) return error;
+  if (auto error = read_budgets(words, request)) return error;
+  return check_flag_effects(words, request);
 }
 
 }  // namespace ordeal::tools

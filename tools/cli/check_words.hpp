@@ -13,10 +13,10 @@ namespace ordeal::tools {
 
 /// As the user wrote them.
 struct CheckWords {
-  Words files, checkers, initial;
+  Words files, checkers, initial, functions;
   std::optional<std::string> model, format, budget, memory, time, color, picture, runs_dir;
   std::optional<std::string> fail, info, failed_cas, nil_read, negative_balance, total;
-  std::optional<std::string> failed_adds, duplicates, unseen_messages;
+  std::optional<std::string> failed_adds, duplicates, unseen_messages, missing;
   std::optional<std::string> sessions, wfr_keys, sequential_keys, linearizable_keys;
   bool border = false;
   bool verify = false;

@@ -4,6 +4,7 @@
 #include "tools/cli/check_session.hpp"
 #include "tools/cli/check_words.hpp"
 #include "tools/cli/commands.hpp"
+#include "tools/cli/flag_effects.hpp"
 #include "tools/cli/referenced_run.hpp"
 #include "tools/cli/run_session.hpp"
 #include "tools/cli/usage.hpp"
@@ -64,12 +65,22 @@ ExitCode cmd_check(const Words& arguments, const Rooms& rooms, Surroundings& aro
   if (words.border || !many) request.border.emplace();
   if (words.border) request.border = checkers::kWholeBorder;
   CheckSession session(words, many, around);
+  FlagEffects effects;
   for (const CheckInput& input : inputs) {
     const CheckedFile file = check_file(input, request, around);
+    effects.add_file(file);
+    if (const auto error = many ? std::nullopt : effects.error(request)) {
+      return tell_usage_error(*error, line.usage(), style, around);
+    }
     session.show(file);
     if (words.picture) session.draw(file, *words.picture);
   }
-  return session.finish();
+  exit = session.finish();
+  // Of many files, only the last one settles whether a flag had an effect.
+  const auto error = effects.error(request);
+  if (!error) return exit;
+  const ExitCode usage = tell_usage_error(*error, line.usage(), style, around);
+  return exit == ExitCode::violation ? exit : usage;
 }
 
 std::string check_help() {

@@ -1,5 +1,6 @@
 #include <algorithm>
 
+#include "checkers/registry.hpp"
 #include "tools/cli/commands.hpp"
 #include "tools/cli/live_line.hpp"
 #include "tools/cli/referenced_run.hpp"
@@ -24,10 +25,29 @@ ReadyScenarios read_named(const std::vector<NamedFile>& named, const RunFlags& f
   return ready;
 }
 
+bool has_search_budget(const Check& check) {
+  return check.kind == Check::Kind::checker &&
+         reads_option(*checkers::find_checker(check.name), "", "budget");
+}
+
+// Returns false, and prints an error, if --budget is given and no check of any scenario reads it.
+bool is_budget_used(const RunFlags& flags, const std::vector<ReadyScenario>& scenarios,
+                    Surroundings& around) {
+  const auto searches = [](const ReadyScenario& ready) {
+    return std::ranges::any_of(ready.scenario.checks, has_search_budget);
+  };
+  if (!flags.budget || std::ranges::any_of(scenarios, searches)) return true;
+  tell_usage_error({"CLI007",
+                    "--budget has no effect: it applies to checkers that search, such as "
+                    "linearizable and serializable. Remove the flag"},
+                   "", style_for(around, "auto", around.err_is_terminal), around);
+  return false;
+}
+
 void tell_checkers(const RunFlags& flags, std::vector<ReadyScenario>& scenarios) {
   for (ReadyScenario& ready : scenarios) {
     for (Check& check : ready.scenario.checks) {
-      if (flags.budget) check.budget = *flags.budget;
+      if (flags.budget && has_search_budget(check)) check.budget = *flags.budget;
       check.verify = flags.verify;
       check.border = flags.border;
     }
@@ -88,6 +108,7 @@ void run_share(RunSession& session, const ReadyScenario& ready) {
 ExitCode run_scenarios(const RunFlags& flags, const Words& arguments,
                        std::vector<ReadyScenario>& scenarios, const Words& empty_folders,
                        Surroundings& around) {
+  if (!is_budget_used(flags, scenarios, around)) return ExitCode::usage;
   tell_checkers(flags, scenarios);
   RunSession session(flags, arguments, around);
   for (const std::string& folder : empty_folders) session.tell_empty(folder);

@@ -42,7 +42,7 @@ constexpr std::array kCommandLine = {
     OwnRow{"CLI004", "a flag without its value"},
     OwnRow{"CLI005", "an argument too many"},
     OwnRow{"CLI006", "a value that cannot be read"},
-    OwnRow{"CLI007", "flags that exclude each other, or one that is given twice"},
+    OwnRow{"CLI007", "flags that exclude each other, or one that is given twice or has no effect"},
     OwnRow{"CLI008", "an argument is missing"},
     OwnRow{"CLI009", "an override whose value its decision cannot take"},
 };

@@ -61,14 +61,23 @@ void read_checker(Reading& reading, const std::string& name, const Value* option
   Document& document = reading.document;
   const Fields fields(document, *options, "\"" + name + "\"", {"per", "budget", "model"});
   if (const Value* per = fields.find("per")) read_choice(document, *per, "\"per\"", {"key"});
-  if (const Value* model = fields.find("model")) {
+  const checkers::CheckerRow& checker = *checkers::find_checker(name);
+  const auto find_option = [&](const std::string& option) -> const Value* {
+    const Value* value = fields.find(option);
+    if (value == nullptr || reads_option(checker, "", option)) return value;
+    document.error(codes::kUnknownKey, value->place,
+                   '"' + option + "\" has no effect on the checker " + name,
+                   "remove it; " + where_option_applies(checker, option));
+    return nullptr;
+  };
+  if (const Value* model = find_option("model")) {
     Words models;
-    for (const std::string_view known : checkers::find_checker(name)->models()) {
+    for (const std::string_view known : checker.models()) {
       models.emplace_back(known);
     }
     check.model = read_choice(document, *model, "the model", models).value_or("");
   }
-  const Value* budget = fields.find("budget");
+  const Value* budget = find_option("budget");
   if (budget == nullptr) return;
   sim::Duration ignored{};
   if (budget->is_scalar() && sim::parse_duration(budget->text, ignored)) {
