@@ -13,6 +13,7 @@
 #include "tools/cli/usage.hpp"
 #include "tools/record/recording_page.hpp"
 #include "tools/report/numbers.hpp"
+#include "tools/report/printable.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -34,6 +35,7 @@ std::string recheck_command(const std::string& file, const CheckRequest& check) 
   if (!check.options.model.empty()) command += " --model " + check.options.model;
   if (check.options.total) command += " --total " + std::to_string(*check.options.total);
   for (const std::string& value : check.initial) command += " --initial " + shell_word(value);
+  if (check.missing) command += " --missing " + shell_word(*check.missing);
   for (const auto& [name, value] : check.switches) command += " --" + name + ' ' + value;
   if (check.info != CheckRequest().info) command += " --info " + check.info;
   return as_typed(command);
@@ -170,12 +172,12 @@ class RecordSession {
   bool make(RecordingPlan plan) {
     if (around_.err_is_terminal) {
       plan.on_progress = [this](std::int64_t time_ns, std::uint64_t operations) {
-        around_.err << "\r\033[K" << simulated_text(time_ns) << "  "
+        around_.err << erase_line() << simulated_text(time_ns) << "  "
                     << counted(operations, "operation") << std::flush;
       };
     }
     latest_ = record(plan);
-    if (around_.err_is_terminal) around_.err << "\r\033[K" << std::flush;
+    if (around_.err_is_terminal) around_.err << erase_line() << std::flush;
     tell(latest_);
     if (latest_.operations == 0) {  // no folder is left behind for a misspelt command
       std::error_code ignored;
