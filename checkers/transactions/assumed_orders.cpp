@@ -107,6 +107,8 @@ void assume_orders(TransactionFacts& facts, const Semantics& semantics, FindingL
     keys.emplace_back(facts, key, log);
   for (TxnId txn = 0; txn < facts.table.size(); ++txn) {
     for (const ExternalRead& read : facts.reads[txn]) {
+      // An intermediate version has no place in the version order.
+      if (read.version != kNone && !facts.table.is_final(read.version)) continue;
       keys[read.key].meet({txn, facts.source_of(read), facts.source_of(read)});
     }
     for (const FinalWrite& write : facts.writes[txn]) keys[write.key].meet({txn, txn, txn});

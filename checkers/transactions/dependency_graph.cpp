@@ -41,10 +41,13 @@ class DependencyEdges {
     if (from != to) edges_.push_back({from, Arrow(to, kind)});
   }
 
+  // A transaction that reads a final version and then writes the key comes after its writer. An
+  // intermediate version implies no order: its writer may install the final one later.
   void gather_successors(bool writes_follow_reads) {
     std::vector<const ExternalRead*> replaced;
     for (const ExternalRead& read : facts_.reads.all()) {
       if (!writes_follow_reads || read.version == kNone) continue;
+      if (!facts_.table.is_final(read.version)) continue;
       if (facts_.final_write(read.txn, read.key) == kNone) continue;
       replaced.push_back(&read);
       add(facts_.source_of(read), read.txn, EdgeKind::kWw);

@@ -284,13 +284,18 @@ class FindingTeller : TransactionWords {
         if (step.to != order.reader)
           way += (way.empty() ? ", by way of operation " : ", ") + std::to_string(step.to);
       }
+      WriteId observed = kNone;  // may be an intermediate version
+      for (const ExternalRead& read : facts_.reads[order.reader]) {
+        if (read.key == order.key && facts_.source_of(read) == to) observed = read.version;
+      }
       return {"operation " + std::to_string(order.reader) + " knew of " + whose(from, order.key) +
-                  way + ", and yet read " + whose(to, order.key),
+                  way + ", and yet read " + whose(observed),
               order.key};
     }
     for (const ExternalRead& read : facts_.reads[to]) {
       const bool is_of_key = finding_.key == kNone || finding_.key == read.key;
       if (!is_of_key || facts_.source_of(read) != from || !facts_.replaces(to, read)) continue;
+      if (!table_.is_final(read.version)) continue;
       return {name(to) + " read " + whose(from, read.key) + " and replaced it", read.key};
     }
     const AssumedOrder* order = assumed(from, to, finding_.key);

@@ -151,11 +151,12 @@ class ProvedCycle {
     });
   }
 
+  // Whether `to` read the final version that `from` wrote to a register, and then wrote it too.
   bool replaces_what_it_read(const DependencyStep& step) const {
     return any_write_and_read(
         step.from, step.to, [&](const PlainStep& write, const PlainStep& read) {
-          return txns_.sees(read, write.value) && is_only_writer(step.from, write) &&
-                 txns_.writes_key(step.to, read.key);
+          return txns_.last_write(step.from, read.key) == read.value && write.value == read.value &&
+                 is_only_writer(step.from, write) && txns_.writes_key(step.to, read.key);
         });
   }
 

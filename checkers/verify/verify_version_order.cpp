@@ -66,14 +66,15 @@ Problem problem_with_appends(const PlainSteps& txns, const std::vector<Operation
   return std::nullopt;
 }
 
-// Registers: a transaction that replaced what it read comes after the one that wrote that.
+// Registers: a transaction that read a final version and replaced it comes after its writer.
 Problem problem_with_replacements(const PlainSteps& txns, const std::vector<OperationId>& order) {
   std::set<OperationId> open(order.begin(), order.end());
   for (const OperationId id : order) {
     open.erase(id);
     for (const PlainStep& read : txns.reads_of_others(id)) {
       const auto writer = txns.writer(read.key, read.value);
-      if (writer && open.contains(*writer) && txns.writes_key(id, read.key)) {
+      if (writer && open.contains(*writer) && txns.writes_key(id, read.key) &&
+          txns.last_write(*writer, read.key) == read.value) {
         return name(id) + " comes before what it replaced";
       }
     }

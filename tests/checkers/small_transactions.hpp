@@ -28,7 +28,27 @@ class SmallTransactions {
     return record();
   }
 
+  // Returns a history of a database without isolation: it interleaves the micro-operations of the
+  // transactions, so that reads observe intermediate and aborted values.
+  History history_with_dirty_reads() {
+    const std::uint64_t count = 2 + luck_.below(3);
+    const std::uint64_t key_count = 1 + luck_.below(2);
+    for (std::uint64_t i = 0; i < count; ++i) add_transaction(key_count, 5);
+    std::vector<std::size_t> turns;
+    for (std::size_t i = 0; i < txns_.size(); ++i) {
+      for (std::size_t left = txns_[i].steps.size(); left > 0; --left) {
+        turns.insert(turns.begin() + static_cast<std::ptrdiff_t>(luck_.below(turns.size() + 1)), i);
+      }
+    }
+    Keys keys(3);
+    std::vector<std::size_t> done(txns_.size());
+    for (const std::size_t i : turns) execute(txns_[i].steps[done[i]++], keys);
+    return record();
+  }
+
  private:
+  using Keys = std::vector<std::vector<std::int64_t>>;
+
   struct Step {
     bool is_read = false;
     std::int64_t key = 0;
@@ -40,9 +60,9 @@ class SmallTransactions {
     std::vector<Step> steps;
   };
 
-  void add_transaction(std::uint64_t key_count) {
+  void add_transaction(std::uint64_t key_count, std::uint64_t length_max = 3) {
     Txn txn{static_cast<std::int64_t>(luck_.below(3)), {}};
-    const std::uint64_t length = 1 + luck_.below(3);
+    const std::uint64_t length = 1 + luck_.below(length_max);
     for (std::uint64_t i = 0; i < length; ++i) {
       Step step{luck_.chance(55), static_cast<std::int64_t>(luck_.below(key_count)), 0, {}};
       if (!step.is_read) {
@@ -60,17 +80,19 @@ class SmallTransactions {
     for (std::size_t i = 0; i < txns_.size(); ++i) {
       order.insert(order.begin() + static_cast<std::ptrdiff_t>(luck_.below(i + 1)), i);
     }
-    std::vector<std::vector<std::int64_t>> keys(3);
+    Keys keys(3);
     for (const std::size_t i : order) {
-      for (Step& step : txns_[i].steps) {
-        auto& elements = keys[static_cast<std::size_t>(step.key)];
-        if (step.is_read) {
-          step.elements = elements;
-        } else {
-          if (registers_) elements.clear();
-          elements.push_back(step.value);
-        }
-      }
+      for (Step& step : txns_[i].steps) execute(step, keys);
+    }
+  }
+
+  void execute(Step& step, Keys& keys) const {
+    auto& elements = keys[static_cast<std::size_t>(step.key)];
+    if (step.is_read) {
+      step.elements = elements;
+    } else {
+      if (registers_) elements.clear();
+      elements.push_back(step.value);
     }
   }
 

@@ -7,51 +7,20 @@
 #include <optional>
 #include <vector>
 
+#include "tests/checkers/oracle_transactions.hpp"
+
 namespace ordeal::checkers::testing {
 namespace {
 
-struct Micro {
-  char kind = 'r';  // r, w, a
-  Value key;
-  Value value;
-  bool is_known = true;
-};
-
-struct Txn {
-  const Operation* operation = nullptr;
-  std::vector<Micro> micro;
-};
-
-using Database = std::map<Value, std::vector<Value>>;
-
-std::vector<Micro> micro_of(const History& history, const Operation& operation) {
-  std::vector<Micro> all;
-  const Value list = operation.is_ok() ? operation.output : operation.input;
-  for (const Value value : history.values().elements_of(list)) {
-    const auto parts = history.values().elements_of(value);
-    const char kind = history.values().text_of(parts[0])[0];
-    all.push_back({kind, parts[1], parts[2], operation.is_ok() || kind != 'r'});
-  }
-  return all;
-}
-
-// What a read of the key returns now.
-bool reads_right(const History& history, const Database& database, const Micro& micro,
-                 bool is_list) {
-  if (!micro.is_known) return true;
-  const auto at = database.find(micro.key);
-  const std::vector<Value> now = at == database.end() ? std::vector<Value>() : at->second;
-  if (!is_list) return micro.value == (now.empty() ? Value::nil() : now.back());
-  const auto seen =
-      micro.value.is_nil() ? std::span<const Value>() : history.values().elements_of(micro.value);
-  return std::ranges::equal(seen, now);
-}
+using reference::Database;
+using reference::Micro;
+using reference::Txn;
 
 class TransactionOracle {
  public:
   explicit TransactionOracle(const History& history) : history_(history) {
     for (const Operation& operation : history.operations()) {
-      Txn txn{&operation, micro_of(history, operation)};
+      Txn txn{&operation, reference::micro_of(history, operation)};
       for (const Micro& micro : txn.micro) is_list_ = is_list_ || micro.kind == 'a';
       (operation.is_ok() ? ok_ : operation.is_info() ? doubtful_ : failed_).push_back(txn);
     }
@@ -103,10 +72,95 @@ class TransactionOracle {
     return snapshot_step(stage, database, snapshots, realtime);
   }
 
+  // Adya's PL-1: the version orders of all keys agree with one order of the transactions. Reads
+  // may observe anything, except that a transaction sees its own writes.
+  bool read_uncommitted() {
+    for (const Txn& txn : doubtful_) {
+      const auto is_it = [&](const Txn& other) { return other.operation == txn.operation; };
+      if (is_observed(txn) && std::ranges::none_of(txns_, is_it)) return false;
+    }
+    if (!std::ranges::all_of(ok_, [&](const Txn& txn) { return sees_own_writes(txn); })) {
+      return false;
+    }
+    return some_permutation([&](const std::vector<std::size_t>& order) {
+      return is_list_ ? explains_lists(order) : explains_registers(order);
+    });
+  }
+
   // level: 0 read committed, 1 read atomic, 2 causal, 3 parallel snapshots
   bool weak(int level) { return link_reads(level) && weak_for_some_sources(level, 0); }
 
  private:
+  // Returns the elements of a list that was read, or the value of a register.
+  std::vector<Value> values_read(const Micro& read) const {
+    if (read.kind != 'r' || !read.is_known || read.value.is_nil()) return {};
+    if (!read.value.is_list()) return {read.value};
+    const auto elements = history_.values().elements_of(read.value);
+    return {elements.begin(), elements.end()};
+  }
+
+  static bool wrote(const Txn& txn, Value value) {
+    return std::ranges::any_of(
+        txn.micro, [&](const Micro& micro) { return micro.kind != 'r' && micro.value == value; });
+  }
+
+  bool is_observed(const Txn& writer) const {
+    for (const Txn& reader : ok_) {
+      for (const Micro& micro : reader.micro) {
+        for (const Value value : values_read(micro)) {
+          if (wrote(writer, value)) return true;
+        }
+      }
+    }
+    return false;
+  }
+
+  bool sees_own_writes(const Txn& txn) const {
+    std::map<Value, Value> own;
+    for (const Micro& micro : txn.micro) {
+      if (micro.kind != 'r') own[micro.key] = micro.value;
+      if (micro.kind != 'r' || !own.contains(micro.key)) continue;
+      const std::vector<Value> values = values_read(micro);
+      if (values.empty() || values.back() != own[micro.key]) return false;
+    }
+    return true;
+  }
+
+  // Each list that was read, without the appends that failed, is a prefix of the final list.
+  bool explains_lists(const std::vector<std::size_t>& order) const {
+    Database database;
+    for (const std::size_t txn : order) {
+      for (const Micro& micro : txns_[txn].micro) {
+        if (micro.kind != 'r') database[micro.key].push_back(micro.value);
+      }
+    }
+    for (const Txn& reader : ok_) {
+      for (const Micro& micro : reader.micro) {
+        std::vector<Value> list = values_read(micro);
+        std::erase_if(list, [&](Value value) {
+          return std::ranges::any_of(failed_, [&](const Txn& txn) { return wrote(txn, value); });
+        });
+        if (std::ranges::mismatch(list, database[micro.key]).in1 != list.end()) return false;
+      }
+    }
+    return true;
+  }
+
+  // The order keeps process order, and a transaction that reads a final version and then writes
+  // the key comes after the writer of that version.
+  bool explains_registers(const std::vector<std::size_t>& order) const {
+    for (std::size_t i = 0; i < order.size(); ++i) {
+      for (std::size_t j = i + 1; j < order.size(); ++j) {
+        if (same_process_before(order[j], order[i])) return false;
+        for (const Micro& micro : txns_[order[i]].micro) {
+          const bool is_replaced = !values_read(micro).empty() && writes(order[i], micro.key);
+          if (is_replaced && leaves(order[j], micro.key, micro.value)) return false;
+        }
+      }
+    }
+    return true;
+  }
+
   // Where several can have written what was read, some choice of them will do.
   bool weak_for_some_sources(int level, std::size_t next) {
     if (next == links_.size()) return weak_as_linked(level);
@@ -327,6 +381,7 @@ bool oracle_accepts(const History& history, const std::string& level) {
     if (level == "strong-snapshot-isolation") return oracle.snapshot_isolated(true);
     if (level == "strong-session-snapshot-isolation") return oracle.snapshot_isolated(false);
     if (level == "prefix-consistency") return oracle.prefix_consistent();
+    if (level == "read-uncommitted") return oracle.read_uncommitted();
     if (level == "read-committed") return oracle.weak(0);
     if (level == "parallel-snapshot-isolation") return oracle.weak(3);
     return oracle.weak(level == "read-atomic" ? 1 : 2);

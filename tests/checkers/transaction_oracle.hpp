@@ -15,6 +15,8 @@ namespace ordeal::checkers::testing {
 //                                                       Biswas and Enea (2019); registers only
 //   parallel-snapshot-isolation                         the same, of Cerone, Bernardi and Gotsman
 //                                                       (2015)
+//   read-uncommitted                                    every order of the final versions (Adya's
+//                                                       PL-1); requires unique values
 // Where several can have written what was read, any of them may have. Shares no code with the
 // checkers but the history.
 bool oracle_accepts(const History& history, const std::string& level);

@@ -4,11 +4,13 @@
 
 #include <doctest/doctest.h>
 
+#include <algorithm>
 #include <set>
 #include <string>
 #include <vector>
 
 #include "checkers/registry.hpp"
+#include "tests/checkers/certified.hpp"
 #include "tests/checkers/interleave.hpp"
 #include "tests/checkers/small_transactions.hpp"
 #include "tests/checkers/weak_list_oracle.hpp"
@@ -84,6 +86,27 @@ TEST_CASE("registers: every level agrees with its definition on small histories"
     CAPTURE(names[i]);
     CHECK(tallies[i].valid > 100);
     CHECK(tallies[i].invalid > 100);
+  }
+}
+
+TEST_CASE("read uncommitted agrees with its definition when reads observe intermediate values") {
+  for (const bool registers : {true, false}) {
+    CAPTURE(registers);
+    Tally tally;
+    std::uint64_t valid_with_intermediate_reads = 0;
+    int disagreements = 0;
+    for (std::uint64_t seed = 0; seed < histories_wanted(10'000) && disagreements < 3; ++seed) {
+      CAPTURE(seed);
+      const History history = SmallTransactions(seed, registers).history_with_dirty_reads();
+      if (!agree(history, "read-uncommitted", tally, seed)) ++disagreements;
+      const Report report = find_checker("read-uncommitted")->check(history, {});
+      if (report.verdict != Verdict::kUnknown) REQUIRE(problem_with(history, {}, report) == "");
+      valid_with_intermediate_reads +=
+          report.verdict == Verdict::kValid &&
+          std::ranges::count(report.anomalies, "G1b", &AnomalyReport::name) > 0;
+    }
+    CHECK(valid_with_intermediate_reads > 100);
+    CHECK(tally.invalid > 100);
   }
 }
 

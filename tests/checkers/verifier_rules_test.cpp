@@ -133,6 +133,15 @@ TEST_CASE("who contradicts himself could not read so at any moment") {
                    of_snapshots({1, 2, 2, 0, 0, 1})) == none);
 }
 
+TEST_CASE("a read of an intermediate version does not prove a write dependency") {
+  const std::string text = "1 0 2: w y 1, r x 10, w x 2\n2 1 3: w x 10, r y 1, w y 3, w x 11\n";
+  Certificate cycle;
+  cycle.cycle = {{0, 1, Dependency::kWw}, {1, 0, Dependency::kWw}};
+  CHECK(level_says(text, "read-uncommitted", Verdict::kInvalid, cycle) ==
+        "operation 1 need not come before operation 0");
+  CHECK(level_says(text, "read-uncommitted", Verdict::kValid, of_commits({0, 1})) == "verified");
+}
+
 TEST_CASE("read uncommitted: the versions of each key are in the order that anybody has seen") {
   const auto say = [&](const std::string& text, std::vector<OperationId> order,
                        Semantics switches = {}) {
