@@ -113,6 +113,7 @@ void OrderSolver::move_behind(NodeId first, NodeId second) {
   places_.clear();
   for (const NodeId node : backward_) places_.push_back(place_[node]);
   std::sort(places_.begin(), places_.end());
+  first_changed_place_ = std::min(first_changed_place_, places_.front());
   for (std::size_t i = 0; i < places_.size(); ++i) {
     place_[backward_[i]] = places_[i];
     line_[places_[i]] = backward_[i];

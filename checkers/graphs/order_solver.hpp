@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <span>
 #include <unordered_map>
+#include <utility>
 #include <vector>
 
 #include "checkers/graphs/digraph.hpp"
@@ -55,6 +56,11 @@ class OrderSolver {
   // The current line. It keeps all known edges and all statements that hold.
   std::uint32_t place(NodeId node) const { return place_[node]; }
   const std::vector<NodeId>& line() const { return line_; }
+  // Returns the first place of the line that changed since the previous call; the size of the line
+  // if none did.
+  std::uint32_t take_first_changed_place() {
+    return std::exchange(first_changed_place_, static_cast<std::uint32_t>(line_.size()));
+  }
   // The edges that leave a node, each with the statement that implies it, or kKnown.
   static constexpr Statement kKnown = ~Statement{0};
   struct Neighbour {
@@ -114,6 +120,7 @@ class OrderSolver {
   // The line, and the edges that it keeps.
   std::vector<NodeId> line_;
   std::vector<std::uint32_t> place_;
+  std::uint32_t first_changed_place_ = 0;
   std::vector<std::pair<NodeId, NodeId>> known_;  // until begin()
   FlatRows<NodeId> known_after_;                  // the known edges that agree with the first line
   FlatRows<NodeId> known_before_;

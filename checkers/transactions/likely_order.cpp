@@ -153,7 +153,11 @@ class SideBySide {
   // The number of reads that would fail if the transaction came now.
   static constexpr int kMisses = 1'000'000;  // its own reads are not explained
   int harm_of(std::size_t process, TxnId txn) {
-    const auto is_open = [&](const ExternalRead& read) { return !read.sees(latest_[read.key]); };
+    // A read whose value is overwritten for good has failed already. Waiting for it would hold up
+    // its process while the others run ahead, and so make ever more reads fail.
+    const auto is_open = [&](const ExternalRead& read) {
+      return !read.sees(latest_[read.key]) && read.version != kNone && writers_[read.version] > 0;
+    };
     ExternalRead& awaited = awaited_[process];
     if (awaited.txn == txn && is_open(awaited)) return kMisses;
     const auto reads = facts_.reads[txn];
@@ -169,7 +173,9 @@ class SideBySide {
       const bool comes_again = lost != kNone && writers_[lost] > 0;
       const int waiting = comes_again ? readers.next : readers.all;
       if (waiting == 0) continue;
-      const auto own = std::ranges::count(reads, write.key, &ExternalRead::key);
+      const auto own = std::ranges::count_if(reads, [&](const ExternalRead& read) {
+        return read.key == write.key && read.sees(lost);
+      });
       harm += std::max(0, waiting - static_cast<int>(own));
     }
     return std::min(harm, kMisses - 1);

@@ -102,4 +102,13 @@ std::vector<StaleReads::Miss> StaleReads::misses(TxnId reader, std::span<const T
   return all;
 }
 
+std::vector<TxnId> possible_sources(const TransactionFacts& facts, const ExternalRead& read) {
+  std::vector<TxnId> sources;
+  for (const TxnId writer : facts.sources_of(read)) {
+    if (writer != read.txn) sources.push_back(writer);
+  }
+  if (read.may_be_initial) sources.push_back(kNone);
+  return sources;
+}
+
 }  // namespace ordeal::checkers

@@ -10,6 +10,9 @@
 
 namespace ordeal::checkers {
 
+// Returns the transactions that the read may have observed; kNone stands for the initial version.
+std::vector<TxnId> possible_sources(const TransactionFacts& facts, const ExternalRead& read);
+
 //   T1: write x=1     T2: write x=1, write y=2     T3: read x -> 1, read y -> nil
 //   T3 missed the y of T2, so under read atomic it read the x of T1.
 //

@@ -7,6 +7,7 @@
 
 #include "checkers/graphs/order_solver.hpp"
 #include "checkers/stop.hpp"
+#include "checkers/transactions/replayed_keys.hpp"
 #include "checkers/transactions/stale_reads.hpp"
 
 namespace ordeal::checkers {
@@ -25,7 +26,8 @@ class LazySearch final : public ValueOrderSearch {
         rule_(rule),
         is_parallel_(rule.moments == Moments::kParallel),
         moments_(rule.has_two_moments() ? 2 : 1),
-        solver_(line_of(likely)) {
+        solver_(line_of(likely)),
+        keys_(table_.key_count()) {
     if (rule.knowledge != Knowledge::kByMoments) stale_.emplace(facts, rule, solver_);
     begin(versions);
   }
@@ -46,10 +48,8 @@ class LazySearch final : public ValueOrderSearch {
 
  private:
   static constexpr Statement kNothing = ~Statement{0};
-  struct Latest {
-    WriteId version = kNone;
-    std::uint32_t index = 0;  // among all writes
-  };
+  static constexpr std::uint64_t kWholeRounds = 4;
+  static constexpr std::uint32_t kWindow = 500;  // places of the line
 
   NodeId reading(TxnId txn) const { return moments_ * txn; }
   NodeId writing(TxnId txn) const { return moments_ * txn + moments_ - 1; }
@@ -114,22 +114,12 @@ class LazySearch final : public ValueOrderSearch {
     for (const ExternalRead* read : open) choose_source(*read);
   }
 
-  // The transactions that the read may have observed; kNone stands for the initial version.
-  std::vector<TxnId> sources_of(const ExternalRead& read) const {
-    std::vector<TxnId> sources;
-    for (const TxnId writer : facts_.sources_of(read)) {
-      if (writer != read.txn) sources.push_back(writer);
-    }
-    if (read.may_be_initial) sources.push_back(kNone);
-    return sources;
-  }
-
   // Returns the reads with several sources.
   std::vector<const ExternalRead*> know_reads() {
     std::vector<const ExternalRead*> open;
     std::vector<bool> is_read_at_first(table_.key_count());
     for (const ExternalRead& read : facts_.reads.all()) {
-      const std::vector<TxnId> sources = sources_of(read);
+      const std::vector<TxnId> sources = possible_sources(facts_, read);
       if (sources.size() > 1) open.push_back(&read);
       if (read.may_be_initial && !rule_.allows_stale_reads()) is_read_at_first[read.key] = true;
       if (sources.size() != 1) continue;
@@ -156,7 +146,7 @@ class LazySearch final : public ValueOrderSearch {
 
   // Requires that the read observed one of its sources, which then precedes it.
   void choose_source(const ExternalRead& read) {
-    const std::vector<TxnId> sources = sources_of(read);
+    const std::vector<TxnId> sources = possible_sources(facts_, read);
     std::vector<Statement>& choices = choices_[facts_.reads.index_of(read)];
     for (const TxnId source : sources) {
       const NodeId node = source == kNone ? before_key(read.key) : writing(source);
@@ -169,11 +159,20 @@ class LazySearch final : public ValueOrderSearch {
     solver_.require(choices);
   }
 
+  // Repairs the violations in one window of the line. Sets is_right_ if none is left anywhere.
+  // A backjump undoes all later decisions, however distant, so a round over the whole line keeps
+  // its progress only in the first unsettled region. Hence only the first few rounds are whole.
   void mend_reads() {
-    play();
+    const bool is_whole = is_parallel_ || rounds_++ < kWholeRounds;
+    next_place_ = std::min({next_place_, solver_.take_first_changed_place(), first_violation_});
+    if (is_parallel_) next_place_ = 0;
+    keys_.rewind(next_place_);
+    play(is_whole ? kNone : kWindow);
     is_right_ = overlapping_.empty();
     for (const auto& [first, second] : overlapping_) separate_writers(first, second);
     for (const ExternalRead* read : wrong_) explain(*read);
+    if (is_right_) first_violation_ = kNone;  // only reads without a source, which do not count
+    is_right_ = is_right_ && next_place_ == solver_.line().size();
   }
 
   void mend_stale_reads() {
@@ -182,25 +181,30 @@ class LazySearch final : public ValueOrderSearch {
     for (const TxnId reader : readers) explain_stale(reader);
   }
 
-  // Replays the current order, and notes what is wrong with it.
-  void play() {
+  // Continues the replay and records violations, up to `window` places beyond the first one.
+  void play(std::uint32_t window) {
     wrong_.clear();
     overlapping_.clear();
-    latest_.assign(table_.key_count(), {});
     next_writer_.assign(is_parallel_ ? facts_.writes.all().size() : 0, kNone);
-    holder_.assign(table_.key_count(), kNone);
-    for (const NodeId node : solver_.line()) {
-      const TxnId txn = txn_of(node);
-      if (txn == kNone) continue;
-      if (node == reading(txn)) play_reads(txn);
-      for (const FinalWrite& write : facts_.writes[txn]) {
-        ++played_;
-        if (rule_.moments == Moments::kSnapshots) hold(write.key, txn, node == writing(txn));
-        if (node != writing(txn)) continue;
-        const Latest now{write.version, facts_.writes.index_of(write)};
-        const Latest before = std::exchange(latest_[write.key], now);
-        if (is_parallel_ && before.version != kNone) next_writer_[before.index] = txn;
-      }
+    first_violation_ = kNone;
+    for (; next_place_ < solver_.line().size(); ++next_place_) {
+      if (first_violation_ != kNone && next_place_ - first_violation_ > window) return;
+      const NodeId node = solver_.line()[next_place_];
+      if (txn_of(node) != kNone) play_node(node, txn_of(node));
+      if (first_violation_ != kNone) continue;
+      if (!wrong_.empty() || !overlapping_.empty()) first_violation_ = next_place_;
+    }
+  }
+
+  void play_node(NodeId node, TxnId txn) {
+    if (node == reading(txn)) play_reads(txn);
+    for (const FinalWrite& write : facts_.writes[txn]) {
+      ++played_;
+      ReplayedKeys::State& key = keys_.change(write.key, next_place_);
+      if (rule_.moments == Moments::kSnapshots) hold(key.holder, txn, node == writing(txn));
+      if (node != writing(txn)) continue;
+      if (is_parallel_ && key.version != kNone) next_writer_[key.index] = txn;
+      key = {write.version, facts_.writes.index_of(write), key.holder};
     }
   }
 
@@ -209,13 +213,12 @@ class LazySearch final : public ValueOrderSearch {
       ++played_;
       // With parallel snapshots the reader depends on the writer, so it matters which one it was.
       const bool is_open = is_parallel_ && choices_.contains(facts_.reads.index_of(read));
-      if (!read.sees(latest_[read.key].version) || is_open) wrong_.push_back(&read);
+      if (!read.sees(keys_[read.key].version) || is_open) wrong_.push_back(&read);
     }
   }
 
   // With snapshots a writer holds its keys from its read to its write.
-  void hold(std::uint32_t key, TxnId txn, bool is_over) {
-    TxnId& holder = holder_[key];
+  void hold(TxnId& holder, TxnId txn, bool is_over) {
     if (!is_over && holder != kNone) overlapping_.emplace_back(holder, txn);
     if (!is_over || holder == txn) holder = is_over ? kNone : txn;
   }
@@ -253,7 +256,7 @@ class LazySearch final : public ValueOrderSearch {
 
   // Supposes the nearest source if none is chosen yet. Nullopt if that fails, or there is none.
   std::optional<Source> supposed_source(const ExternalRead& read) {
-    const std::vector<TxnId> sources = sources_of(read);
+    const std::vector<TxnId> sources = possible_sources(facts_, read);
     if (sources.size() < 2)
       return sources.empty() ? std::nullopt : std::optional(Source{sources[0]});
     if (!choices_.contains(facts_.reads.index_of(read))) choose_source(read);
@@ -371,15 +374,17 @@ class LazySearch final : public ValueOrderSearch {
   std::uint32_t moments_;  // nodes of a transaction
   OrderSolver solver_;
   std::optional<StaleReads> stale_;  // if the rule tells what a reader knows
-  // By index of a read with several sources: a statement for each of sources_of(). Only looked up.
+  // By index of a read with several sources: a statement for each possible source. Only looked up.
   std::unordered_map<std::uint32_t, std::vector<Statement>> choices_;
   // What the latest replay found.
-  std::vector<Latest> latest_;                        // by key
+  ReplayedKeys keys_;
   std::vector<TxnId> next_writer_;                    // by index of a write: the next of its key
-  std::vector<TxnId> holder_;                         // by key
   std::vector<const ExternalRead*> wrong_;            // reads that the line does not explain
   std::vector<std::pair<TxnId, TxnId>> overlapping_;  // writers of one key
   bool is_right_ = false;                             // nothing had to be changed so far
+  std::uint32_t next_place_ = 0;                      // the replay has covered the line up to here
+  std::uint32_t first_violation_ = kNone;             // its place
+  std::uint64_t rounds_ = 0;
   std::uint64_t played_ = 0;
 };
 
