@@ -1,5 +1,7 @@
 #include "checkers/verify/plain_log_entries.hpp"
 
+#include <map>
+
 namespace ordeal::checkers {
 namespace {
 
@@ -57,6 +59,35 @@ PlainEntries::PlainEntries(const History& history, const Claim& claim, const Mem
     const bool is_seen = operation.is_ok() || polled_by_members.contains(one.name());
     if (members[one.id] && is_seen) committed.insert(one.id);
   }
+}
+
+bool has_empty_final_poll(const History& history, const PlainEntries& entries,
+                          const Members& members, Value key) {
+  EventNumber last_send = 0;
+  std::set<OperationId> got_message;
+  for (const PlainEntry& one : entries.all) {
+    const Operation& by = history.operation(one.id);
+    if (one.is_poll && one.key == key) got_message.insert(one.id);
+    if (!one.is_poll && by.is_ok()) last_send = std::max(last_send, by.complete_event);
+  }
+  std::map<ProcessId, bool> has_key;  // by the latest assignment of each consumer
+  bool is_found = false;
+  for (OperationId id = 0; id < history.operations().size(); ++id) {
+    const Operation& one = history.operation(id);
+    const bool assigns = is_called(history, one, "assign") || is_called(history, one, "subscribe");
+    if (assigns && !one.is_fail()) {
+      has_key[one.process] = std::ranges::count(elements_in(history, one.input), key) > 0;
+    }
+    if (!members[id] || !one.is_ok()) continue;
+    if (one.invoke_event < last_send || got_message.contains(id)) continue;
+    for (const Value part : elements_in(history, one.output)) {
+      const auto words = elements_in(history, part);
+      if (words.empty() || !history.values().plain(words[0]).ends_with("poll")) continue;
+      if (has_key.contains(one.process) && has_key[one.process]) return true;
+      is_found = true;
+    }
+  }
+  return is_found && has_key.empty();
 }
 
 }  // namespace ordeal::checkers

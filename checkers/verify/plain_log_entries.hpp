@@ -35,4 +35,10 @@ struct PlainEntries {
   std::set<std::pair<OperationId, Value>> rebalanced;
 };
 
+// Returns whether a member is a successful poll that began after the last acknowledged send and
+// returned no message of this key. If the history assigns keys to consumers, the poll's consumer
+// must have the key.
+bool has_empty_final_poll(const History& history, const PlainEntries& entries,
+                          const Members& members, Value key);
+
 }  // namespace ordeal::checkers

@@ -77,7 +77,8 @@ class PlainLogs {
     return std::ranges::any_of(entries_.all, [&](const PlainEntry& one) {
       if (!counts(one) || one.is_poll || !entries_.committed.contains(one.id)) return false;
       if (entries_.polled.contains(one.name())) return false;
-      if (forbids_unseen_ && history_.operation(one.id).is_ok()) return true;
+      const bool must_be_seen = forbids_unseen_ && history_.operation(one.id).is_ok();
+      if (must_be_seen && has_empty_final_poll(history_, entries_, members_, one.key)) return true;
       const auto place = places_.find(one.name());
       const auto at = furthest.find(one.key);
       return place != places_.end() && at != furthest.end() && place->second < at->second;

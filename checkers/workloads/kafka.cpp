@@ -51,6 +51,12 @@ class KafkaCheck : WorkloadCheck {
     judge_sequences();
     judge_cycles();
     report_.evidence = {{"messages polled", table_.polls().size()}};
+    if (lacks_final_polls_) {
+      return finish(
+          "acknowledged messages were never polled, but no consumer polled their log to its end "
+          "after the last send, so they may only be unread. End the workload with final polls, or "
+          "pass --unseen-messages allowed");
+    }
     // If every acknowledged message must be polled, this history has none, and nothing to miss.
     return finish(table_.polls().empty() && !forbids_unseen_ ? "nothing was polled" : "");
   }
@@ -64,7 +70,6 @@ class KafkaCheck : WorkloadCheck {
     });
     allow(kKafkaPollBack, may_be_moved);
     allow(kKafkaPollSkip, may_be_moved);
-    allow(kKafkaUnseen, !forbids_unseen_);
     report_.switches = {{"consumers", may_be_moved ? "subscribed" : "assigned"},
                         {"unseen-messages", forbids_unseen_ ? "forbidden" : "allowed"}};
   }
@@ -155,6 +160,7 @@ class KafkaCheck : WorkloadCheck {
       if (!is_first && *known->second.offset < place->first) known->second = entry;
     }
     std::set<LogTable::Message> judged;
+    std::vector<std::pair<LogEntry, std::string>> unseen;
     for (const LogEntry& send : table_.sends()) {
       if (!table_.is_committed(send.id) || table_.poll_of(send) != nullptr) continue;
       if (!judged.emplace(send.key, send.value).second) continue;
@@ -172,8 +178,30 @@ class KafkaCheck : WorkloadCheck {
                  "Nobody ever polled it."}},
                send.key);
       } else if (operation(send.id).is_ok()) {
-        report({kKafkaUnseen, {send.id}, {what, "Nobody ever polled it."}}, send.key);
+        unseen.emplace_back(send, what);
       }
+    }
+    report_unseen(unseen);
+  }
+
+  // Reports acknowledged messages at the end of a log that no poll returned, each given with a
+  // description of its send. They are a violation only if a final poll missed them.
+  void report_unseen(const std::vector<std::pair<LogEntry, std::string>>& unseen) {
+    std::set<Value> keys;
+    for (const auto& [send, sent] : unseen) keys.insert(send.key);
+    const auto polls = table_.empty_final_polls(forbids_unseen_ ? keys : std::set<Value>());
+    allow(kKafkaUnseen, polls.empty());
+    lacks_final_polls_ = forbids_unseen_ && !unseen.empty() && polls.empty();
+    for (const auto& [send, sent] : unseen) {
+      Occurrence shown{kKafkaUnseen, {send.id}, {sent, "Nobody ever polled it."}};
+      if (const auto poll = polls.find(send.key); poll != polls.end()) {
+        shown.operations.push_back(poll->second);
+        shown.reasons.push_back(who(poll->second) + " polled after the last send, and got no " +
+                                "message of " + log_of(send) + '.');
+      } else if (!polls.empty()) {
+        continue;
+      }
+      report(std::move(shown), send.key);
     }
   }
 
@@ -184,8 +212,7 @@ class KafkaCheck : WorkloadCheck {
     for (OperationId id = 0; id < history_.operations().size(); ++id) {
       const Operation& operation = history_.operation(id);
       const auto process = static_cast<std::size_t>(operation.process);
-      const std::string_view name = history_.function_name(operation.function);
-      if ((name == "subscribe" || name == "assign") && !operation.is_fail()) {
+      if (table_.changes_assignment(operation)) {
         move(polled[process], operation.input);
         move(sent[process], operation.input);
       }
@@ -315,6 +342,7 @@ class KafkaCheck : WorkloadCheck {
 
   LogTable table_;
   bool forbids_unseen_;
+  bool lacks_final_polls_ = false;
 };
 
 // The first word of such a list, "send" or "poll"; "" if there is none.

@@ -152,4 +152,35 @@ std::vector<LogEntry>::const_iterator LogTable::first_from(Value key, LogOffset 
   });
 }
 
+bool LogTable::changes_assignment(const Operation& operation) const {
+  const std::string_view name = history_.function_name(operation.function);
+  return (name == "subscribe" || name == "assign") && !operation.is_fail();
+}
+
+std::map<Value, OperationId> LogTable::empty_final_polls(const std::set<Value>& keys) const {
+  EventNumber last_send = 0;
+  for (const LogEntry& send : sends_) {
+    const Operation& sender = history_.operation(send.id);
+    if (sender.is_ok()) last_send = std::max(last_send, sender.complete_event);
+  }
+  const auto assigns = [&](const Operation& one) { return changes_assignment(one); };
+  const auto is_poll = [&](Value part) {
+    return !elements(part).empty() && is_word(elements(part)[0], "poll");
+  };
+  const bool has_assignments = std::ranges::any_of(history_.operations(), assigns);
+  std::map<ProcessId, std::span<const Value>> assigned;
+  std::map<Value, OperationId> polls;
+  for (OperationId id = 0; id < history_.operations().size(); ++id) {
+    const Operation& one = history_.operation(id);
+    if (assigns(one)) assigned[one.process] = elements(one.input);
+    if (!one.is_ok() || one.invoke_event < last_send) continue;
+    if (std::ranges::none_of(elements(one.output), is_poll)) continue;
+    for (const Value key : keys) {
+      if (has_assignments && std::ranges::count(assigned[one.process], key) == 0) continue;
+      if (std::ranges::count(of(id).polls, key, &LogEntry::key) == 0) polls[key] = id;
+    }
+  }
+  return polls;
+}
+
 }  // namespace ordeal::checkers

@@ -3,6 +3,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <span>
 #include <utility>
 #include <vector>
@@ -71,6 +72,13 @@ class LogTable {
   const LogEntry* sighting_of(const LogEntry& entry, LogOffset offset) const;
   // An entry that shows a message between two offsets of a key, or null.
   const LogEntry* known_between(Value key, LogOffset from, LogOffset to) const;
+
+  // Returns whether the operation is an "assign" or a "subscribe" that did not fail.
+  bool changes_assignment(const Operation& operation) const;
+  // Returns, for each of these keys that has one, a successful poll that began after the last
+  // acknowledged send and returned no message of the key, although its consumer was assigned the
+  // key. In a history without assignments, every consumer polls all keys.
+  std::map<Value, OperationId> empty_final_polls(const std::set<Value>& keys) const;
 
  private:
   struct Range {

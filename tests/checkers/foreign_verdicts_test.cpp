@@ -77,14 +77,15 @@ const Foreign kForeign[] = {
     {"all that was acknowledged is polled at last", "kafka", Verdict::kInvalid, "KFK012",
      "0 :invoke :send [[:send :x 1]]\n0 :ok :send [[:send :x [0 1]]]\n"
      "2 :invoke :poll [[:poll]]\n2 :ok :poll [[:poll {:x [[0 1]]}]]\n"
-     "0 :invoke :send [[:send :x 2]]\n0 :ok :send [[:send :x [1 2]]]\n"},
+     "0 :invoke :send [[:send :x 2]]\n0 :ok :send [[:send :x [1 2]]]\n"
+     "2 :invoke :poll [[:poll]]\n2 :ok :poll [[:poll {}]]\n"},
     {"what is in doubt may stay unseen", "kafka", Verdict::kValid, "",
      "0 :invoke :send [[:send :x 1]]\n0 :ok :send [[:send :x [0 1]]]\n"
      "2 :invoke :poll [[:poll]]\n2 :ok :poll [[:poll {:x [[0 1]]}]]\n"
      "0 :invoke :send [[:send :x 2]]\n0 :info :send [[:send :x 2]]\n"},
     {"nothing was polled, and nothing had to be", "kafka", Verdict::kValid, "",
      "0 :invoke :send [[:send :x 1]]\n0 :fail :send [[:send :x 1]]\n"},
-    {"nothing was polled, and something was there", "kafka", Verdict::kInvalid, "KFK012",
+    {"nothing was polled, and something was there", "kafka", Verdict::kUnknown, "",
      "0 :invoke :send [[:send :x 1]]\n0 :ok :send [[:send :x [0 1]]]\n"},
     {"in our own lines a history may end before all is polled", "kafka", Verdict::kUnknown, "",
      "{\"format\":\"sim-history\",\"version\":1}\n"
