@@ -26,7 +26,9 @@ struct Touch {
 class InitialSearch {
  public:
   InitialSearch(History& history, FirstReads reads)
-      : history_(history), sees_later_(reads == FirstReads::kAll) {}
+      : history_(history),
+        sees_later_(reads == FirstReads::kAll),
+        may_be_rewritten_(reads == FirstReads::kBeforeAnyWrite) {}
 
   std::size_t run() {
     if (!sees_later_ && !history_.has_real_time()) return 0;
@@ -95,8 +97,9 @@ class InitialSearch {
       key.written_by = std::min(key.written_by, operation.complete_event);
     }
     const auto seen = seen_.empty() ? seen_.end() : seen_.find({touch.key, touch.value});
+    const bool may_be_initial_too = may_be_rewritten_ || touch.value == Value::integer(0);
     // Transactions write no value twice, so this write is the source of the read.
-    const bool is_its_source = operation.function == Function::kTxn ||
+    const bool is_its_source = !may_be_initial_too || operation.function == Function::kTxn ||
                                (seen != seen_.end() && operation.invoke_event < seen->second);
     if (seen != seen_.end() && is_its_source) seen_.erase(seen);
   }
@@ -132,19 +135,22 @@ class InitialSearch {
 
   History& history_;
   bool sees_later_;
-  ValueIndex keys_;  // of transactions
+  bool may_be_rewritten_;  // a later write may store the initial value again
+  ValueIndex keys_;        // of transactions
   std::vector<Key> known_;
   std::map<Place, EventNumber> seen_;  // values read before any try to write them, and by when
   std::set<Place> tried_;  // values tried while a key may have been in its initial state
 };
 
-// The number before the operation, if its result shows it.
+// Returns the number before the operation, if its result shows it; nil if that exceeds 64 bits.
 std::optional<Value> number_before(const Operation& operation) {
   if (operation.function == Function::kRead) return operation.output;
   if (operation.function == Function::kAdd) return std::nullopt;  // a set's answer is no number
   const auto after = Counter::number_after(operation);
   if (!after) return std::nullopt;
-  return Value::integer(Counter::minus(*after, Counter::delta_of(operation)));
+  const WideInteger before = *after - Counter::delta_of(operation);
+  const auto narrow = static_cast<std::int64_t>(before);
+  return narrow == before ? Value::integer(narrow) : Value::nil();
 }
 
 std::size_t find_beginnings_of_counters(History& history) {

@@ -8,8 +8,9 @@ namespace ordeal::checkers {
 
 // The reads that may show the initial value of a register.
 enum class FirstReads : std::uint8_t {
-  kBeforeAnyWrite,  // those that began before a write of their key was over
-  kAll,             // all: a store with stale reads may show it later, too
+  kBeforeAnyWrite,  // reads that began before any write of their key completed
+  kNeverWritten,    // the same, but only of 0, the usual default, or a value that is never written
+  kAll,             // any read of a value that is never written: a stale read may show it late
 };
 
 // Infers initial values that the recorder did not write down: a value that was read from a key
@@ -19,6 +20,9 @@ enum class FirstReads : std::uint8_t {
 //
 //   c0: read a -> 17, write a = 3, read a -> 3        a held 17
 //   c0: read a -> 17 while c1's write of 17 fails     that is no initial value but a dirty read
+//
+// The result is a guess, since a store that invents a value gives the same history. A caller must
+// not report a history as valid on the strength of it, unless the user asked for the guess.
 //
 // The initial value of a counter is what was read before anybody had added anything.
 //

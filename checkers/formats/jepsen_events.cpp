@@ -291,7 +291,8 @@ void JepsenEvents::invoke(JepsenEvent& event, std::int64_t time_ns) {
                         .key = event.key.value,
                         .is_final = event.is_final};
   Value& input = invocation.input;
-  if (function != Function::kRead) input = event.value.value;
+  // Only the whole history shows whether the argument of a read matters: see settle_words().
+  (function == Function::kRead ? invocation.expected : input) = event.value.value;
   if (function == Function::kTxn && !event.is_of_logs) input = micro_.filled_in(input, true);
   if (function == transfer_) input = as_transfer(micro_, input);
   if (function == Function::kWrite && !event.value.present)

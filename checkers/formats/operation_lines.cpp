@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <limits>
 
+#include "checkers/models/wide_integer.hpp"
+
 namespace ordeal::checkers {
 namespace {
 
@@ -38,12 +40,19 @@ OperationLines::Time OperationLines::read_time(Told told) {
 OperationLines::Times OperationLines::read_times() {
   Times times = {read_time(Told::kCall), read_time(Told::kReturn)};
   const Time duration = read_time(Told::kDuration);
-  if (duration && times.call && !times.end) times.end = *times.call + *duration;
-  if (duration && times.end && !times.call) times.call = *times.end - *duration;
+  const auto shifted = [&](std::int64_t time, int sign) {
+    const WideInteger sum = time + sign * WideInteger{*duration};
+    if (sum != static_cast<std::int64_t>(sum)) {
+      operation_.member(Told::kDuration).place.refuse("time plus duration exceeds 64 bits");
+    }
+    return static_cast<std::int64_t>(sum);
+  };
+  if (duration && times.call && !times.end) times.end = shifted(*times.call, 1);
+  if (duration && times.end && !times.call) times.call = shifted(*times.end, -1);
   // A single time may be that of the call or of the return: so assume that the operation began one
   // duration before it and was over one duration after it.
   if (const Time moment = duration && !times.call ? read_time(Told::kTime) : std::nullopt) {
-    times = {std::max<std::int64_t>(*moment - *duration, 0), *moment + *duration};
+    times = {std::max<std::int64_t>(shifted(*moment, -1), 0), shifted(*moment, 1)};
   }
   // Go writes 0 for a missing time.
   if ((times.end == 0 && times.call > 0) || times.end == kNeverReturned) times.end.reset();

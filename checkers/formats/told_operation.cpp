@@ -178,9 +178,10 @@ void ToldOperation::settle_input() {
     function = "write";
     input = Value::nil();
   } else if (only_asks) {
-    // The only input that a read can have is its key.
-    if (!has(Told::kKey) && !input.is_list()) set(Told::kKey) = told;
-    input = Value::nil();
+    // The input of a read is its key or, beside a key, the element of a membership test.
+    const bool is_key = !has(Told::kKey) && !input.is_list();
+    if (is_key) set(Told::kKey) = told;
+    if (is_key || function != "read") input = Value::nil();
   } else if (function == "write" && !told.present) {
     place.refuse("a write needs its input: what it writes");
   } else if (function == "cas" && member(Told::kExpected).present) {

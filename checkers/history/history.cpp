@@ -263,7 +263,7 @@ const Operation* HistoryBuilder::open_operation(Value process) {
 }
 
 History HistoryBuilder::finish() {
-  settle_words(history_.operations_, names_->values, names_->other_functions);
+  settle_words(history_.operations_, names_->values, names_->keys, names_->other_functions);
   history_.names_ = std::move(names_);
   history_.transactional_ = are_transactions(history_.operations_);
   History done = std::move(history_);

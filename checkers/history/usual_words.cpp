@@ -4,6 +4,7 @@
 #include <array>
 #include <iterator>
 #include <optional>
+#include <set>
 #include <utility>
 
 #include "checkers/history/told_names.hpp"
@@ -58,9 +59,9 @@ std::optional<bool> truth_of(const ValuePool& pool, Value value) {
 
 class SettledWords {
  public:
-  SettledWords(std::span<Operation> operations, const ValuePool& pool,
+  SettledWords(std::span<Operation> operations, const ValuePool& pool, const ValueIndex& keys,
                const std::vector<std::string>& others)
-      : operations_(operations), pool_(pool) {
+      : operations_(operations), pool_(pool), keys_(keys) {
     names_.resize(static_cast<std::size_t>(Function::kOther) + others.size());
     is_used_.resize(names_.size());
     for (std::size_t i = 0; i < names_.size(); ++i) {
@@ -86,6 +87,7 @@ class SettledWords {
       call(kDeletes, Function::kWrite);
     }
     call(kPutsIfAbsent, Function::kCas);
+    if (is_all_of(kSetAdds, {kSetRemoves, kAsks, " read "})) settle_membership_reads();
     const bool counts = is_counter();
     const std::vector<bool> echoes = functions_that_echo();
     for (std::size_t i = 0; i < operations_.size(); ++i) {
@@ -168,6 +170,62 @@ class SettledWords {
            });
   }
 
+  // Makes the arguments of reads their inputs, provided that all results are answers to a
+  // membership test: true or false, 1 or 0, or the element or nil.
+  void settle_membership_reads() {
+    std::optional<KeyId> only_key;  // the nil key, if no add or remove has another one
+    for (const Operation& operation : operations_) {
+      if (operation.function == Function::kRead) continue;
+      only_key = key_of(operation).is_nil() ? std::optional(operation.key) : std::nullopt;
+      if (!only_key) break;
+    }
+    std::vector<std::pair<Operation*, Value>> tests;  // each read with its element
+    bool has_answer = false;
+    bool returns_elements = false;
+    for (Operation& read : operations_) {
+      if (read.function != Function::kRead || !read.input.is_nil()) continue;
+      const Value element = read.expected.is_nil() && only_key ? key_of(read) : read.expected;
+      if (element.is_nil() || element.is_list()) continue;
+      tests.emplace_back(&read, element);
+      if (read.output.is_nil()) continue;
+      const bool is_boolean = truth_of(pool_, read.output) || read.output == Value::integer(0) ||
+                              read.output == Value::integer(1);
+      if (!is_boolean && read.output != element) return;
+      has_answer = true;
+      returns_elements = returns_elements || read.output == element;
+    }
+    if (!has_answer || repeats_sums(tests)) return;
+    for (const auto& [read, element] : tests) {
+      read->input = element;
+      read->key = only_key.value_or(read->key);
+      if (returns_elements && read->is_ok() && read->output.is_nil()) {
+        read->output = Value::integer(0);
+      }
+    }
+  }
+
+  // Returns whether these are reads of a counter whose invocations repeat the result, as in
+  // Knossos' files: each returned its argument, and one of those is a sum that no single add
+  // explains.
+  bool repeats_sums(const std::vector<std::pair<Operation*, Value>>& reads) const {
+    std::set<Value> added = {Value::integer(0)};
+    for (const Operation& operation : operations_) {
+      if (operation.function == Function::kRemove) return false;
+      if (operation.function == Function::kAdd) added.insert(operation.input);
+    }
+    bool has_sum = false;
+    for (const auto& [read, argument] : reads) {
+      if (!read->is_ok()) continue;
+      if (read->output != argument || !argument.is_integer()) return false;
+      has_sum = has_sum || !added.contains(argument);
+    }
+    return has_sum;
+  }
+
+  Value key_of(const Operation& operation) const {
+    return keys_.value_of(static_cast<std::uint32_t>(operation.key));
+  }
+
   // Whether a read without input returned a number, or a function's name shows a counter.
   bool is_counter() const {
     constexpr Function kCounts[] = {Function::kIncrement, Function::kDecrement,
@@ -239,6 +297,7 @@ class SettledWords {
 
   std::span<Operation> operations_;
   const ValuePool& pool_;
+  const ValueIndex& keys_;
   std::vector<std::string> names_;  // by function
   std::vector<bool> is_used_;       // by function
   std::vector<bool> sums_;          // by operation: returned the new sum; may be empty
@@ -259,11 +318,14 @@ bool is_answer(const ValuePool& pool, Value value) {
   return text == "ok" || text == "OK" || text == ":ok" || truth_of(pool, value);
 }
 
-void settle_words(std::span<Operation> operations, const ValuePool& pool,
+void settle_words(std::span<Operation> operations, const ValuePool& pool, const ValueIndex& keys,
                   const std::vector<std::string>& others) {
   const bool is_transactional =
       !operations.empty() && operations.front().function == Function::kTxn;
-  if (!is_transactional) SettledWords(operations, pool, others).settle();
+  if (!is_transactional) SettledWords(operations, pool, keys, others).settle();
+  for (Operation& operation : operations) {
+    if (operation.function == Function::kRead) operation.expected = Value::nil();
+  }
 }
 
 }  // namespace ordeal::checkers

@@ -5,8 +5,7 @@
 #include <string_view>
 #include <vector>
 
-#include "checkers/history/operation.hpp"
-#include "checkers/history/value.hpp"
+#include "checkers/history/history.hpp"
 
 namespace ordeal::checkers {
 
@@ -21,6 +20,8 @@ bool is_answer(const ValuePool& pool, Value value);
 //   - if there is a poll, take, receive or the like, these are dequeue, and offer, insert, send,
 //     produce, add, ... are enqueue;
 //   - insert and delete of elements are a set's add and remove; contains reads one element;
+//   - in the history of a set, a read with an argument tests membership; elsewhere the argument is
+//     dropped. Readers of files pass it in Operation::expected, or as the key if adds have no key;
 //   - beside read and write, delete writes nil;
 //   - put-if-absent is a cas from nil; if it returned another value, it is a read of that value;
 //   - an answer is no value: for a set it says whether the operation changed anything (1 or 0), or
@@ -28,7 +29,7 @@ bool is_answer(const ValuePool& pool, Value value);
 //   - a function that only ever returned its own input returned nothing, unless its name says
 //     otherwise: add-and-get, increment-and-get.
 // `others`: the names of the functions from Function::kOther on.
-void settle_words(std::span<Operation> operations, const ValuePool& pool,
+void settle_words(std::span<Operation> operations, const ValuePool& pool, const ValueIndex& keys,
                   const std::vector<std::string>& others);
 
 }  // namespace ordeal::checkers

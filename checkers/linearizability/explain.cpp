@@ -70,7 +70,8 @@ std::string sentence_of(const History& history, const ObjectReason& reason, Nami
   return sentence += rest;
 }
 
-std::string list_of(const History& history, std::span<const OperationId> ids) {
+std::string list_of(const History& history, std::span<const OperationId> ids,
+                    bool names_processes = false) {
   std::string text;
   for (const OperationId id : ids) {
     if (!text.empty()) text += ", ";
@@ -81,6 +82,7 @@ std::string list_of(const History& history, std::span<const OperationId> ids) {
     if (operation.is_ok() && operation.function == Function::kRead) {
       text += ' ' + result_text(history, operation);
     }
+    if (names_processes) text += " by " + history.process_text(operation.process);
   }
   return text;
 }
@@ -101,9 +103,10 @@ void explain_by_dead_end(const ObjectWitness& witness, Report& report) {
     return task.model.replay(task.operations, order, task.semantics, history.values());
   };
   const std::string state = replay().value_or("");
+  const std::string furthest = list_of(history, order, !task.model.is_anonymous(task.semantics));
   report.reasons.push_back((order.empty()
                                 ? "No operation that real time allows to come first can come first"
-                                : "One order that gets furthest: " + list_of(history, order)) +
+                                : "One order that gets furthest: " + furthest) +
                            (state.empty() ? "." : ". The value is " + state + " then."));
   EventNumber deadline = kNever;
   for (const Participant& next : task.participants) {
@@ -112,8 +115,7 @@ void explain_by_dead_end(const ObjectWitness& witness, Report& report) {
     deadline = std::min(deadline, next.completed);
     order.push_back(next.id);
     report.reasons.push_back(
-        list_of(history, std::span(&next.id, 1)) + " by " +
-        history.process_text(witness.op(next.id).process) + ", which real time allows next, " +
+        list_of(history, std::span(&next.id, 1), true) + ", which real time allows next, " +
         (replay() ? "leads to no complete order either." : "is not possible there."));
     order.pop_back();
   }

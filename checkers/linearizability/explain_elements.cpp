@@ -4,6 +4,7 @@
 #include "checkers/codes.hpp"
 #include "checkers/linearizability/explain.hpp"
 #include "checkers/models/counter.hpp"
+#include "checkers/models/set.hpp"
 
 namespace ordeal::checkers {
 namespace {
@@ -52,7 +53,7 @@ class Elements {
   std::span<const Value> seen_by(OperationId id) const {
     const Value& output = op(id).output;
     if (!is_read(id)) return {&output, 1};
-    if (!reads_all(id)) return {&op(id).input, output == Value::integer(1) ? 1U : 0U};
+    if (!reads_all(id)) return {&op(id).input, Set::answers_yes(op(id)) ? 1U : 0U};
     return output.is_list() ? witness_.history.values().elements_of(output)
                             : std::span<const Value>();
   }
@@ -311,50 +312,61 @@ ObjectExplanation object_rules::sets_disagree(const ObjectWitness& witness) {
 }
 
 ObjectExplanation object_rules::impossible_sum(const ObjectWitness& witness) {
-  constexpr std::int64_t kSafe = std::int64_t{1} << 40;  // 2,000 such numbers do not wrap around
   const Elements all(witness);
   const std::int64_t initial = Counter::number_of(witness.task.semantics.initial);
   for (const OperationId read : all.observers) {
-    if (!all.op(read).output.is_integer() || initial > kSafe || initial < -kSafe) continue;
-    std::int64_t least = initial;
-    std::int64_t most = initial;
+    if (!all.op(read).output.is_integer()) continue;
+    WideInteger least = initial;
+    WideInteger most = initial;
     for (const OperationId id : all.members) {
-      const std::int64_t delta = Counter::delta_of(all.op(id));
-      if (delta > kSafe || delta < -kSafe) return {};
+      const WideInteger delta = Counter::delta_of(all.op(id));
       if (all.precedes(read, id)) continue;
       if (all.precedes(id, read) || delta < 0) least += delta;
       if (all.precedes(id, read) || delta > 0) most += delta;
     }
     const std::int64_t sum = all.op(read).output.as_integer();
     if (sum >= least && sum <= most) continue;
+    const bool bounds_fit =
+        least == as_number(least).as_integer() && most == as_number(most).as_integer();
     return {kImpossibleSum,
             read,
             {{"{0} returned {0:output} ({0:ended}).", {read}},
-             {"What was added for certain before it began, and what may have been added before it "
-              "was over, make at least {0} and at most {1}.",
+             {bounds_fit ? "What was added for certain before it began, and what may have been "
+                           "added before it was over, make at least {0} and at most {1}."
+                         : "The adds cannot sum to that value. Their sum can exceed 64 bits, and "
+                           "the counter must not wrap around.",
               {as_number(least), as_number(most)}}}};
   }
   return {};
 }
 
+// Finds two successful acquires of which neither can have been released before the other took
+// effect. They may overlap in real time.
 ObjectExplanation object_rules::held_twice(const ObjectWitness& witness) {
   const Elements all(witness);
-  const auto acquires = [&](OperationId id) {
-    return all.op(id).function == Function::kAcquire && all.op(id).is_ok();
-  };
-  for (const OperationId first : all.members) {
-    const auto release = std::ranges::find_if(all.members, [&](OperationId id) {
-      return all.op(id).function == Function::kRelease &&
-             all.op(id).process == all.op(first).process &&
-             all.op(id).effect_before() > all.op(first).invoke_event;
+  // Each successful acquire, and the earliest event at which its release can take effect.
+  std::vector<std::pair<OperationId, EventNumber>> holds;
+  for (const OperationId id : all.members) {
+    if (all.op(id).function != Function::kAcquire || !all.op(id).is_ok()) continue;
+    const auto release = std::ranges::find_if(all.members, [&](OperationId other) {
+      return all.op(other).function == Function::kRelease &&
+             all.op(other).process == all.op(id).process &&
+             all.op(other).effect_before() > all.op(id).invoke_event;
     });
-    for (const OperationId second : all.members) {
-      if (!acquires(first) || !acquires(second) || !all.precedes(first, second)) continue;
-      if (release != all.members.end() && !all.precedes(second, *release)) continue;
+    holds.emplace_back(id, release == all.members.end() ? kNever : all.op(*release).invoke_event);
+  }
+  for (const auto& [first, first_until] : holds) {
+    for (const auto& [second, second_until] : holds) {
+      if (second <= first || first_until < all.op(second).complete_event) continue;
+      const bool overlap = !all.precedes(first, second);
+      if (overlap && second_until < all.op(first).complete_event) continue;
       return {kHeldTwice,
               second,
               {{"{0} got the lock ({0:ended}).", {first}},
-               {"Its process did not begin to release it before {0} got it too ({0:ended}).",
+               {overlap ? "{0} got it too ({0:ended}), and neither process began to release it "
+                          "before both held it."
+                        : "Its process did not begin to release it before {0} got it too "
+                          "({0:ended}).",
                 {second}}}};
     }
   }

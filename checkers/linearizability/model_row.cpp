@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <vector>
 
+#include "checkers/models/wide_integer.hpp"
+
 namespace ordeal::checkers {
 namespace {
 
@@ -88,6 +90,9 @@ Misfit misfit_of(ReadShape shape, const Operation& operation, const ValuePool& p
   const bool is_read_right = has_shape(operation, shape);
   switch (shape) {
     case ReadShape::kInteger:
+      for (const Value number : {input, output}) {
+        if (exceeds_64_bits(pool, number)) return {"supports integers of up to 64 bits", number};
+      }
       if (!is_read_right) return {"reads numbers", output};
       return {input.is_nil() || input.is_integer() ? "" : "adds numbers", input};
     case ReadShape::kString:  // numbers count as texts

@@ -46,8 +46,9 @@ struct Mutex {
     return {{name}, {name}, Uses::Match::kEqual, operation.function == Function::kRelease};
   }
 
+  // Omits the holder: a ProcessId is an internal index, and only the history has its name.
   std::string text(const State& lock, const ValuePool& /*pool*/) const {
-    return lock.holder == State::kFree ? "free" : "held by process " + std::to_string(lock.holder);
+    return lock.holder == State::kFree ? "free" : "held";
   }
 };
 

@@ -9,8 +9,9 @@
 namespace ordeal::checkers {
 
 // A set of values: add, remove, and read, which returns all elements as a list in any order, or nil
-// if there are none. A read with an input asks for one element and returns 1 or 0. An ok add or
-// remove may return whether it changed the set: 1 or 0.
+// if there are none. A read with an input tests membership: it returns 0 if the element is
+// absent, and otherwise 1 or the element itself. An ok add or remove may return whether it changed
+// the set: 1 or 0.
 struct Set {
   using State = std::vector<Value>;  // ascending
   Semantics semantics;
@@ -30,8 +31,16 @@ struct Set {
     } else if (operation.function == Function::kRemove && inside) {
       elements.erase(at);
     }
-    const bool told = operation.is_ok() && !operation.output.is_nil();
-    return !told || operation.output == Value::integer(answer ? 1 : 0);
+    if (!operation.is_ok() || operation.output.is_nil()) return true;
+    return answer ? answers_yes(operation) : operation.output == Value::integer(0);
+  }
+
+  // Returns whether a membership read found its element, or an add or a remove changed the set.
+  static bool answers_yes(const Operation& operation) {
+    const bool returns_element = operation.function == Function::kRead &&
+                                 operation.output == operation.input &&
+                                 operation.output != Value::integer(0);
+    return returns_element || operation.output == Value::integer(1);
   }
 
   bool is_anonymous() const { return true; }

@@ -13,7 +13,7 @@ namespace {
 // only grows, so the lowest one leaves most room. A *count* is a number of adds.
 class LateAdds {
  public:
-  LateAdds(const SearchTask& task, std::int64_t step)
+  LateAdds(const SearchTask& task, WideInteger step)
       : task_(task),
         told_(task.size(), kUntold),
         is_placed_(task.size()),
@@ -46,12 +46,11 @@ class LateAdds {
   bool is_add(std::uint32_t at) const { return Counter::delta_of(task_.operation(at)) != 0; }
 
   // How many adds make this number; more than there are, if none do.
-  std::uint32_t count_of(std::optional<std::int64_t> number, std::int64_t step) const {
+  std::uint32_t count_of(std::optional<WideInteger> number, WideInteger step) const {
     const std::uint32_t too_many = task_.size() + 1;
     if (!number) return too_many;
-    const std::int64_t added = Counter::minus(*number, Counter::number_of(task_.semantics.initial));
-    const std::int64_t most = std::abs(step) * task_.size();
-    const bool fits = added >= -most && added <= most && added % step == 0 && added / step >= 0;
+    const WideInteger added = *number - Counter::number_of(task_.semantics.initial);
+    const bool fits = added % step == 0 && added / step >= 0 && added / step <= task_.size();
     return fits ? static_cast<std::uint32_t>(added / step) : too_many;
   }
 
@@ -110,12 +109,11 @@ class LateAdds {
 }  // namespace
 
 std::optional<SearchOutcome> decide_counter(const SearchTask& task) {
-  constexpr std::int64_t kStepMax = std::int64_t{1} << 30;  // beyond it the model might wrap around
-  std::int64_t step = 0;
+  WideInteger step = 0;
   for (const Participant& participant : task.participants) {
-    const std::int64_t delta = Counter::delta_of(task.operations[participant.id]);
+    const WideInteger delta = Counter::delta_of(task.operations[participant.id]);
     if (delta == 0) continue;
-    if ((step != 0 && delta != step) || delta > kStepMax || delta < -kStepMax) return std::nullopt;
+    if (step != 0 && delta != step) return std::nullopt;
     step = delta;
   }
   return LateAdds(task, step == 0 ? 1 : step).decide();

@@ -21,33 +21,33 @@ Balances balances_of(const History& history, const Operation& read) {
   return all;
 }
 
-std::optional<std::int64_t> sum_of(const Balances& balances) {
-  std::uint64_t sum = 0;
+std::optional<ExactSum> sum_of(const Balances& balances) {
+  ExactSum sum = 0;
   for (const auto& [account, balance] : balances) {
     if (!balance.is_integer()) return std::nullopt;
-    sum += static_cast<std::uint64_t>(balance.as_integer());
+    sum += balance.as_integer();
   }
-  return static_cast<std::int64_t>(sum);
+  return sum;
 }
 
 // Amounts of one sign, each with the event from which it counts. After sum_up(), before() returns
 // their sum up to an event.
 class Amounts {
  public:
-  void add(EventNumber event, std::uint64_t amount) { rows_.emplace_back(event, amount); }
+  void add(EventNumber event, ExactSum amount) { rows_.emplace_back(event, amount); }
   void sum_up() {
     std::ranges::sort(rows_);
-    std::uint64_t sum = 0;
+    ExactSum sum = 0;
     for (auto& row : rows_) row.second = sum += row.second;
   }
-  std::uint64_t before(EventNumber event) const {
+  ExactSum before(EventNumber event) const {
     const auto at =
         std::ranges::lower_bound(rows_, event, {}, [](const auto& row) { return row.first; });
     return at == rows_.begin() ? 0 : (at - 1)->second;
   }
 
  private:
-  std::vector<std::pair<EventNumber, std::uint64_t>> rows_;
+  std::vector<std::pair<EventNumber, ExactSum>> rows_;
 };
 
 // The final reads of a counter: in the model "eventual" only these have to know all adds.
@@ -74,13 +74,12 @@ struct FinalReads {
 
 }  // namespace
 
-std::int64_t amount_added(const Operation& operation) {
+ExactSum amount_added(const Operation& operation) {
   const Function function = operation.function;
   if (function == Function::kRead) return 0;
-  const std::int64_t usual = function == Function::kAdd ? 0 : 1;
-  const auto amount = static_cast<std::uint64_t>(
-      operation.input.is_integer() ? operation.input.as_integer() : usual);
-  return static_cast<std::int64_t>(function == Function::kDecrement ? 0 - amount : amount);
+  const ExactSum usual = function == Function::kAdd ? 0 : 1;
+  const ExactSum amount = operation.input.is_integer() ? operation.input.as_integer() : usual;
+  return function == Function::kDecrement ? -amount : amount;
 }
 
 // Every read adds up to the total, and has only accounts that the first such read or a transfer
@@ -97,11 +96,11 @@ Judgement judge_bank(const History& history, const Claim& claim) {
     const auto parts = elements_in(history, operation.input);
     for (std::size_t i = 0; i < parts.size() && i < 2; ++i) accounts.insert(parts[i]);
   }
-  std::map<std::int64_t, std::uint64_t> votes;
+  std::map<ExactSum, std::uint64_t> votes;
   for (const Balances& read : reads) {
     if (const auto sum = sum_of(read)) ++votes[*sum];
   }
-  std::optional<std::int64_t> total = claim.total;
+  std::optional<ExactSum> total = claim.total;
   for (const Balances& read : reads) {
     const auto sum = claim.total ? std::nullopt : sum_of(read);
     if (sum && (!total || votes[*sum] > votes[*total])) total = sum;
@@ -126,17 +125,17 @@ Judgement judge_bank(const History& history, const Claim& claim) {
 // Whether the number is not the sum of the certain amounts and some of those in doubt. False if
 // there are too many sums to try.
 bool is_no_sum(const History& history, const Claim& claim, const Operation& read,
-               std::int64_t missing) {
-  std::set<std::int64_t> sums = {0};
+               ExactSum missing) {
+  std::set<ExactSum> sums = {0};
   for (const Operation& add : history.operations()) {
-    const std::int64_t amount = amount_added(add);
+    const ExactSum amount = amount_added(add);
     const bool is_in_time = add.key == read.key && add.invoke_event < read.complete_event;
     const bool is_certain = add.is_ok() && add.complete_event < read.invoke_event;
     if (amount == 0 || !is_in_time || !may_have_happened(add, claim)) continue;
     if (is_certain) missing -= amount;
     if (is_certain) continue;
-    std::set<std::int64_t> more;
-    for (const std::int64_t sum : sums) more.insert(sum + amount);
+    std::set<ExactSum> more;
+    for (const ExactSum sum : sums) more.insert(sum + amount);
     sums.merge(more);
     if (sums.size() > 100'000) return false;
   }
@@ -152,14 +151,14 @@ Judgement judge_counter(const History& history, const Claim& claim) {
   };
   std::map<KeyId, Counter> counters;
   for (const Operation& operation : history.operations()) {
-    const std::int64_t amount = amount_added(operation);
-    const auto size = static_cast<std::uint64_t>(amount);
+    const ExactSum amount = amount_added(operation);
     Counter& counter = counters[operation.key];
     if (operation.is_ok()) {
-      (amount > 0 ? counter.certain_up : counter.certain_down).add(operation.complete_event, size);
+      (amount > 0 ? counter.certain_up : counter.certain_down)
+          .add(operation.complete_event, amount);
     }
     if (!may_have_happened(operation, claim)) continue;
-    (amount > 0 ? counter.possible_up : counter.possible_down).add(operation.invoke_event, size);
+    (amount > 0 ? counter.possible_up : counter.possible_down).add(operation.invoke_event, amount);
   }
   for (auto& [key, counter] : counters) {
     for (Amounts* amounts : {&counter.certain_up, &counter.certain_down, &counter.possible_up,
@@ -175,22 +174,18 @@ Judgement judge_counter(const History& history, const Claim& claim) {
     if (!read.is_ok() || (!is_read && read.output.is_nil())) return false;
     if (read.output.is_nil() && claim.switches.nil_read == NilRead::kMatchesAnything) return false;
     const Counter& counter = counters.at(read.key);
-    const std::int64_t own = amount_added(read);
-    const auto added = static_cast<std::uint64_t>(own);
-    const std::uint64_t up = counter.certain_up.before(known) + (own > 0 ? added : 0);
-    const std::uint64_t down = counter.certain_down.before(known) + (own > 0 ? 0 : added);
+    const ExactSum own = amount_added(read);
+    const ExactSum up = counter.certain_up.before(known) + (own > 0 ? own : 0);
+    const ExactSum down = counter.certain_down.before(known) + (own > 0 ? 0 : own);
     const Value initial = claim.switches.initial_of(read.key);
-    const auto begin = static_cast<std::uint64_t>(initial.is_integer() ? initial.as_integer() : 0);
-    const auto lowest =
-        static_cast<std::int64_t>(begin + up + counter.possible_down.before(read.complete_event));
-    const auto highest =
-        static_cast<std::int64_t>(begin + down + counter.possible_up.before(read.complete_event));
+    const ExactSum begin = initial.is_integer() ? initial.as_integer() : 0;
+    const ExactSum lowest = begin + up + counter.possible_down.before(read.complete_event);
+    const ExactSum highest = begin + down + counter.possible_up.before(read.complete_event);
     if (read.output.is_nil()) return lowest > 0 || highest < 0;
     if (!read.output.is_integer()) return true;
     const bool tells_before = read.function == Function::kFetchAdd;
-    const std::int64_t number = static_cast<std::int64_t>(
-        static_cast<std::uint64_t>(read.output.as_integer()) + (tells_before ? added : 0));
-    const std::int64_t more = number - static_cast<std::int64_t>(begin);
+    const ExactSum number = read.output.as_integer() + (tells_before ? own : 0);
+    const ExactSum more = number - begin;
     return number < lowest || number > highest ||
            (claim.model == "eventual" && final.has(read) && is_no_sum(history, claim, read, more));
   }));

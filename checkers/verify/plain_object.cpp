@@ -159,15 +159,17 @@ bool PlainObject::perform_on_set(const PlainRules& rules, const Operation& opera
   if (adds && !was_inside) heap_.insert(operation.input);
   if (operation.function == Function::kRemove) heap_.erase(operation.input);
   const bool told = operation.is_ok() && !operation.output.is_nil();
+  const bool is_echo = operation.function == Function::kRead && operation.output == operation.input;
+  if (told && is_echo && operation.input != Value::integer(0)) return was_inside;
   return !told || operation.output == Value::integer(was_inside != adds ? 1 : 0);
 }
 
 bool PlainObject::perform_on_counter(const PlainRules& rules, const Operation& operation) {
-  const std::int64_t before = number_;
-  number_ = static_cast<std::int64_t>(static_cast<std::uint64_t>(number_) +
-                                      static_cast<std::uint64_t>(amount_added(operation)));
-  const std::int64_t told = operation.function == Function::kFetchAdd ? before : number_;
-  return !rules.tells_number(operation) || operation.output == Value::integer(told);
+  const ExactSum before = number_;
+  number_ += amount_added(operation);
+  const ExactSum expected = operation.function == Function::kFetchAdd ? before : number_;
+  return !rules.tells_number(operation) ||
+         (operation.output.is_integer() && operation.output.as_integer() == expected);
 }
 
 bool PlainObject::perform_on_registers(const PlainRules& rules, const Operation& operation) {

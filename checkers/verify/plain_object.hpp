@@ -16,6 +16,9 @@
 
 namespace ordeal::checkers {
 
+// The type of sums: no sum of the 64-bit integers of a history overflows it.
+__extension__ using ExactSum = __int128;
+
 enum class Fate : std::uint8_t { kHappened, kMayHave, kSaysNothing };
 
 // The meaning of a model's operations, defined a second time for the verifier alone, in the
@@ -77,7 +80,7 @@ class PlainRules {
 };
 
 // The amount that an operation adds to a counter; 0 for a read.
-std::int64_t amount_added(const Operation& operation);
+ExactSum amount_added(const Operation& operation);
 
 // The state of one object. Which member is used depends on the model.
 class PlainObject {
@@ -106,7 +109,7 @@ class PlainObject {
   std::multiset<Value> heap_;  // what is in a set, a priority queue
   std::string text_;           // of kv
   std::map<Value, Value> registers_;
-  std::int64_t number_ = 0;  // of a counter; who holds a lock, counted from 1, or 0
+  ExactSum number_ = 0;  // of a counter; who holds a lock, counted from 1, or 0
   std::int64_t token_ = std::numeric_limits<std::int64_t>::min();  // the latest of a lock
 };
 

@@ -4,6 +4,7 @@
 #include <optional>
 #include <set>
 
+#include "checkers/models/wide_integer.hpp"
 #include "checkers/workloads/workload_check.hpp"
 
 namespace ordeal::checkers {
@@ -31,7 +32,8 @@ class BankCheck : WorkloadCheck {
             {"bank",
              "totals",
              &is_of_bank,
-             "a bank has transfers, and reads that return [account balance] pairs",
+             "a bank has transfers, and reads that return [account balance] pairs of 64-bit "
+             "balances",
              {kBankNilBalance, kBankUnexpectedAccount, kBankWrongTotal, kBankNegativeBalance}}) {}
 
   Report run() {
@@ -48,7 +50,7 @@ class BankCheck : WorkloadCheck {
     const bool allows_debts = options_.semantics.negative_balance == NegativeBalance::kAllowed;
     allow(kBankNegativeBalance, allows_debts);
     report_.switches = {
-        {"total", std::to_string(total_) + (options_.total ? "" : " (of most reads)")},
+        {"total", decimal_text(total_) + (options_.total ? "" : " (of most reads)")},
         {"negative-balance", allows_debts ? "allowed" : "forbidden"}};
     for (const Read& read : reads_) judge(read);
     report_.evidence = {{"reads with balances", reads_.size()}};
@@ -58,29 +60,29 @@ class BankCheck : WorkloadCheck {
  private:
   struct Read {
     OperationId id;
-    std::optional<std::int64_t> total;
+    std::optional<WideInteger> total;
   };
 
-  // Wraps around beyond 64 bits; nothing if a balance is missing.
-  std::optional<std::int64_t> total_of(Value balances) const {
-    std::uint64_t total = 0;
+  // Returns the exact sum, or nullopt if a balance is missing.
+  std::optional<WideInteger> total_of(Value balances) const {
+    WideInteger total = 0;
     for (const Value pair : items(balances)) {
       if (items(pair)[1].is_nil()) return std::nullopt;
-      total += static_cast<std::uint64_t>(items(pair)[1].as_integer());
+      total += items(pair)[1].as_integer();
     }
-    return static_cast<std::int64_t>(total);
+    return total;
   }
 
   // The total is the one that was set, or else that of most reads; of equals, the earliest. The
   // accounts are those of the first read that adds up, and those that transfers name.
   void settle_total() {
-    std::map<std::optional<std::int64_t>, std::uint64_t> votes;
+    std::map<std::optional<WideInteger>, std::uint64_t> votes;
     for (const Read& read : reads_) votes[read.total] += read.total.has_value();
-    std::optional<std::int64_t> most;
+    std::optional<WideInteger> most;
     for (const Read& read : reads_) {
       if (votes[read.total] > votes[most]) most = read.total;
     }
-    total_ = options_.total.value_or(most.value_or(0));
+    total_ = options_.total ? *options_.total : most.value_or(0);
     for (const Read& read : reads_) {
       if (read.total == total_) right_reads_.push_back(read.id);
     }
@@ -108,8 +110,8 @@ class BankCheck : WorkloadCheck {
     }
     if (!read.total || *read.total == total_) return;
     found(kBankWrongTotal, options_.total ? Ids{id} : beside_right_read(id),
-          {opening(id) + " is wrong. Its balances add up to " + std::to_string(*read.total) + '.',
-           "All accounts together hold " + std::to_string(total_) +
+          {opening(id) + " is wrong. Its balances add up to " + decimal_text(*read.total) + '.',
+           "All accounts together hold " + decimal_text(total_) +
                (options_.total ? "." : ": so said most reads, first the other one here.")});
   }
 
@@ -127,7 +129,7 @@ class BankCheck : WorkloadCheck {
 
   std::vector<Read> reads_;  // that returned balances
   Ids right_reads_;          // that add up
-  std::int64_t total_ = 0;
+  WideInteger total_ = 0;
   std::set<Value> accounts_;
 };
 

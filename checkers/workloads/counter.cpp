@@ -10,24 +10,29 @@
 namespace ordeal::checkers {
 namespace {
 
-// The sum of positive adds and that of negative ones. They wrap around beyond 64 bits.
+// The sum of positive adds and that of negative ones.
 struct Sums {
-  std::uint64_t up = 0;
-  std::uint64_t down = 0;
+  WideInteger up = 0;
+  WideInteger down = 0;
 
-  void add(std::int64_t delta) { (delta > 0 ? up : down) += static_cast<std::uint64_t>(delta); }
+  void add(WideInteger delta) { (delta > 0 ? up : down) += delta; }
 };
 
 struct Bounds {
-  std::int64_t lower = 0;
-  std::int64_t upper = 0;
+  WideInteger lower = 0;
+  WideInteger upper = 0;
 };
 
 constexpr std::string_view kEventual = "eventual";
 constexpr OperationId kNoOperation = std::numeric_limits<OperationId>::max();
 
-bool is_of_counter(const History& /*history*/, const Operation& operation) {
+bool reads_or_adds(const Operation& operation) {
   return operation.function == Function::kRead || Counter::adds(operation);
+}
+
+bool is_of_counter(const History& history, const Operation& operation) {
+  return reads_or_adds(operation) && (operation.input.is_nil() || operation.input.is_integer()) &&
+         !exceeds_64_bits(history.values(), operation.output);
 }
 
 class CounterCheck : WorkloadCheck {
@@ -37,7 +42,7 @@ class CounterCheck : WorkloadCheck {
                       {"counter",
                        "bounds",
                        &is_of_counter,
-                       "a counter has adds and reads",
+                       "a counter has adds and reads of 64-bit integers",
                        {kCounterTooLow, kCounterTooHigh, kCounterNotANumber, kCounterNoSum},
                        "the bounds of a read are not known"}),
         certain_at_(history.operations().size()) {}
@@ -104,10 +109,8 @@ class CounterCheck : WorkloadCheck {
     Sums certain = may_miss_adds(id) ? Sums() : certain_at_[id];
     // What an add returns includes the add itself.
     certain.add(Counter::delta_of(operation));
-    const auto begin = static_cast<std::uint64_t>(
-        Counter::number_of(options_.semantics.initial_of(operation.key)));
-    const Bounds bounds = {static_cast<std::int64_t>(begin + certain.up + possible.down),
-                           static_cast<std::int64_t>(begin + certain.down + possible.up)};
+    const WideInteger begin = Counter::number_of(options_.semantics.initial_of(operation.key));
+    const Bounds bounds = {begin + certain.up + possible.down, begin + certain.down + possible.up};
     const auto number = Counter::number_after(operation);
     const auto report = [&](std::string_view code) {
       found(code, [&] { return describe(code, id, bounds); });
@@ -125,22 +128,22 @@ class CounterCheck : WorkloadCheck {
 
   // Whether the number is the initial one, plus all certain adds, plus some of those in doubt. True
   // if these have too many sums to try.
-  bool is_sum_of_adds(OperationId id, std::int64_t number) const {
+  bool is_sum_of_adds(OperationId id, WideInteger number) const {
     constexpr std::size_t kSumsMax = 100'000;
-    std::int64_t certain =
+    WideInteger certain =
         Counter::number_of(options_.semantics.initial_of(history_.operation(id).key));
-    std::set<std::int64_t> sums = {0};  // of adds in doubt
+    std::set<WideInteger> sums = {0};  // of adds in doubt
     each_add_before(id, [&](OperationId add, bool is_certain) {
-      const std::int64_t delta = Counter::delta_of(history_.operation(add));
+      const WideInteger delta = Counter::delta_of(history_.operation(add));
       if (is_certain) {
-        certain = Counter::plus(certain, delta);
+        certain += delta;
       } else if (sums.size() <= kSumsMax) {
-        std::set<std::int64_t> more;
-        for (const std::int64_t sum : sums) more.insert(Counter::plus(sum, delta));
+        std::set<WideInteger> more;
+        for (const WideInteger sum : sums) more.insert(sum + delta);
         sums.merge(more);
       }
     });
-    return sums.size() > kSumsMax || sums.contains(Counter::minus(number, certain));
+    return sums.size() > kSumsMax || sums.contains(number - certain);
   }
 
   // Calls visit(id, is_certain) for all adds that may have happened by then.
@@ -160,10 +163,10 @@ class CounterCheck : WorkloadCheck {
   Occurrence describe(std::string_view code, OperationId id, const Bounds& bounds) const {
     const Operation& operation = history_.operation(id);
     Occurrence shown{code, {id}};
-    const std::int64_t seen = Counter::number_after(operation).value_or(0);
+    const WideInteger seen = Counter::number_after(operation).value_or(0);
     const bool too_low = code == kCounterTooLow;
     const bool is_no_sum = code == kCounterNoSum;
-    std::int64_t excess = too_low ? bounds.lower - seen : seen - bounds.upper;
+    WideInteger excess = too_low ? bounds.lower - seen : seen - bounds.upper;
     std::vector<OperationId> certain;
     std::uint64_t begun = 0;
     each_add_before(id, [&](OperationId add, bool is_certain) {
@@ -174,9 +177,9 @@ class CounterCheck : WorkloadCheck {
     });
     // Leaving out an add moves the bound; if the result stays beyond it, the add is not needed.
     for (const OperationId other : certain) {
-      const std::int64_t delta = Counter::delta_of(history_.operation(other));
+      const WideInteger delta = Counter::delta_of(history_.operation(other));
       if ((delta < 0) == too_low || is_no_sum) continue;
-      const std::int64_t weight = delta < 0 ? -delta : delta;
+      const WideInteger weight = delta < 0 ? -delta : delta;
       if (excess > weight) {
         excess -= weight;
       } else {
@@ -186,9 +189,9 @@ class CounterCheck : WorkloadCheck {
     shown.reasons = {opening(id) + " returned " + history_.value_text(operation.output) + '.',
                      count_text(certain.size(), "add") + " had succeeded before it began, and " +
                          std::to_string(begun) + " more may have taken effect before it ended.",
-                     is_no_sum ? "No choice of these makes " + std::to_string(seen) + '.'
-                               : "So it had to return at least " + std::to_string(bounds.lower) +
-                                     " and at most " + std::to_string(bounds.upper) + '.'};
+                     is_no_sum ? "No choice of these makes " + decimal_text(seen) + '.'
+                               : "So it had to return at least " + decimal_text(bounds.lower) +
+                                     " and at most " + decimal_text(bounds.upper) + '.'};
     return shown;
   }
 
@@ -203,14 +206,18 @@ Report check_counter(const History& history, const CheckOptions& options) {
   return CounterCheck(history, options).run();
 }
 
-// If adds return the new number, bounds do not say all that must hold.
+// If adds return the new number, bounds do not say all that must hold. A read with an argument is a
+// membership test of a set, unless the argument merely repeats the result, as in Knossos' files.
 bool fits_counter(const History& history) {
   bool adds = false;
   for (const Operation& operation : history.operations()) {
     const bool is_add = operation.function != Function::kRead;
     const bool tells = operation.is_ok() && !operation.output.is_nil();
-    const bool is_unfit = tells && (is_add || !operation.output.is_integer());
-    if (is_unfit || !is_of_counter(history, operation)) return false;
+    const bool is_number =
+        operation.output.is_integer() || exceeds_64_bits(history.values(), operation.output);
+    const bool tests_membership = !operation.input.is_nil() && operation.input != operation.output;
+    const bool is_unfit = tells && (is_add || !is_number || tests_membership);
+    if (is_unfit || !reads_or_adds(operation)) return false;
     adds = adds || is_add;
   }
   return adds && history.has_real_time();
