@@ -198,7 +198,7 @@ HistoryFile read_history(std::istream& input, std::string_view format) {
   }
   file.format = name;
   if (file.history && !file.semantics.is_initial_told &&
-      find_initial_values(*file.history, FirstReads::kBeforeAnyWrite) > 0) {
+      find_initial_values(*file.history, FirstReads::kNeverWritten) > 0) {
     file.semantics.initial_of_keys = &file.history->initial_values();
   }
   return file;

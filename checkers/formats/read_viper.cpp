@@ -8,18 +8,19 @@
 //   [i KEY VALUE READ DEAD SUCCEEDED]  and d: an insert and a delete read, and write another value
 //   [range FIRST LAST ROWS DEAD] all rows from FIRST to LAST, {:id KEY :val VALUE}; nil: no limit
 //
-// A value of 0 is nothing. If reads of a key show one value that was not logged as written, and no
-// other, the key held it before: tables are loaded without a log. Memory: that of the history
+// A value of 0 is nothing. Tables are loaded without a log, so initial values are guessed from the
+// reads: see find_initial_values(). Memory: that of the history
 // twice, and a read for each key that a range did not find.
 
 #include <algorithm>
 #include <array>
 #include <limits>
-#include <map>
+#include <set>
 #include <utility>
 #include <vector>
 
 #include "checkers/formats/edn_scanner.hpp"
+#include "checkers/formats/initial_values.hpp"
 #include "checkers/formats/log_files.hpp"
 #include "checkers/formats/register_transactions.hpp"
 #include "checkers/formats/text.hpp"
@@ -60,17 +61,20 @@ class ViperLogs : public LogFiles {
   }
 
   HistoryFile make_history() override {
-    find_loaded_values();
     for (const Step& step : steps_) {
       const auto& [kind, key, value, found] = step;
       if (kind == Kind::kCommit) transactions_.end(key);
       if (kind == Kind::kWrite) transactions_.add(false, key, value);
       if (kind == Kind::kFailedWrite) transactions_.add_failed_write(key, value);
-      if (kind == Kind::kRead)
-        transactions_.add(true, key, keys_[key].loaded == value ? Value::nil() : value);
+      if (kind == Kind::kRead) transactions_.add(true, key, value);
       for (const Value missing : missing_in(step)) transactions_.add(true, missing, Value::nil());
     }
-    return transactions_.finish();
+    HistoryFile file = transactions_.finish();
+    file.semantics.is_initial_told = false;
+    if (find_initial_values(*file.history, FirstReads::kAll) > 0) {
+      file.semantics.initial_of_keys = &file.history->initial_values();
+    }
+    return file;
   }
 
  private:
@@ -81,11 +85,6 @@ class ViperLogs : public LogFiles {
     Kind kind;
     Value key, value;
     std::size_t found = 0;
-  };
-  struct Key {
-    std::map<Value, bool> values;  // that were read or written: whether written
-    bool is_written = false;
-    Value loaded;  // its value before the first log began
   };
   using Parts = std::array<Value, std::size(kViperMembers)>;
 
@@ -148,9 +147,7 @@ class ViperLogs : public LogFiles {
   void add(Kind kind, Value key, Value value) {
     if (kind == Kind::kRead && (value == Value::integer(0) || is_nil(value))) value = Value::nil();
     steps_.push_back({kind, key, value});
-    Key& known = keys_[key];
-    known.values[value] |= kind != Kind::kRead;
-    known.is_written |= kind != Kind::kRead;
+    if (kind != Kind::kRead) written_keys_.insert(key);
   }
 
   // This function and the next return false if a part does not fit.
@@ -191,31 +188,18 @@ class ViperLogs : public LogFiles {
     ValueIndex found;
     for (const Step& row : std::span(&range + 1, range.found)) found.id_of(row.key);
     std::vector<Value> missing;
-    for (auto key = keys_.lower_bound(range.key); key != keys_.end() && key->first <= range.value;
-         ++key) {
+    for (auto key = written_keys_.lower_bound(range.key);
+         key != written_keys_.end() && *key <= range.value; ++key) {
       const std::size_t known = found.size();
-      if (key->second.is_written && found.id_of(key->first) == known) missing.push_back(key->first);
+      if (found.id_of(*key) == known) missing.push_back(*key);
     }
     return missing;
-  }
-
-  // A key that a range did not find was empty.
-  void find_loaded_values() {
-    for (const Step& step : steps_) {
-      for (const Value key : missing_in(step)) keys_[key].values.emplace(Value::nil(), false);
-    }
-    for (auto& [name, key] : keys_) {
-      int unwritten = 0;
-      for (const auto& [value, is_written] : key.values) {
-        if (!is_written) key.loaded = ++unwritten == 1 ? value : Value::nil();
-      }
-    }
   }
 
   RegisterTransactions transactions_;
   Forms forms_{transactions_.values()};
   std::vector<Step> steps_;
-  std::map<Value, Key> keys_;
+  std::set<Value> written_keys_;
 };
 
 }  // namespace

@@ -58,8 +58,8 @@ TEST_CASE("Viper: a range reads all keys between its ends, those that are not th
   CHECK(operations_read(text) ==
         "c0 txn [[\"w\" 1 7] [\"w\" 4 8] [\"w\" 9 3]] = [[\"w\" 1 7] [\"w\" 4 8] [\"w\" 9 3]]\n"
         "c0 txn [[\"w\" -5 2]] !\n"
-        "c0 txn [[\"r\" 4 nil] [\"r\" 1 7] [\"r\" 3 nil]] = "
-        "[[\"r\" 4 nil] [\"r\" 1 7] [\"r\" 3 nil]]\n"
+        "c0 txn [[\"r\" 4 nil] [\"r\" 1 7] [\"r\" 3 6]] = "
+        "[[\"r\" 4 nil] [\"r\" 1 7] [\"r\" 3 6]]\n"
         "c0 txn [[\"r\" 1 nil] [\"r\" 4 nil] [\"r\" 9 nil]] = "
         "[[\"r\" 1 nil] [\"r\" 4 nil] [\"r\" 9 nil]]\n");
   const std::string objects =
@@ -69,13 +69,16 @@ TEST_CASE("Viper: a range reads all keys between its ends, those that are not th
       "[]}]}\n";
   CHECK(operations_read(objects) ==
         "c0 txn [[\"w\" 4 8]] = [[\"w\" 4 8]]\n"
-        "c0 txn [[\"r\" 4 nil] [\"r\" 1 nil]] = "
-        "[[\"r\" 4 nil] [\"r\" 1 nil]]\n");
+        "c0 txn [[\"r\" 4 nil] [\"r\" 1 7]] = "
+        "[[\"r\" 4 nil] [\"r\" 1 7]]\n");
 }
 
 TEST_CASE("Viper: what nobody logged was there before, if it can have been") {
   const auto verdict_of = [](const std::string& text) {
-    return find_checker("snapshot-isolation")->check(history_read(text, "viper"), {}).verdict;
+    const HistoryFile file = read_text(text, "viper");
+    CheckOptions options;
+    options.semantics = file.semantics;
+    return find_checker("snapshot-isolation")->check(*file.history, options).verdict;
   };
   CHECK(verdict_of(transaction_of("[:r 1 5 false]") + transaction_of("[:w 1 6 true]")) ==
         Verdict::kValid);

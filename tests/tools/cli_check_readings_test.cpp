@@ -48,9 +48,9 @@ TEST_CASE("what keys held at first is found, told by key, or unknown") {
   Workplace place;
   place.write("held.jsonl", read_of("a", "17") + read_of("b", "40") + kWrite + read_of("a", "3"));
   const Result found = place.sim({"check", "held.jsonl"});
-  CHECK(found.exit == 0);
+  CHECK(found.exit == 2);
   CHECK(contains(found.out, "initial nil, a=17, b=40"));
-  CHECK(contains(found.out, "warning[EVD005]: valid, if keys held at first"));
+  CHECK(contains(found.out, "warning[EVD005]: reads returned values that no operation had"));
   const Result empty = place.sim({"check", "held.jsonl", "--initial", "nil"});
   CHECK(empty.exit == 1);
   CHECK(contains(empty.out, "--initial KEY=VALUE"));

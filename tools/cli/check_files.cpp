@@ -76,12 +76,14 @@ void judge(CheckedFile& file, const CheckRequest& request, checkers::CheckOption
     file.reports.push_back(row == nullptr ? no_checker_fits(*file.history) : judge.ask(*row));
     if (row != nullptr && file.format != "jsonl") tell_readings(judge, *row, file.reports.back());
     if (file.format == "operations") tell_missing_times(judge, file.reports.back());
+    const bool is_guess =
+        row != nullptr && withhold_guessed_verdict(judge, *row, file.reports.back());
     record_info(request.info, file.reports.back());
     if (request.verify) {
       file.certifications.push_back(certify_in_time(judge, file.reports.back()));
     }
     if (request.picture) file.orders.push_back(order_for_picture(file, judge));
-    if (request.border) complete_border(judge, *request.border, file.reports.back());
+    if (request.border && !is_guess) complete_border(judge, *request.border, file.reports.back());
   }
 }
 
@@ -121,6 +123,11 @@ CheckedFile check_read_file(const CheckInput& input, const CheckRequest& request
   if (request.info == "never-happened") file.history = without_doubt(*file.history);
   checkers::CheckOptions options = request.options;
   options.semantics = read.semantics;
+  if (request.scales_budget) {
+    constexpr std::uint64_t kStepsPerOperation = 1000;
+    options.steps_max = std::max<std::uint64_t>(
+        options.steps_max, kStepsPerOperation * file.history->operations().size());
+  }
   options.keep_order = request.verify || request.picture;
   if (!request.initial.empty()) set_initial(request.initial, *file.history, options.semantics);
   for (const auto& [name, value] : request.switches) {

@@ -27,7 +27,8 @@ struct CheckRequest {
   std::string info = "in-doubt";      ///< what info means; else never-happened
   std::optional<sim::Duration> time;  ///< of each file, reading included
   bool verify = false;                ///< make certificates of the verdicts, and have them verified
-  bool picture = false;               ///< keep what a picture of the verdicts shows
+  bool scales_budget = true;  ///< raise the step budget for long histories; false after --budget
+  bool picture = false;       ///< keep what a picture of the verdicts shows
 };
 
 /// One file, read and judged.

@@ -94,16 +94,8 @@ void tell_failed(checkers::Judge& judge, const checkers::CheckerRow& checker,
                              "timeout (--fail in-doubt)"});
 }
 
-void tell_initial_values(const checkers::Judge& judge, checkers::Report& report) {
+void tell_initial_values(checkers::Report& report) {
   constexpr std::array kUnwritten = {checkers::kUnwrittenValue, checkers::kUnwrittenRegister};
-  const checkers::Semantics& semantics = judge.options().semantics;
-  if (report.verdict == Verdict::kValid && semantics.initial_of_keys != nullptr) {
-    report.warnings.push_back(
-        {kRestsOnReading,
-         "valid, if keys held at first what was read of them before anybody wrote it: initial " +
-             checkers::initial_text(semantics, judge.history()) +
-             ". Invalid if they were empty (--initial nil)"});
-  }
   const bool is_unwritten = std::ranges::find(kUnwritten, report.code) != kUnwritten.end() ||
                             std::ranges::any_of(report.anomalies, [](const auto& anomaly) {
                               return anomaly.is_forbidden && anomaly.name == "garbage-read";
@@ -116,6 +108,42 @@ void tell_initial_values(const checkers::Judge& judge, checkers::Report& report)
   }
 }
 
+// Returns whether a valid history is valid only with the initial values that its reader guessed,
+// and adds a warning if so.
+bool needs_guessed_initial(checkers::Judge& judge, const checkers::CheckerRow& checker,
+                           checkers::Report& report) {
+  checkers::Semantics semantics = judge.options().semantics;
+  if (semantics.is_initial_told || semantics.initial_of_keys == nullptr) return false;
+  const std::string guess = checkers::initial_text(semantics, judge.history());
+  semantics.initial_of_keys = nullptr;
+  if (verdict_if(judge, checker, semantics) == Verdict::kValid) return false;
+  report.warnings.push_back(
+      {kRestsOnReading,
+       "reads returned values that no operation had written. The history is valid only if the keys "
+       "held them before it began (initial " +
+           guess +
+           "). If they did, pass --initial VALUE, --initial KEY=VALUE or --initial unknown; if "
+           "they were empty, pass --initial nil"});
+  return true;
+}
+
+// Without --total, the bank checker verifies only that reads agree with each other. Adds a warning
+// about that, and returns whether there was just one read, so that nothing was verified.
+bool needs_guessed_total(const checkers::Judge& judge, checkers::Report& report) {
+  if (report.checker != "bank" || judge.options().total) return false;
+  const auto has_balances = [](const checkers::Operation& operation) {
+    return operation.function == checkers::Function::kRead && operation.output.is_list();
+  };
+  const bool is_single = std::ranges::count_if(judge.history().operations(), has_balances) < 2;
+  report.warnings.push_back(
+      {kRestsOnReading,
+       std::string(is_single ? "the total was taken from the only read, so it was not checked"
+                             : "all reads have the same total, but the initial total is not "
+                               "known, so money lost before the first read goes unnoticed") +
+           ". Pass --total NUMBER"});
+  return is_single;
+}
+
 }  // namespace
 
 bool may_hold_something(const std::string& model) {
@@ -124,15 +152,18 @@ bool may_hold_something(const std::string& model) {
 
 void set_initial(const std::vector<std::string>& words, checkers::History& history,
                  checkers::Semantics& semantics) {
+  history.forget_initial_values();  // the reader's guesses
+  if (std::ranges::count(words, "unknown") > 0) {
+    find_initial_values(history, checkers::FirstReads::kBeforeAnyWrite);
+    find_initial_values(history, checkers::FirstReads::kAll);
+  }
   for (const std::string& word : words) {
+    if (word == "unknown") continue;
     const std::size_t sign = word.find('=');
-    if (word == "unknown") {
-      find_initial_values(history, checkers::FirstReads::kAll);
-    } else if (sign != std::string::npos && !word.starts_with('"')) {
+    if (sign != std::string::npos && !word.starts_with('"')) {
       history.set_initial_value(value_of(word.substr(0, sign), history),
                                 value_of(word.substr(sign + 1), history));
     } else {
-      history.forget_initial_values();
       semantics.initial = value_of(word, history);
     }
   }
@@ -153,8 +184,19 @@ void tell_readings(checkers::Judge& judge, const checkers::CheckerRow& checker,
   if (!report.refusal.empty()) return;
   tell_nil_reads(judge, checker, report);
   tell_failed(judge, checker, report);
-  const bool is_told = judge.options().semantics.is_initial_told;
-  if (!is_told || report.verdict == Verdict::kInvalid) tell_initial_values(judge, report);
+  tell_initial_values(report);
+}
+
+bool withhold_guessed_verdict(checkers::Judge& judge, const checkers::CheckerRow& checker,
+                              checkers::Report& report) {
+  if (report.verdict != Verdict::kValid) return false;
+  if (!needs_guessed_initial(judge, checker, report) && !needs_guessed_total(judge, report)) {
+    return false;
+  }
+  report.verdict = Verdict::kUnknown;
+  for (checkers::KeyReport& key : report.keys) key.verdict = Verdict::kUnknown;
+  report.models_satisfied.clear();
+  return true;
 }
 
 }  // namespace ordeal::tools

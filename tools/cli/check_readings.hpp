@@ -29,4 +29,9 @@ void tell_missing_times(const checkers::Judge& judge, checkers::Report& report);
 void tell_readings(checkers::Judge& judge, const checkers::CheckerRow& checker,
                    checkers::Report& report);
 
+/// Changes a valid verdict to unknown if it depends on an initial state that was guessed from the
+/// history, and adds a warning that names the flag to pass. Returns whether it changed the verdict.
+bool withhold_guessed_verdict(checkers::Judge& judge, const checkers::CheckerRow& checker,
+                              checkers::Report& report);
+
 }  // namespace ordeal::tools

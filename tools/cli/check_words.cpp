@@ -73,7 +73,8 @@ void add_places(CheckWords& words, CommandLine& line) {
 }
 
 void add_budgets(CheckWords& words, CommandLine& line) {
-  line.add({"--budget", "STEPS", "of the search, per key: 200M"}, words.budget);
+  line.add({"--budget", "STEPS", "of the search, per key: 200M, or 1000 per operation if more"},
+           words.budget);
   line.add({"--memory", "BYTES", "of the search, per key: 1G"}, words.memory);
   line.add({"--time", "SECONDS",
             "of each file, or a span such as 500ms: what is not decided then is unknown; default: "
@@ -200,6 +201,7 @@ std::optional<UsageError> read_budgets(const CheckWords& words, CheckRequest& re
                                       *words.budget + "\"; for a span of time there is --time"};
     }
     request.options.steps_max = *steps;
+    request.scales_budget = false;
   }
   if (words.memory) {
     const auto bytes = parse_bytes(*words.memory);

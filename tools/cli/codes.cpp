@@ -26,7 +26,7 @@ constexpr std::array kRuns = {
     OwnRow{"EVD003", "no operation succeeded: the run says nothing"},
     OwnRow{"EVD004", "a hold or a drop met none of the messages that it is for"},
     OwnRow{"EVD005",
-           "a verdict rests on what nobody said: what reads of nil mean, or keys held first"},
+           "a verdict rests on an assumption: the meaning of nil reads, or the initial state"},
     OwnRow{"EVD006", "a regression passes, and was not on its way to what it guards against"},
     OwnRow{"EVD007", "a node got a message that its program does not handle"},
     OwnRow{"RUN001", "no such run is kept, or its folder cannot be read"},
