@@ -1,11 +1,14 @@
 // The reader of scenarios before inputs that libFuzzer makes: either a scenario, which written down
 // with every default and read again is the same, or something that is wrong with it, at a place.
 
+#include <algorithm>
 #include <cstdio>
 #include <cstdlib>
+#include <random>
 #include <string>
 
 #include "tests/tools/scenario_rooms.hpp"
+#include "tests/tools/yaml_aliases.hpp"
 #include "tools/scenario/load.hpp"
 #include "tools/scenario/print.hpp"
 
@@ -30,6 +33,25 @@ void check(const Diagnostic& diagnostic) {
 bool is_error(const Diagnostic& diagnostic) { return diagnostic.severity == Severity::error; }
 
 }  // namespace
+
+extern "C" std::size_t LLVMFuzzerMutate(unsigned char* bytes, std::size_t size,
+                                        std::size_t size_max);
+
+// One mutation in 16 adds an anchor, usually with an alias; the others are libFuzzer's own.
+extern "C" std::size_t LLVMFuzzerCustomMutator(unsigned char* bytes, std::size_t size,
+                                               std::size_t size_max, unsigned seed) {
+  std::minstd_rand random(seed);
+  if (random() % 16 != 0) return LLVMFuzzerMutate(bytes, size, size_max);
+  const std::string text(reinterpret_cast<const char*>(bytes), size);
+  const std::vector<std::size_t> offsets = scenario_test::node_offsets(text);
+  if (offsets.empty()) return LLVMFuzzerMutate(bytes, size, size_max);
+  const std::size_t one = offsets[random() % offsets.size()];
+  const std::size_t other = offsets[random() % offsets.size()];
+  const auto use = static_cast<scenario_test::AliasUse>(random() % 3);
+  const std::string mutated =
+      scenario_test::with_alias(text, std::min(one, other), std::max(one, other), use);
+  return mutated.copy(reinterpret_cast<char*>(bytes), size_max);
+}
 
 extern "C" int LLVMFuzzerTestOneInput(const unsigned char* bytes, std::size_t size) {
   static const auto rooms = scenario_test::rooms();

@@ -12,7 +12,9 @@
 #include <string>
 #include <vector>
 
+#include "tests/tools/scenario_good.hpp"
 #include "tests/tools/scenario_rooms.hpp"
+#include "tests/tools/yaml_aliases.hpp"
 #include "tools/scenario/codes.hpp"
 #include "tools/scenario/load.hpp"
 
@@ -139,6 +141,26 @@ TEST_CASE("no file cut off anywhere, and no byte changed, brings the loader down
       for (const Diagnostic& one : other.diagnostics) CHECK_FALSE(render(one, true).empty());
     }
   }
+}
+
+TEST_CASE("anchors, aliases and merge keys are rejected at every position") {
+  std::size_t rejected = 0;
+  for (const std::string& text : {kFull, kRegression}) {
+    const std::vector<std::size_t> offsets = node_offsets(text);
+    for (std::size_t i = 0; i + 1 < offsets.size(); ++i) {
+      for (const AliasUse use : {AliasUse::none, AliasUse::value, AliasUse::merge_key}) {
+        const std::string mutated = with_alias(text, offsets[i], offsets[i + 1], use);
+        CAPTURE(mutated);
+        const LoadedScenario read = load_scenario_text("alias.yaml", mutated, rooms());
+        // In a comment or in quotes, & and * are ordinary characters.
+        CHECK((read.scenario.has_value() || !read.diagnostics.empty()));
+        if (std::ranges::count(read.diagnostics, "YAML106", &Diagnostic::code) == 0) continue;
+        CHECK_FALSE(read.scenario.has_value());
+        ++rejected;
+      }
+    }
+  }
+  CHECK(rejected > 500);
 }
 
 }  // namespace

@@ -16,6 +16,8 @@
 namespace ordeal::tools {
 namespace {
 
+constexpr const char* kNoAliases = "anchors and aliases are not part of scenarios";
+
 class TreeBuilder final : public YAML::EventHandler {
  public:
   TreeBuilder(Document& document, const SourceText& source, int set)
@@ -23,6 +25,7 @@ class TreeBuilder final : public YAML::EventHandler {
 
   std::optional<Value> take_root() { return std::move(root_); }
   const Place& document_start() const { return document_start_; }
+  bool has_unsupported_syntax() const { return has_unsupported_syntax_; }
 
   void OnDocumentStart(const YAML::Mark& mark) override { document_start_ = place(mark); }
   void OnDocumentEnd() override {}
@@ -84,14 +87,18 @@ class TreeBuilder final : public YAML::EventHandler {
     value.kind = kind;
     value.place = place(mark);
     const bool is_tagged = !tag.empty() && tag != "?" && tag != "!";
-    if (anchor != 0 || is_tagged) {
-      document_.error(codes::kNotPlain, value.place,
-                      is_tagged ? "a tag has no meaning in a scenario"
-                                : "anchors and aliases are not part of scenarios",
-                      "write the value out");
-      value.is_reported = true;
+    if (is_tagged) {
+      reject(value, "a tag has no meaning in a scenario");
+    } else if (anchor != 0) {
+      reject(value, kNoAliases);
     }
     return value;
+  }
+
+  void reject(Value& value, const char* message) {
+    document_.error(codes::kNotPlain, value.place, message, "write the value out");
+    value.is_reported = true;
+    has_unsupported_syntax_ = true;
   }
 
   // "null" or "~" if that is what stands there; else the value is missing.
@@ -163,7 +170,10 @@ class TreeBuilder final : public YAML::EventHandler {
       parent.value.items.push_back(std::move(value));
     } else if (parent.awaits_key) {
       parent.awaits_key = false;
-      parent.is_key_bad = !value.is_scalar();
+      if (value.text == "<<" && !value.is_quoted && !value.is_reported) {
+        reject(value, "merge keys are not part of scenarios");
+      }
+      parent.is_key_bad = !value.is_scalar() || value.is_reported;
       if (parent.is_key_bad && !value.is_reported) {
         document_.error(codes::kNotPlain, value.place, "a key is a single word");
       }
@@ -210,6 +220,7 @@ class TreeBuilder final : public YAML::EventHandler {
   Place document_start_;
   std::vector<Open> open_;
   std::optional<Value> root_;
+  bool has_unsupported_syntax_ = false;
 };
 
 std::string syntax_help(const std::string& message) {
@@ -238,11 +249,16 @@ bool build_tree(Document& document, const SourceText& source, int set, Value& ro
                      "a file holds one scenario, and a second document begins here");
     }
   } catch (const YAML::Exception& exception) {
+    if (exception.msg.starts_with(YAML::ErrorMsg::UNKNOWN_ANCHOR)) {
+      document.error(codes::kNotPlain, builder.place(exception.mark), kNoAliases,
+                     "write the value out, or quote a text that begins with *");
+      return false;
+    }
     document.error(codes::kNotYaml, builder.place(exception.mark), "not YAML: " + exception.msg,
                    syntax_help(exception.msg));
     return false;
   }
-  return true;
+  return !builder.has_unsupported_syntax();
 }
 
 }  // namespace ordeal::tools
