@@ -117,20 +117,33 @@ void GossipProperties::finish() {
 void GossipProperties::check_store(const sim::Node& node, const Store& store) {
   Store with_all_kept = store;
   expect(nothing_kept_is_lost_, !merge(with_all_kept, kept_), [&] {
-    std::string words = node.name() + " lacks what was acknowledged:";
-    for (const auto& [key, value] : kept_) {
-      words += " " + key + " = " + told(store, key) + ", not " + told(with_all_kept[key]);
-    }
-    return words;
+    return node.name() + " lacks what was acknowledged: " +
+           describe_difference(store, with_all_kept, " (a removed element is back)");
   });
   Store with_all_held = done_;
   expect(nothing_is_invented_, !merge(with_all_held, store), [&] {
-    std::string words = node.name() + " has what nobody did:";
-    for (const auto& [key, value] : store) {
-      words += " " + key + " = " + told(value) + ", not " + told(done_, key);
-    }
-    return words;
+    return node.name() +
+           " has what nobody did: " + describe_difference(store, done_, " (an extra element)");
   });
+}
+
+// Describes the first key whose visible value differs, followed by `if_extra` if `held` has an
+// element that `expected` lacks. Each kind of difference has its own wording, which shrinking
+// preserves.
+std::string GossipProperties::describe_difference(const Store& held, const Store& expected,
+                                                  const std::string& if_extra) const {
+  Store all = held;
+  merge(all, expected);
+  const auto members = [](const Store& store, const std::string& key) {
+    return store.contains(key) ? store.at(key).members() : std::vector<std::int64_t>();
+  };
+  for (const auto& [key, value] : all) {
+    if (told(held, key) == told(expected, key)) continue;
+    const bool has_extra = !std::ranges::includes(members(expected, key), members(held, key));
+    return key + " = " + told(held, key) + ", not " + told(expected, key) +
+           (has_extra ? if_extra : "");
+  }
+  return "all values are right, but their metadata (tombstones, timestamps, counts) is not";
 }
 
 std::string GossipProperties::told(const Value& value) const {

@@ -42,6 +42,8 @@ class GossipProperties final : public WatchingProperties {
   void check_insert(const Change& change, const sim::Node& node);
   void on_belief(const Believes& fact, const sim::Node& node);
   void check_store(const sim::Node& node, const Store& store);
+  std::string describe_difference(const Store& held, const Store& expected,
+                                  const std::string& if_extra) const;
   std::string told(const Value& value) const;
   std::string told(const Store& store, const std::string& key) const;
   const Peer* peer(sim::NodeId node) const { return world_.node(node).program<Peer>(); }

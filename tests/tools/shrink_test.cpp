@@ -125,6 +125,31 @@ TEST_CASE("a small outage comes of what befell somebody") {
   CHECK(record_of_seed(calm, 1).verdict == RunVerdict::pass);
 }
 
+TEST_CASE("a failure is identified by its first check and by the wording of its message") {
+  const auto violating = [](const std::vector<std::pair<std::string, std::string>>& checks) {
+    RunRecord record;
+    record.verdict = RunVerdict::violation;
+    for (const auto& [name, title] : checks) {
+      RunRecord::CheckLine& line = record.checks.emplace_back();
+      line.name = name;
+      line.verdict = "violation";
+      line.code = "PRP001";
+      line.title = title;
+    }
+    return record;
+  };
+  const BrokenClaim claim = BrokenClaim::of(violating({{"p", "n3 and n5 lost 12 writes to k17"}}));
+  CHECK(claim.is_broken_by(violating({{"p", "n1 lost 1 write to x"}})));
+  CHECK(claim.is_broken_by(violating({{"p", "n1 lost 1 write to x"}, {"q", "too"}})));
+  CHECK_FALSE(claim.is_broken_by(violating({{"p", "n1 repeated 1 write to x"}})));
+  CHECK_FALSE(claim.is_broken_by(violating({{"q", "first"}, {"p", "n1 lost 1 write to x"}})));
+}
+
+TEST_CASE("the message type in a violation survives shrinking") {
+  const Shrunk small = shrunk(first_failure("scenarios/chandy_lamport/figure_47_two_tokens.yaml"));
+  CHECK(small.record.title.find("Token") != std::string::npos);
+}
+
 TEST_CASE("one process finds what two find") {
   const Failing failing = first_failure("scenarios/raft/vote_without_log_check.yaml");
   const Shrunk one = shrunk(failing, 1);

@@ -360,7 +360,8 @@ std::vector<Blame> blame_faults(const Scenario& scenario, const protocols::Room&
   std::vector<Blame> blames;
   const CheckResult* found = result.leading_check();
   if (found == nullptr || result.verdict != RunVerdict::violation) return blames;
-  const Expectation same{.violation = true, .what = found->code};
+  // All properties share one code, so a property is identified by its name.
+  const Expectation same{.violation = true, .what = found->property ? found->name : found->code};
   for (const sim::FaultRecord& fault : result.faults) {
     RunOptions without = options;
     without.keep_events = false;

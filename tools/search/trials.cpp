@@ -12,21 +12,37 @@ namespace {
 
 [[noreturn]] void end_trial(const sim::Failure&) { ::_exit(RunWatch::kExitBroken); }
 
+// Generated names either contain a digit (n1, k17) or are a single letter (x, y).
+std::set<std::string> symptom_of(const std::string& message) {
+  const auto is_digit = [](char c) { return c >= '0' && c <= '9'; };
+  std::set<std::string> words;
+  std::string word;
+  for (const char c : message + ' ') {
+    if (is_digit(c) || (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z')) {
+      word += c;
+      continue;
+    }
+    if (word.ends_with('s')) word.pop_back();  // plurals, and the units ns, us and ms
+    if (word.size() > 1 && std::ranges::none_of(word, is_digit)) words.insert(word);
+    word.clear();
+  }
+  words.erase("min");
+  words.erase("and");  // depends on the length of a list of nodes
+  return words;
+}
+
 }  // namespace
 
 BrokenClaim BrokenClaim::of(const RunRecord& record) {
   for (const RunRecord::CheckLine& check : record.checks) {
-    if (check.verdict == run_verdict_text(RunVerdict::violation)) return {check.name, check.code};
+    if (check.verdict != run_verdict_text(RunVerdict::violation)) continue;
+    return {check.name, check.code, symptom_of(check.title)};
   }
   return {};
 }
 
 bool BrokenClaim::is_broken_by(const RunRecord& record) const {
-  if (record.verdict != RunVerdict::violation) return false;
-  return std::ranges::any_of(record.checks, [&](const RunRecord::CheckLine& line) {
-    return line.verdict == run_verdict_text(RunVerdict::violation) && line.name == check &&
-           line.code == code;
-  });
+  return record.verdict == RunVerdict::violation && of(record) == *this;
 }
 
 bool Trials::is_over() const {

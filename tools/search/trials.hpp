@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <functional>
 #include <optional>
+#include <set>
 #include <string>
 
 #include "tools/report/run_record.hpp"
@@ -13,13 +14,21 @@
 
 namespace ordeal::tools {
 
-/// What a run broke, and how.
+/// The identity of a failure, which shrinking preserves: the first check that a run violates, its
+/// anomaly code, and the symptom.
 struct BrokenClaim {
   std::string check;  ///< "linearizable", "leader-completeness"
   std::string code;   ///< "LIN001"
+  /// The words of the violation message, without the parts that change when a run gets smaller
+  /// (numbers, units, generated names of nodes and keys). All properties share one code, and a
+  /// property can be violated in several ways, which it describes in different words.
+  std::set<std::string> symptom;
 
-  /// Returns the first check that the run violated. Requires the record of a violation.
+  bool operator==(const BrokenClaim&) const = default;
+
+  /// Returns the identity of the run's failure. REQUIRES: the record of a violation.
   static BrokenClaim of(const RunRecord& record);
+  /// Returns true if the run fails, and its report would lead with this failure.
   bool is_broken_by(const RunRecord& record) const;
   /// Is it that somebody was not served?
   bool is_of_outage() const { return code == kOutageCode || code == kPromiseCode; }
