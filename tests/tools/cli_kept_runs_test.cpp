@@ -147,8 +147,10 @@ TEST_CASE("replay: identical, by every kind of reference") {
   CHECK(Json::parse(place.sim({"replay", "@last", "--json"}).out)["identical"] == true);
   const std::map<std::string, std::string> there = {{"SIM_RUNS_DIR", "there"}};
   place.sim({"run", file, "--seed", "7"}, there);
-  CHECK(place.sim({"replay", "plain@7"}).exit == 66);
-  CHECK(place.sim({"replay", "plain@7"}, there).exit == 0);
+  CHECK(contains(place.sim({"replay", "plain@7"}).out, "no run of it is kept"));
+  const Result elsewhere = place.sim({"replay", "plain@7"}, there);
+  CHECK(elsewhere.exit == 0);
+  CHECK(!contains(elsewhere.out, "no run of it is kept"));
   std::string manifest = place.read("runs/plain/5/run.json");
   const std::string version = "\"sim\": \"" + Json::parse(manifest)["sim"].get<std::string>();
   manifest.replace(manifest.find(version), version.size(), "\"sim\": \"0.0.7");
@@ -231,7 +233,9 @@ TEST_CASE("replay of a run that is not deterministic differs") {
 TEST_CASE("replay of what is not there: exit 66, and what was probably meant") {
   Workplace place;
   CHECK(place.sim({"replay", "@last"}).exit == 66);
-  place.sim({"run", place.scenario("plain")});
+  // No file is called "plain", or that name would refer to it.
+  const std::string file = place.scenario("source");
+  place.sim({"run", file, "--set", "scenario=plain"});
   const Result near = place.sim({"replay", "plaim@1"});
   CHECK(near.exit == 66);
   CHECK(contains(near.err, "did you mean \"plain@1\"?"));
@@ -240,17 +244,17 @@ TEST_CASE("replay of what is not there: exit 66, and what was probably meant") {
   CHECK(place.sim({"replay", "nothing"}).exit == 66);
   CHECK(contains(place.sim({"replay", "@1"}).err, "@1 names no scenario"));
   CHECK(contains(place.sim({"replay", ""}).err, "the name of a run is empty"));
-  place.sim({"run", "plain.yaml", "--seed", "12"});
+  place.sim({"run", file, "--set", "scenario=plain", "--seed", "12"});
   CHECK(contains(place.sim({"replay", "plain"}).err, "did you mean \"plain@1\"?"));
   CHECK(contains(place.sim({"replay", "plian"}).err, "did you mean \"plain@1\"?"));
   fs::remove_all("runs/plain/1");
   CHECK(contains(place.sim({"trace", "runs/plain"}).err, "did you mean \"runs/plain/12\"?"));
   CHECK(contains(place.sim({"replay", "runs"}).err, "did you mean \"runs/latest\"?"));
   CHECK(contains(place.sim({"replay", "."}).err, "there is no run or scenario ."));
-  place.sim({"run", "plain.yaml"});
+  place.sim({"run", file, "--set", "scenario=plain"});
   place.write("runs/plain/1/run.json", "{\"format\":");
   CHECK(place.sim({"replay", "plain@1"}).exit == 65);
-  place.sim({"run", "plain.yaml"});
+  place.sim({"run", file, "--set", "scenario=plain"});
   place.write("runs/plain/1/scenario.yaml", "sim: 1\n");
   CHECK(place.sim({"replay", "plain@1"}).exit == 65);
 }

@@ -33,6 +33,7 @@ CommandLine compare_command_line(RunWords& words) {
   line.add({"-j,--jobs", "N", "processes for many seeds; default: one for each processor"},
            words.jobs);
   line.add({"--output", "OUT.html", "the comparison as a page with charts, too"}, words.picture);
+  line.add_no_exec();
   line.add({"--runs-dir", "DIR", "where runs are kept; default: runs"}, words.runs_dir);
   line.add({"--progress", "HOW", "auto, bar, plain, json or none; on stderr"}, words.progress);
   line.add({"--color", "WHEN", "auto, always or never"}, words.color);

@@ -13,6 +13,7 @@ namespace {
 struct LintWords {
   Words files;
   Words sets;
+  std::optional<std::string> runs_dir;
   std::optional<std::string> color;
   bool json = false;
 };
@@ -24,6 +25,8 @@ CommandLine lint_command_line(LintWords& words) {
                     {"lint FILE --set network.loss=5%", "as it would be run"}});
   line.add_positionals("FILE", words.files, 1, 0);
   line.add({"--set", "PATH=VALUE", "changes a key first; repeatable"}, words.sets);
+  line.add_no_exec();
+  line.add({"--runs-dir", "DIR", "where runs are kept; default: runs"}, words.runs_dir);
   line.add({"--json", "", "one JSON document, for programs"}, words.json);
   line.add({"--color", "WHEN", "auto, always or never"}, words.color);
   return line;
@@ -87,9 +90,9 @@ ExitCode cmd_lint(const Words& arguments, const Rooms& rooms, Surroundings& arou
   if (const auto error = read_sets(words.sets, sets)) {
     return tell_usage_error(*error, line.usage(), plain, around);
   }
-  const auto named = named_scenarios(words.files, runs_folder({}, around), around);
+  const auto named = named_scenarios(words.files, runs_folder(words.runs_dir, around), around);
   if (!named) return ExitCode::not_found;
-  const LintCount count = lint_all(*named, sets, rooms, around);
+  const LintCount count = lint_all(*named, sets, permitted_protocols(rooms, around), around);
   if (words.json) {
     Json document = {{"format", "sim-lint"}, {"version", 1}, {"diagnostics", Json::array()}};
     for (const Diagnostic& each : count.all)

@@ -104,7 +104,7 @@ ExitCode run_scenarios(const RunFlags& flags, const Words& arguments,
     const bool is_one = seeds.range.first == seeds.range.last;
     if (session.is_interrupted()) {
       const bool is_search = ready.scenario.expect.violation && !is_one;
-      session.skip(ready, is_search || flags.time ? 1 : seeds.range.last - seeds.range.first + 1);
+      session.skip(ready, is_search || flags.time ? 1 : seed_count(seeds.range));
       continue;
     }
     if (flags.verbose) tell_settings(flags, ready, seeds, around);

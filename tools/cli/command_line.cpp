@@ -113,6 +113,11 @@ void CommandLine::add(FlagRow row, std::vector<std::string>& values) {
   flags_.push_back(std::move(flag));
 }
 
+void CommandLine::add_no_exec() {
+  add({"--no-exec", "", "refuse scenarios that start external programs; for untrusted files"},
+      no_exec_);
+}
+
 void CommandLine::add_positionals(std::string name, std::vector<std::string>& values,
                                   std::size_t least, std::size_t most) {
   positional_name_ = std::move(name);

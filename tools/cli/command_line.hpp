@@ -34,6 +34,9 @@ class CommandLine {
   void add(FlagRow row, bool& value);
   void add(FlagRow row, std::optional<std::string>& value);
   void add(FlagRow row, std::vector<std::string>& values);
+  /// Adds --no-exec. Every command that loads a scenario named by the user calls this;
+  /// read_arguments() copies the value to Surroundings::no_exec.
+  void add_no_exec();
   /// What is no flag: at least `least` of them, at most `most` (0: any number).
   void add_positionals(std::string name, std::vector<std::string>& values, std::size_t least,
                        std::size_t most);
@@ -43,6 +46,7 @@ class CommandLine {
 
   bool wants_short_help() const { return short_help_; }
   bool wants_help() const { return help_; }
+  bool no_exec() const { return no_exec_; }
   std::string short_help() const;
   std::string help() const;
   std::string usage() const;
@@ -71,6 +75,7 @@ class CommandLine {
   std::size_t positionals_most_ = 0;
   bool short_help_ = false;
   bool help_ = false;
+  bool no_exec_ = false;
 };
 
 /// error[CLI003] if a token begins with a dash of Unicode that looks like '-'. Tokens after "--"

@@ -47,12 +47,14 @@ std::string Progress::line(std::uint64_t finished, std::uint64_t failures,
     const bool full = i < part * kBarColumns;
     bar += full ? (style_.unicode ? "▓" : "#") : (style_.unicode ? "░" : ".");
   }
-  const std::int64_t left_ns =
-      part == 0 ? 0 : static_cast<std::int64_t>(static_cast<double>(wall_ns) * (1 - part) / part);
+  constexpr double kLeftMaxNs = 1e18;  // about 30 years; fits in 64 bits
+  const double left_ns = part == 0 ? 0 : static_cast<double>(wall_ns) * (1 - part) / part;
+  const std::string left =
+      left_ns > kLeftMaxNs ? "decades" : wall_text(static_cast<std::int64_t>(left_ns));
   const std::string of_all = until_ ? "" : '/' + grouped(planned_);
   return what_ + "  " + grouped(finished) + of_all + " seeds " + bar + "  " +
          rate_text(finished, wall_ns) + "/s  " + simulated_text(simulated_ns) + " simulated  " +
-         counted(failures, "failure") + "  " + wall_text(left_ns) + " left";
+         counted(failures, "failure") + "  " + left + " left";
 }
 
 void Progress::update(std::uint64_t finished, std::uint64_t failures, std::int64_t simulated_ns) {

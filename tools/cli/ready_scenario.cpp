@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "tools/cli/usage.hpp"
+#include "tools/exec/room.hpp"
 #include "tools/scenario/load.hpp"
 
 namespace ordeal::tools {
@@ -15,6 +16,12 @@ std::optional<UsageError> read_sets(const std::vector<std::string>& sets,
                       "--set takes PATH=VALUE such as network.loss=5%, not \"" + set + '"'};
   }
   return std::nullopt;
+}
+
+std::vector<protocols::Room> permitted_protocols(std::vector<protocols::Room> rooms,
+                                                 const Surroundings& around) {
+  std::erase_if(rooms, [&](const auto& room) { return around.no_exec && room.name == kExec; });
+  return rooms;
 }
 
 ReadyScenarios read_scenarios(const std::vector<std::string>& files,
@@ -30,8 +37,9 @@ ReadyScenarios read_scenarios(const std::vector<std::string>& files,
   }
   std::vector<Diagnostic> all;
   std::size_t left_out = 0;
+  const std::vector<protocols::Room> permitted = permitted_protocols(rooms, around);
   for (const std::string& file : files) {
-    LoadedScenario loaded = load_scenario(file, rooms, options, around.shared);
+    LoadedScenario loaded = load_scenario(file, permitted, options, around.shared);
     for (const Diagnostic& diagnostic : loaded.diagnostics) {
       around.err << for_terminal(style, render(diagnostic, style.color));
     }

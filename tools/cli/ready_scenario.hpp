@@ -36,6 +36,11 @@ struct ReadyScenarios {
 std::optional<UsageError> read_sets(const std::vector<std::string>& sets,
                                     std::vector<SetOption>& options);
 
+/// Returns the protocols that a scenario may use: all of `rooms`, except `exec` under --no-exec.
+/// The loader rejects a scenario whose protocol is missing.
+std::vector<protocols::Room> permitted_protocols(std::vector<protocols::Room> rooms,
+                                                 const Surroundings& around);
+
 /// Reads every file. Tells all errors and warnings of all of them on `around.err`, with the closing
 /// count, which ends in `consequence` ("nothing was run") if there was an error.
 ReadyScenarios read_scenarios(const std::vector<std::string>& files,

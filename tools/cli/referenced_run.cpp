@@ -59,7 +59,7 @@ std::optional<NamedFile> named_file(const std::string& word, const std::string& 
   const bool is_run = std::filesystem::exists(std::filesystem::path(word) / "run.json", ignored);
   if (!is_run && (is_there || word.find('@') == std::string::npos)) return NamedFile{word, {}};
   std::string problem;
-  const auto reference = find_reference(word, runs, problem);
+  const auto reference = find_reference(word, runs, around.shared, problem);
   if (!reference) {
     tell_no_run(problem, style_for(around, "auto", around.err_is_terminal), around);
     return std::nullopt;
@@ -100,7 +100,7 @@ std::optional<ReferencedRun> referenced_run(const std::string& text,
   const std::filesystem::path runs = runs_folder(runs_dir, around);
   std::string problem;
   ReferencedRun run;
-  const auto reference = find_reference(text, runs, problem);
+  const auto reference = find_reference(text, runs, around.shared, problem);
   std::string file = reference ? reference->scenario_file : "";
   if (reference && !reference->folder.empty()) {
     run.stored = read_run(reference->folder, problem);
@@ -137,6 +137,7 @@ void warn_of_another_trace(const ReferencedRun& run, std::uint64_t digest, Surro
 
 void add_reference(CommandLine& line, ReferenceWords& words) {
   line.add_positionals("REF", words.references, 1, 1);
+  line.add_no_exec();
   line.add({"--runs-dir", "DIR", "where runs are kept; default: runs"}, words.runs_dir);
   line.add({"--color", "WHEN", "auto, always or never"}, words.color);
 }

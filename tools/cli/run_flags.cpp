@@ -55,6 +55,8 @@ Problem read_time(const RunWords& words, RunFlags& flags) {
   if (!is_read || time <= sim::Duration{}) {
     return bad_value("--for", "a span of time such as 2m", *words.time);
   }
+  // Much more would overflow when it is added to the clock.
+  if (time > std::chrono::years(100)) return bad_value("--for", "at most 100 years", *words.time);
   flags.time = time;
   flags.of_the_day = seeds_of_day(std::chrono::system_clock::now());
   return std::nullopt;
@@ -236,11 +238,12 @@ std::optional<SeedRange> RunFlags::share_of(const Scenario& scenario) const {
   if (replays(scenario) || all.first == all.last) return std::nullopt;
   const auto begin_of = [&](std::uint64_t part) {
     const sim::uint128 count = sim::uint128{all.last - all.first} + 1;
-    return all.first + static_cast<std::uint64_t>(count * part / shard->count);
+    return all.first + count * part / shard->count;
   };
-  const std::uint64_t begin = begin_of(shard->number - 1);
-  const std::uint64_t end = begin_of(shard->number);
-  return begin == end ? std::nullopt : std::optional(SeedRange{begin, end - 1});
+  const sim::uint128 begin = begin_of(shard->number - 1);
+  const sim::uint128 end = begin_of(shard->number);  // may be 2^64
+  if (begin == end) return std::nullopt;
+  return SeedRange{static_cast<std::uint64_t>(begin), static_cast<std::uint64_t>(end - 1)};
 }
 
 CommandLine run_command_line(RunWords& words) {
@@ -267,6 +270,7 @@ CommandLine run_command_line(RunWords& words) {
   line.add({"--override", "NAME=VALUE", "replaces a named decision; repeatable"}, words.overrides);
   line.add({"--decisions", "", "lists the decisions of the run, in the order they were asked"},
            words.decisions);
+  line.add_no_exec();
   add_output(words, line);
   line.add({"-j,--jobs", "N", "processes for many seeds; default: one for each processor"},
            words.jobs);

@@ -29,7 +29,7 @@ RunSession::RunSession(const RunFlags& flags, std::vector<std::string> arguments
       around_(around),
       style_(style_for(around, flags.color, around.out_is_terminal)) {
   if (flags.keep == Keep::none) return;
-  campaign_ = std::make_unique<Campaign>(std::filesystem::path(flags.runs_dir) / "campaign.sqlite");
+  campaign_ = std::make_unique<Campaign>(std::filesystem::path(flags.runs_dir) / kCampaignFile);
 }
 
 void RunSession::show(const std::string& page) {
@@ -120,7 +120,7 @@ TestCase& RunSession::add_case(const ReadyScenario& ready, TestCase::Status stat
 }
 
 void RunSession::skip(const ReadyScenario& ready, std::uint64_t runs) {
-  skipped_ += runs;
+  skipped_ += std::min(runs, UINT64_MAX - skipped_);
   add_case(ready, TestCase::Status::skipped);
 }
 
@@ -136,7 +136,7 @@ void RunSession::close(const ReadyScenario& ready, const Tally& tally) {
   }
   passed_ += tally.passed();
   failed_ += tally.failed();
-  skipped_ += tally.skipped();
+  skipped_ += std::min(tally.skipped(), UINT64_MAX - skipped_);
   stale_ += tally.stale();
   if (tally.has_violation()) end_with(ExitCode::violation);
   if (tally.has_broken()) end_with(ExitCode::broken);

@@ -12,6 +12,7 @@
 #include "tools/report/run_page.hpp"
 #include "tools/report/small_run_text.hpp"
 #include "tools/report/story.hpp"
+#include "tools/scenario/print.hpp"
 #include "tools/scenario/suggest.hpp"
 #include "tools/search/run_watch.hpp"
 #include "tools/store/whole_file.hpp"
@@ -156,9 +157,13 @@ void ShownRun::find_small_run() {
   const bool is_small = run_.result.standing != Standing::none;
   if (ready_.scenario.protocol == kExec) return;  // programs from outside take their time
   if (run_.result.verdict != RunVerdict::violation || !has_time || is_small) return;
+  // `sim shrink` searches for longer, so its file is replaced only by a better one.
+  std::optional<Scenario> known;
+  if (folder_) known = read_small_file(folder_->place() / kSmallFile, *ready_.room);
   small_ = quick_small_run(alone(ready_.scenario, wish_.seed, wish_.overrides), *ready_.room,
-                           run_.record);
-  if (small_ && folder_) folder_->add_file(kSmallFile, small_file_text(*small_, *ready_.room));
+                           run_.record, known);
+  if (!small_ || !folder_ || (known && known->resolved == resolved_text(small_->scenario))) return;
+  folder_->add_file(kSmallFile, small_file_text(*small_, *ready_.room));
 }
 
 std::string ShownRun::page(const Style& style, const std::vector<Blame>& blames) const {

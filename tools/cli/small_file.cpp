@@ -34,14 +34,13 @@ std::optional<RunRecord> failure_of(const ReferencedRun& run, const std::string&
   return std::nullopt;
 }
 
-// What an earlier search has left.
-std::optional<Scenario> known_in(const std::string& file, const protocols::Room& room) {
+}  // namespace
+
+std::optional<Scenario> read_small_file(const std::string& file, const protocols::Room& room) {
   std::error_code ignored;
   if (!std::filesystem::exists(file, ignored)) return std::nullopt;
   return load_scenario(file, {room}).scenario;
 }
-
-}  // namespace
 
 std::string small_file_text(const Shrunk& small, const protocols::Room& room) {
   const std::string need = small.is_minimal ? "Without any one of them it passes: each was tried."
@@ -63,7 +62,7 @@ std::optional<SmallFile> find_small_file(const ReferencedRun& run, const std::st
   std::string problem;
   ShrinkOptions options;
   options.limits = {processors(), kSearchedEventsMax};
-  options.known = known_in(file, room);
+  options.known = read_small_file(file, room);
   options.on_smaller = [&](const Shrunk& small) {
     problem = write_whole_file(file, small_file_text(small, room));
   };
@@ -85,9 +84,9 @@ std::optional<SmallFile> find_small_file(const ReferencedRun& run, const std::st
 }
 
 std::optional<Shrunk> quick_small_run(const Scenario& run, const protocols::Room& room,
-                                      const RunRecord& failure) {
+                                      const RunRecord& failure, std::optional<Scenario> known) {
   constexpr std::uint64_t kEventsMax = 3'000'000;  // simulated: a second
-  return shrink(run, room, failure, {{processors(), kEventsMax}, {}, {}});
+  return shrink(run, room, failure, {{processors(), kEventsMax}, std::move(known), {}});
 }
 
 }  // namespace ordeal::tools

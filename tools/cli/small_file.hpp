@@ -15,12 +15,17 @@ inline constexpr const char* kSmallFile = "small.yaml";
 /// A scenario in brief, below two lines on what it is.
 std::string small_file_text(const Shrunk& small, const protocols::Room& room);
 
+/// Returns the scenario that an earlier search wrote to `file`, or nullopt if it is missing or
+/// invalid.
+std::optional<Scenario> read_small_file(const std::string& file, const protocols::Room& room);
+
 /// How many processes a search may take.
 int processors();
 
-/// The smallest run that fails as this violation did, if about a second finds one.
+/// The smallest run that fails as this violation did, if about a second finds one. The search
+/// starts from `known`, the result of an earlier one, if that still fails in the same way.
 std::optional<Shrunk> quick_small_run(const Scenario& run, const protocols::Room& room,
-                                      const RunRecord& failure);
+                                      const RunRecord& failure, std::optional<Scenario> known = {});
 
 struct SmallFile {
   std::string file;

@@ -24,6 +24,7 @@ struct Surroundings {
   /// Folders with what came with the program: scenarios/ and guide/. The nearest first.
   std::vector<std::string> shared = {};
   Terminal terminal = {};
+  bool no_exec = false;  ///< --no-exec was given: scenarios must not start external programs
 
   /// Set and not the empty text.
   bool has(const std::string& name) const;

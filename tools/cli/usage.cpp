@@ -22,6 +22,7 @@ bool read_arguments(CommandLine& line, const std::vector<std::string>& arguments
     return false;
   }
   exit = ExitCode::ok;
+  around.no_exec = line.no_exec();
   if (line.wants_help()) {
     around.out << for_terminal(style_for(around, "never", false), line.help());
     return false;

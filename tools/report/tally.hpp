@@ -17,6 +17,12 @@ namespace ordeal::tools {
 /// "seed 17", "seeds 1..200".
 std::string seeds_text(SeedRange seeds);
 
+/// Returns the number of seeds in the range, or UINT64_MAX for the range of all 2^64 seeds.
+inline std::uint64_t seed_count(SeedRange seeds) {
+  const std::uint64_t span = seeds.last - seeds.first;
+  return span == UINT64_MAX ? span : span + 1;
+}
+
 class Tally {
  public:
   /// Seeds that did not simply pass, and had the same to say: the same check or property broke.
@@ -52,7 +58,7 @@ class Tally {
 
   SeedRange range() const { return {first_, last_}; }
   std::uint64_t run() const { return run_; }
-  std::uint64_t planned() const { return last_ - first_ + 1; }
+  std::uint64_t planned() const { return seed_count(range()); }
   /// A search counts as one; anything else by its seeds.
   std::uint64_t passed() const;
   std::uint64_t failed() const;

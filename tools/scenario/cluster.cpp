@@ -62,6 +62,11 @@ void read_protocol(Reading& reading, const Value& value) {
   if (!text) return;
   const std::string prefix = "builtin:";
   const std::string name = text->starts_with(prefix) ? text->substr(prefix.size()) : *text;
+  if (name == kExec) {
+    reading.document.error(codes::kNoSuchProtocol, value.place, "\"exec\" is a key, not a protocol",
+                           "for example nodes: {count: 3, exec: [python3, echo.py]}");
+    return;
+  }
   std::vector<std::string> known;
   for (const protocols::Room& room : reading.rooms) {
     known.push_back(room.name);
@@ -110,8 +115,12 @@ void read_command_line(Reading& reading, const Value& value, protocols::Settings
     if (!word) return;
     command.push_back(word_of_command(reading, *word));
   }
-  for (const protocols::Room& room : reading.rooms) {
-    if (room.name == kExec) reading.room = &room;
+  reading.room = protocols::find_room(reading.rooms, kExec);
+  if (reading.room == nullptr) {
+    reading.document.error(codes::kExecDisabled, value.place,
+                           "this scenario starts an external program, which is disabled",
+                           "if you trust the command, run it with sim and without --no-exec");
+    return;
   }
   reading.scenario.protocol = kExec;
   settings[kCommandSetting] = command_setting(command);

@@ -22,8 +22,8 @@ constexpr std::array kCodes = {
     ScenarioCodeRow{kSecondDocument,
                     "A file holds one scenario: nothing may follow a line of ---."},
     ScenarioCodeRow{kNotPlain,
-                    "Anchors, aliases, tags and keys that are no words are not part of "
-                    "scenarios: write the value out."},
+                    "Anchors, aliases, merge keys, tags and keys that are no words are not part "
+                    "of scenarios: write the value out."},
     ScenarioCodeRow{kNotText, "The file is not text in UTF-8."},
     ScenarioCodeRow{kMissingKey, "A key that is needed in this place is missing."},
     ScenarioCodeRow{kWrongShape,
@@ -55,6 +55,8 @@ constexpr std::array kCodes = {
     ScenarioCodeRow{kBadOperation,
                     "Not an operation such as write x = 1, or a list of parts of a transaction."},
     ScenarioCodeRow{kBadResult, "Not a result such as ok, 2, nil, [1, 2] or {fail: why}."},
+    ScenarioCodeRow{kExecDisabled,
+                    "The scenario starts an external program, and --no-exec forbids that."},
     ScenarioCodeRow{kNoSuchNode, "No node, client or role of that name exists in this scenario."},
     ScenarioCodeRow{kNoSuchProtocol,
                     "No protocol of that name is built in: see the list of protocols."},

@@ -43,6 +43,7 @@ inline constexpr std::string_view kBadLink = "YAML214";
 inline constexpr std::string_view kBadOperation = "YAML215";
 inline constexpr std::string_view kBadResult = "YAML216";
 
+inline constexpr std::string_view kExecDisabled = "SEM300";
 inline constexpr std::string_view kNoSuchNode = "SEM301";
 inline constexpr std::string_view kNoSuchProtocol = "SEM302";
 inline constexpr std::string_view kNoSuchVariant = "SEM303";

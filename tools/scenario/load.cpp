@@ -32,7 +32,8 @@ std::string stem_of(const std::string& path) {
   const bool begins_well =
       !name.empty() && !is_implicit_boolean(name) &&
       ((name[0] >= 'a' && name[0] <= 'z') || (name[0] >= 'A' && name[0] <= 'Z'));
-  return begins_well ? name : "scenario" + (name.empty() ? "" : "-" + name);
+  if (!begins_well) name = "scenario" + (name.empty() ? "" : "-" + name);
+  return name.substr(0, kNameLengthMax);  // or the stored scenario.yaml could not be read again
 }
 
 void read_format(Document& document, const Fields& fields) {
@@ -86,6 +87,10 @@ void read_parts(Reading& reading, const Fields& fields) {
   if (const Value* seeds = fields.find("seeds")) {
     const auto range = read_count_range(reading.document, *seeds, "\"seeds\"");
     const bool is_number = seeds->text.find('.') == std::string::npos;  // 20 seeds, from 1 on
+    if (range && is_number && range->greatest == 0) {
+      reading.document.error(codes::kOutOfBounds, seeds->place, "the number of seeds is at least 1",
+                             "to run seed 0 alone, write 0..0");
+    }
     if (range) reading.scenario.seeds = {is_number ? 1 : range->least, range->greatest};
   }
   if (const Value* luck = fields.find("luck")) {

@@ -123,11 +123,10 @@ std::optional<std::string> read_name(Document& document, const Value& value,
       (is_letter(name[0]) || name[0] == '_') && std::all_of(name.begin(), name.end(), [](char c) {
         return is_letter(c) || is_digit(c) || c == '_' || c == '-' || c == '.';
       });
-  constexpr std::size_t kNameMax = 100;
-  if (is_good && name.size() <= kNameMax) return name;
+  if (is_good && name.size() <= kNameLengthMax) return name;
   document.error(codes::kBadName, value.place, "\"" + name + "\" cannot be " + what,
                  is_good ? "it has " + std::to_string(name.size()) + " characters; " +
-                               std::to_string(kNameMax) + " are allowed"
+                               std::to_string(kNameLengthMax) + " are allowed"
                          : "a letter first, then letters, digits, '_', '-' and '.'");
   return std::nullopt;
 }

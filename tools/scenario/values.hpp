@@ -13,6 +13,9 @@
 
 namespace ordeal::tools {
 
+/// The longest name of a scenario, node or version, in characters.
+inline constexpr std::size_t kNameLengthMax = 100;
+
 /// Longer times than this are mistakes: about eleven years.
 inline constexpr sim::Duration kLongest = std::chrono::hours(100'000);
 

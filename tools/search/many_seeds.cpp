@@ -1,12 +1,14 @@
 #include "tools/search/many_seeds.hpp"
 
 #include <poll.h>
+#include <sys/resource.h>
 
 #include <algorithm>
 #include <map>
 #include <system_error>
 #include <vector>
 
+#include "tools/report/tally.hpp"
 #include "tools/search/worker.hpp"
 
 namespace ordeal::tools {
@@ -16,14 +18,24 @@ constexpr std::size_t kSeedsPerWorker = 2;   // under way: one that runs, one th
 constexpr std::uint64_t kSeedsAhead = 1024;  // of the one that is next to be handed over
 constexpr int kTickMilliseconds = 100;
 
+// Returns the number of workers whose pipes fit in the limit on open files; at least 1.
+std::uint64_t workers_max() {
+  constexpr std::uint64_t kDescriptorsPerWorker = 4;  // three pipes; the rest is for other files
+  constexpr std::uint64_t kReserved = 32;
+  rlimit limit{};
+  ::getrlimit(RLIMIT_NOFILE, &limit);
+  if (limit.rlim_cur < kReserved + kDescriptorsPerWorker) return 1;
+  return (limit.rlim_cur - kReserved) / kDescriptorsPerWorker;
+}
+
 // The workers, what they are at, and what came back too early.
 class Crew {
  public:
   explicit Crew(const ManySeeds& seeds)
       : seeds_(seeds), next_given_(seeds.first), next_taken_(seeds.first) {
-    const std::uint64_t count = seeds.last - seeds.first + 1;
+    const std::uint64_t most = std::min(seed_count({seeds.first, seeds.last}), workers_max());
     const auto processes =
-        std::clamp<std::uint64_t>(static_cast<std::uint64_t>(seeds.processes), 1, count);
+        std::clamp<std::uint64_t>(static_cast<std::uint64_t>(seeds.processes), 1, most);
     for (std::uint64_t i = 0; i < processes; ++i) hire(workers_.emplace_back());
   }
   Crew(const Crew&) = delete;

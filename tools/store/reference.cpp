@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "tools/report/style.hpp"
+#include "tools/scenario/find_scenario.hpp"
 #include "tools/scenario/suggest.hpp"
 #include "tools/scenario/whole_number.hpp"
 #include "tools/store/run_folder.hpp"
@@ -18,11 +19,6 @@ namespace fs = std::filesystem;
 bool is_run(const fs::path& folder) {
   std::error_code ignored;
   return fs::is_regular_file(folder / "run.json", ignored);
-}
-
-bool is_file(const std::string& path) {
-  std::error_code ignored;
-  return fs::is_regular_file(path, ignored);
 }
 
 std::vector<std::string> names_in(const fs::path& folder) {
@@ -58,7 +54,7 @@ std::string no_reference(const std::string& text, const fs::path& runs) {
   std::string meant;
   if (const std::string seed = first_seed_in(text); !seed.empty()) {
     meant = (fs::path(text) / seed).string();
-  } else if (const std::string kept = first_seed_in(runs / folder_name(text)); !kept.empty()) {
+  } else if (const std::string kept = first_seed_in(scenario_folder(runs, text)); !kept.empty()) {
     meant = text + '@' + kept;
   } else if (const std::string near = suggestion_for(text, names_in(runs)); !near.empty()) {
     meant = near + '@' + first_seed_in(runs / near);
@@ -67,9 +63,11 @@ std::string no_reference(const std::string& text, const fs::path& runs) {
   return "there is no run or scenario " + text + "; a run is named SCENARIO@SEED, or @last";
 }
 
-std::string not_kept(const std::string& name, std::uint64_t seed, const fs::path& runs) {
-  const std::string near = suggestion_for(name, names_in(runs));
-  const bool has_scenario = !names_in(runs / folder_name(name)).empty();
+std::string not_kept(const std::string& name, std::uint64_t seed, const fs::path& runs,
+                     const std::vector<std::string>& shared) {
+  std::string near = suggestion_for(name, names_in(runs));
+  if (near.empty()) near = scenario_meant(name, shared);
+  const bool has_scenario = !names_in(scenario_folder(runs, name)).empty();
   std::string text =
       "no run of " + name + " with seed " + std::to_string(seed) + " is kept in " + runs.string();
   if (has_scenario) return text + "; " + as_typed("run") + " makes one";
@@ -79,18 +77,19 @@ std::string not_kept(const std::string& name, std::uint64_t seed, const fs::path
 }  // namespace
 
 std::optional<RunReference> find_reference(const std::string& text, const fs::path& runs,
+                                           const std::vector<std::string>& shared,
                                            std::string& problem) {
   if (text.empty()) {
     problem = "the name of a run is empty; a run is named SCENARIO@SEED, or @last";
     return std::nullopt;
   }
   if (text == "@last") {
-    if (is_run(runs / "latest")) return RunReference{runs / "latest", "", {}};
+    if (is_run(runs / kLatestLink)) return RunReference{runs / kLatestLink, "", {}};
     problem = "no run is kept in " + runs.string() + " yet";
     return std::nullopt;
   }
   if (is_run(text)) return RunReference{text, "", {}};
-  if (is_file(text)) return RunReference{{}, text, {}};
+  if (!find_scenario(text, shared).empty()) return RunReference{{}, text, {}};
   const std::size_t at = text.rfind('@');
   if (at == std::string::npos) {
     problem = no_reference(text, runs);
@@ -103,17 +102,22 @@ std::optional<RunReference> find_reference(const std::string& text, const fs::pa
   }
   // The folder's name, and that is the seed unless several runs have it: raft@17-5be0c1d2.
   const std::string tail = text.substr(at + 1);
-  const fs::path folder = runs / folder_name(name) / folder_name(tail);
-  if (!tail.empty() && is_run(folder)) {
+  std::uint64_t seed = 0;
+  const bool is_seed = parse_whole(tail, seed);
+  // A path with a seed is looked up by the content of the file, later. Only a hash in the tail
+  // identifies the stored run without it.
+  const std::string stored_name =
+      !is_seed && name != folder_name(name) ? fs::path(name).stem().string() : name;
+  const fs::path folder = scenario_folder(runs, stored_name) / folder_name(tail);
+  if (!tail.empty() && stored_name == folder_name(stored_name) && is_run(folder)) {
     return RunReference{folder, "", {}, namesakes_of(folder)};
   }
-  std::uint64_t seed = 0;
-  if (!parse_whole(tail, seed)) {
+  if (!is_seed) {
     problem = "what follows the @ of " + text + " is not a seed";
     return std::nullopt;
   }
-  if (is_file(name)) return RunReference{{}, name, seed};
-  problem = not_kept(name, seed, runs);
+  if (!find_scenario(name, shared).empty()) return RunReference{{}, name, seed};
+  problem = not_kept(name, seed, runs, shared);
   return std::nullopt;
 }
 

@@ -6,6 +6,7 @@
 #include <filesystem>
 #include <optional>
 #include <string>
+#include <vector>
 
 namespace ordeal::tools {
 
@@ -16,8 +17,12 @@ struct RunReference {
   std::size_t namesakes = 0;          ///< stored runs of that scenario and seed, this one too
 };
 
-/// Finds it below `runs`. Empty, and `problem` says why, for one that names nothing.
+/// Resolves `text` to a run stored below `runs` or, failing that, to a scenario under any name
+/// that find_scenario() accepts with the folders `shared`.
+/// Returns nullopt and sets `problem` if it names neither.
 std::optional<RunReference> find_reference(const std::string& text,
-                                           const std::filesystem::path& runs, std::string& problem);
+                                           const std::filesystem::path& runs,
+                                           const std::vector<std::string>& shared,
+                                           std::string& problem);
 
 }  // namespace ordeal::tools

@@ -1,5 +1,7 @@
 #include "tools/store/run_folder.hpp"
 
+#include <algorithm>
+#include <array>
 #include <nlohmann/json.hpp>
 #include <system_error>
 #include <utility>
@@ -49,6 +51,21 @@ void write_history(const KeptRun& run, FolderDraft& draft) {
   if (!out) draft.fail("cannot write history.jsonl");
 }
 
+// Copies into the draft the files of the folder it replaces, except those that describe the
+// earlier execution: after a change to the protocol they would be stale.
+void preserve_added_files(FolderDraft& draft) {
+  constexpr std::array kGenerated = {"scenario.yaml", "run.json",     "report.txt",
+                                     "history.jsonl", "events.jsonl", kPictureFile};
+  constexpr auto kOptions = fs::copy_options::recursive | fs::copy_options::copy_symlinks;
+  std::error_code ignored;  // another process may be replacing the folder
+  for (const fs::directory_entry& entry : fs::directory_iterator(draft.place(), ignored)) {
+    const std::string name = entry.path().filename().string();
+    const bool is_generated = name.ends_with(".log") || std::ranges::count(kGenerated, name) != 0;
+    if (is_generated || fs::exists(draft.file(name), ignored)) continue;
+    fs::copy(entry.path(), draft.file(name), kOptions, ignored);
+  }
+}
+
 }  // namespace
 
 std::string folder_name(const std::string& scenario) {
@@ -70,8 +87,16 @@ Scenario alone(const Scenario& scenario, std::uint64_t seed, const sim::Override
   return run;
 }
 
+fs::path scenario_folder(const fs::path& runs, const std::string& name) {
+  std::string lower = name;  // some file systems ignore case
+  for (char& c : lower) c = c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
+  // SQLite keeps campaign.sqlite-wal and other files beside the database.
+  const bool is_reserved = lower == kLatestLink || lower.starts_with(kCampaignFile);
+  return runs / (folder_name(name) + (is_reserved ? "+" : ""));
+}
+
 fs::path run_folder(const fs::path& runs, const Scenario& run) {
-  const fs::path place = runs / folder_name(run.name) / std::to_string(run.seeds.first);
+  const fs::path place = scenario_folder(runs, run.name) / std::to_string(run.seeds.first);
   std::error_code ignored;
   if (!fs::exists(place, ignored)) return place;
   std::string problem;
@@ -112,6 +137,7 @@ void RunFolder::keep(const KeptRun& run, bool is_newest) {
   draft_.write("scenario.yaml", scenario_.resolved);
   draft_.write("report.txt", run.report);
   if (run.history != nullptr) write_history(run, draft_);
+  if (run_folder(runs_, scenario_) == place()) preserve_added_files(draft_);
   draft_.write("run.json", pretty(manifest_of(scenario_, run, draft_)));
   while (error().empty() && !draft_.publish()) {
     // Something stands there: this very run, or what another process has put there since we looked.
@@ -128,7 +154,7 @@ void RunFolder::keep(const KeptRun& run, bool is_newest) {
 }
 
 std::string point_latest(const fs::path& runs, const fs::path& place) {
-  return point_link(runs / "latest", place.lexically_relative(runs));
+  return point_link(runs / kLatestLink, place.lexically_relative(runs));
 }
 
 std::optional<StoredRun> read_run(const fs::path& folder, std::string& problem) {

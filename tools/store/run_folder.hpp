@@ -28,6 +28,10 @@ namespace ordeal::tools {
 
 inline constexpr const char* kPictureFile = "report.html";
 
+/// Entries of runs/ that are not the folder of a scenario.
+inline constexpr const char* kLatestLink = "latest";
+inline constexpr const char* kCampaignFile = "campaign.sqlite";
+
 /// One run as a scenario of its own: it has that seed, and these overrides beside its own. Its hash
 /// is the same for two runs exactly if the same was to be run, whatever file and flags said so.
 Scenario alone(const Scenario& scenario, std::uint64_t seed, const sim::Overrides& overrides);
@@ -66,7 +70,8 @@ class RunFolder {
   }
 
   /// Writes all the rest, puts the folder in its place and points runs/latest at it, if it is the
-  /// newest. What was there stays until then, and when anything fails.
+  /// newest. What was there stays until then, and when anything fails. If the same run was kept
+  /// before, its small.yaml and any files that the user added are preserved.
   void keep(const KeptRun& run, bool is_newest);
 
   /// What failed, in words; empty while all is well.
@@ -82,6 +87,10 @@ class RunFolder {
 
 /// The scenario's name as a folder's: letters, digits, '.', '-' and '_'. Requires that it has one.
 std::string folder_name(const std::string& scenario);
+
+/// Returns the folder below `runs` for all runs of a scenario. A name that the store uses itself
+/// gets a '+', which no scenario name contains: the scenario "latest" is kept in runs/latest+.
+std::filesystem::path scenario_folder(const std::filesystem::path& runs, const std::string& name);
 
 /// Where this run is kept, or would be. Requires a scenario from alone().
 std::filesystem::path run_folder(const std::filesystem::path& runs, const Scenario& run);

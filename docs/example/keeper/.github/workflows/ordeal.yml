@@ -11,7 +11,9 @@ jobs:
       - run: sudo apt-get install -y ./ordeal_*.deb g++ cmake libboost-context-dev libyaml-cpp-dev
           libsqlite3-dev libcli11-dev libspdlog-dev nlohmann-json3-dev
       - run: cmake -B build && cmake --build build
-      - run: ./build/keeper run scenarios --junit sim.xml ${{ github.event_name == 'schedule' && '--for 10m' || '' }}
+      # --no-exec rejects scenarios that start external programs (`exec:`), so that a change to a
+      # scenario file alone cannot run a command here. Remove it only if you trust every author.
+      - run: ./build/keeper run scenarios --no-exec --junit sim.xml ${{ github.event_name == 'schedule' && '--for 10m' || '' }}
       - uses: actions/upload-artifact@v4
         if: always()
         with: {name: runs, path: runs}
