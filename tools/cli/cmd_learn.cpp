@@ -217,7 +217,10 @@ class Lesson {
     }
     const Classroom classroom{rooms_,       around_,    {}, sandbox ? &*sandbox : nullptr,
                               words_.seeds, words_.salt};
-    const AnswerCheck judge = find_exercise_kind(exercise.kind)->open(exercise, folder, classroom);
+    const std::optional<std::string> refusal = reason_to_refuse(folder);
+    const AnswerCheck judge =
+        refusal ? fail_every_check("the submission is refused: " + *refusal, "")
+                : find_exercise_kind(exercise.kind)->open(exercise, folder, classroom);
     std::vector<CheckedPart> parts;
     for (const ExerciseCheck& each : exercise.checks) {
       parts.push_back(judge(each));
@@ -254,6 +257,14 @@ ExitCode cmd_learn(const Words& arguments, const Rooms& rooms, Surroundings& aro
     around.err << style.painted(Tint::bad, "error:") << " there is no salt in " << *words.salt
                << ": it is a file with some random text\n";
     return ExitCode::not_found;
+  }
+  if (words.seeds) {
+    const std::optional<SeedRange> seeds = parse_seeds(*words.seeds);
+    if (!seeds || (seeds->last == 0 && words.seeds->find('.') == std::string::npos)) {
+      return tell_usage_error(
+          {"CLI006", "--seeds takes a range such as 1..200, not \"" + *words.seeds + '"'},
+          line.usage(), style, around);
+    }
   }
   RunWatch::forget_interrupt();
   // What students hand in has limits of its own, which do not depend on how busy the machine is.

@@ -8,7 +8,9 @@
 #include "tools/cli/usage.hpp"
 #include "tools/learn/class_report.hpp"
 #include "tools/learn/course_folder.hpp"
+#include "tools/learn/orphan_reaper.hpp"
 #include "tools/learn/shell.hpp"
+#include "tools/learn/submission.hpp"
 #include "tools/scenario/whole_number.hpp"
 
 namespace ordeal::tools {
@@ -75,6 +77,7 @@ std::vector<Grade> grade_all(const std::vector<fs::path>& folders, const std::st
     }
   };
   {
+    const OrphanReaper reaper;  // for a grading process that is killed before it has cleaned up
     std::vector<std::jthread> workers;
     const unsigned count = std::max(1U, std::thread::hardware_concurrency());
     for (unsigned i = 0; i < count; ++i) workers.emplace_back(work);
@@ -125,6 +128,11 @@ class Staff {
                  const fs::path& place) {
     const std::string warning = exercise.kind == "program" ? Sandbox({}).warning() : "";
     if (!warning.empty()) around_.err << hanging("warning: ", warning);
+    for (const fs::path& folder : folders) {
+      if (const auto refusal = reason_to_refuse(folder)) {
+        around_.err << listed_line("warning: ", folder.string() + " is refused: " + *refusal);
+      }
+    }
     std::string command = "timeout --kill-after=5 1800 prlimit --as=8589934592 " +
                           shell_word(fs::read_symlink("/proc/self/exe").string()) + " learn " +
                           std::to_string(exercise.number()) + " --grade gradescope ";

@@ -5,7 +5,9 @@
 #include "sim/core/failure.hpp"
 #include "sim/core/time.hpp"
 #include "tools/cli/perform.hpp"
+#include "tools/learn/orphan_reaper.hpp"
 #include "tools/report/brief.hpp"
+#include "tools/report/tally.hpp"
 #include "tools/search/run_watch.hpp"
 
 namespace ordeal::tools {
@@ -30,7 +32,9 @@ CheckedPart run_check(const ReadyScenario& ready, const ExerciseCheck& check) {
   CheckedPart part;
   part.check = &check;
   sim::StackPool stacks(ready.scenario.stack_size);
-  for (std::uint64_t seed = ready.scenario.seeds.first; seed <= ready.scenario.seeds.last; ++seed) {
+  while (part.runs < seed_count(ready.scenario.seeds)) {
+    const std::uint64_t seed = ready.scenario.seeds.first + part.runs;
+    const OrphanReaper reaper;
     const FinishedRun run = perform(ready, {seed, {}, false, false}, stacks);
     if (RunWatch::interrupted()) return part;
     ++part.runs;

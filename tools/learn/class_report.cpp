@@ -1,6 +1,7 @@
 #include "tools/learn/class_report.hpp"
 
 #include <algorithm>
+#include <array>
 #include <map>
 #include <nlohmann/json.hpp>
 #include <sstream>
@@ -31,6 +32,19 @@ std::multimap<std::string, std::string> known_ideas(const Exercise& exercise) {
     ideas.emplace(line.substr(2, colon - 2), line.substr(colon + 2));
   }
   return ideas;
+}
+
+// Returns `text` as a quoted CSV field (RFC 4180) on one line. Spreadsheets evaluate a formula even
+// in quotes, so text that begins like one gets a leading apostrophe (OWASP, "CSV Injection").
+std::string csv_field(std::string text) {
+  std::ranges::replace_if(
+      text, [](unsigned char c) { return c < ' '; }, ' ');
+  constexpr std::array kFormulaStarts = {"=", "+", "-", "@", " ", "＝", "＋", "－", "＠"};
+  const bool is_formula = std::ranges::any_of(
+      kFormulaStarts, [&](const char* start) { return text.starts_with(start); });
+  std::string field = is_formula ? "\"'" : "\"";
+  for (const char c : text) field.append(c == '"' ? 2 : 1, c);
+  return field + '"';
 }
 
 }  // namespace
@@ -83,10 +97,8 @@ std::string grade_table(const Exercise& exercise, const std::vector<Grade>& grad
   for (const Grade& grade : grades) {
     std::string failed = grade.is_graded ? "" : "not graded";
     for (const std::string& check : grade.failed) failed += (failed.empty() ? "" : "; ") + check;
-    std::string name = grade.name;
-    std::ranges::replace(name, '"', '\'');
-    text += '"' + name + "\"," + std::to_string(grade.points) + ',' +
-            std::to_string(exercise.points()) + ",\"" + failed + "\"\n";
+    text += csv_field(grade.name) + ',' + std::to_string(grade.points) + ',' +
+            std::to_string(exercise.points()) + ',' + csv_field(failed) + '\n';
   }
   return text;
 }

@@ -31,6 +31,18 @@ std::string random_text() {
   return text + '\n';
 }
 
+// The folder is made private first, so that the salt is never readable by other users.
+void add_salt(FolderDraft& draft) {
+  namespace fs = std::filesystem;
+  std::error_code error;
+  fs::create_directory(draft.file("staff"), error);
+  if (!error) fs::permissions(draft.file("staff"), fs::perms::owner_all, error);
+  if (!error) draft.write("staff/salt", random_text());
+  const fs::perms read_write = fs::perms::owner_read | fs::perms::owner_write;
+  if (!error) fs::permissions(draft.file("staff/salt"), read_write, error);
+  if (error) draft.fail("cannot make staff/salt private: " + error.message());
+}
+
 }  // namespace
 
 void add_course(FolderDraft& draft, const std::vector<Exercise>& exercises,
@@ -52,7 +64,7 @@ void add_course(FolderDraft& draft, const std::vector<Exercise>& exercises,
     }
   }
   write_into(draft, "README.md", "# Distributed systems, by simulation\n\n" + table);
-  write_into(draft, "staff/salt", random_text());
+  add_salt(draft);
 }
 
 }  // namespace ordeal::tools

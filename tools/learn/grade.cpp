@@ -57,7 +57,9 @@ std::string gradescope_text(const std::vector<CheckedPart>& parts) {
                      {"output", output_of(part)},
                      {"visibility", "visible"}});
   }
-  return nlohmann::json({{"tests", tests}}).dump(2) + '\n';
+  // File names and program output need not be UTF-8.
+  const nlohmann::json results = {{"tests", tests}};
+  return results.dump(2, ' ', false, nlohmann::json::error_handler_t::replace) + '\n';
 }
 
 }  // namespace

@@ -15,6 +15,16 @@ const ExerciseKind* find_exercise_kind(std::string_view name) {
   return found == kinds.end() ? nullptr : &*found;
 }
 
+AnswerCheck fail_every_check(const std::string& title, const std::string& story) {
+  return [title, story](const ExerciseCheck& check) {
+    CheckedPart part;
+    part.check = &check;
+    part.title = title;
+    part.story = story;
+    return part;
+  };
+}
+
 std::string add_handout(FolderDraft& draft, const Exercise& exercise, const Classroom& classroom) {
   copy_into(draft, exercise.folder / "README.md", "README.md", {});
   return find_exercise_kind(exercise.kind)->begin(draft, exercise, classroom);

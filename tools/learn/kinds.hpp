@@ -32,6 +32,9 @@ struct Classroom {
 /// Judges one check of an answer that was handed in.
 using AnswerCheck = std::function<CheckedPart(const ExerciseCheck&)>;
 
+/// Returns an AnswerCheck that fails every check with this title and explanation.
+AnswerCheck fail_every_check(const std::string& title, const std::string& story);
+
 struct ExerciseKind {
   std::string_view name;  ///< "ordeal", as exercise.yaml says it
   /// Adds to the draft what a student needs beside the text. Returns the file to work in.

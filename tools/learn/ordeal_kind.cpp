@@ -4,6 +4,7 @@
 #include "tools/cli/perform.hpp"
 #include "tools/cli/usage.hpp"
 #include "tools/learn/kinds.hpp"
+#include "tools/report/tally.hpp"
 #include "tools/scenario/load.hpp"
 #include "tools/search/run_watch.hpp"
 #include "tools/store/copied_folder.hpp"
@@ -107,8 +108,8 @@ class Ordeal {
     if (!ready) return part;
     sim::StackPool stacks(ready->scenario.stack_size);
     const SeedRange seeds = ready->scenario.seeds;
-    for (std::uint64_t seed = seeds.first; seed <= seeds.last && !part.is_passed; ++seed) {
-      const FinishedRun run = perform(*ready, {seed, {}, false, false}, stacks);
+    while (part.runs < seed_count(seeds) && !part.is_passed) {
+      const FinishedRun run = perform(*ready, {seeds.first + part.runs, {}, false, false}, stacks);
       if (RunWatch::interrupted()) return part;
       ++part.runs;
       part.is_passed = run.record.verdict == RunVerdict::violation;

@@ -28,16 +28,6 @@ std::string begin_program(FolderDraft& draft, const Exercise& exercise,
   return std::string(language->file);
 }
 
-AnswerCheck hopeless(const std::string& title, const std::string& story) {
-  return [title, story](const ExerciseCheck& check) {
-    CheckedPart part;
-    part.check = &check;
-    part.title = title;
-    part.story = story;
-    return part;
-  };
-}
-
 AnswerCheck open_program(const Exercise& exercise, const fs::path& folder,
                          const Classroom& classroom) {
   auto submission = find_submission(folder);
@@ -46,11 +36,11 @@ AnswerCheck open_program(const Exercise& exercise, const fs::path& folder,
     for (const CourseLanguage& language : course_languages()) {
       files += (files.empty() ? "" : " or ") + std::string(language.file);
     }
-    return hopeless("there is no " + files, "");
+    return fail_every_check("there is no " + files, "");
   }
   submission->sandbox = classroom.sandbox;
   const std::string complaint = build(*submission);
-  if (!complaint.empty()) return hopeless("it does not compile", complaint);
+  if (!complaint.empty()) return fail_every_check("it does not compile", complaint);
   return [&exercise, &classroom, submission = *submission](const ExerciseCheck& check) {
     // In lockstep a program has no time of its own, in which a busy machine could make a
     // difference.

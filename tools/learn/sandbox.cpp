@@ -78,6 +78,16 @@ Line limits() {
   return {"prlimit", "--cpu=30", "--as=1073741824", "--fsize=16777216", "--nofile=256", "--core=0"};
 }
 
+// Wraps the command so that it, and bubblewrap too (see /proc/1/environ), gets only the variables
+// listed here. The result is one shell script because a scenario replaces any word of its command
+// that names a file in the current folder, which may be the submission.
+Line with_clean_environment(const Line& command) {
+  std::string script =
+      R"(exec env -i PATH="$PATH" LANG=C.UTF-8 PYTHONHASHSEED=0 SIM_SEED="$SIM_SEED")";
+  for (const std::string& word : command) script += ' ' + shell_word(word);
+  return {"/bin/sh", "-c", script};
+}
+
 }  // namespace
 
 Sandbox::Sandbox(const std::vector<fs::path>& hidden) {
@@ -113,7 +123,7 @@ std::vector<std::string> Sandbox::around(const Line& command, const fs::path& fo
   add(line, limits());
   if (!walls_.empty()) line.emplace_back("--nproc=64");
   add(line, command);
-  return line;
+  return with_clean_environment(line);
 }
 
 }  // namespace ordeal::tools

@@ -21,7 +21,7 @@ class Sandbox {
 
   /// The command, as it is run in the sandbox. `folder` is what was handed in: it can be read, as
   /// the folder seen_folder(). The command begins in the folder that it is started in, which is
-  /// its /tmp.
+  /// its /tmp. With or without bubblewrap, it inherits no environment variable except PATH.
   std::vector<std::string> around(const std::vector<std::string>& command,
                                   const std::filesystem::path& folder) const;
   std::filesystem::path seen_folder(const std::filesystem::path& folder) const;

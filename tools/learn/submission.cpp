@@ -1,5 +1,6 @@
 #include "tools/learn/submission.hpp"
 
+#include <algorithm>
 #include <array>
 #include <nlohmann/json.hpp>
 
@@ -57,6 +58,32 @@ std::optional<Submission> find_submission(const fs::path& folder) {
   std::error_code ignored;
   for (const CourseLanguage& language : course_languages()) {
     if (fs::exists(folder / language.file, ignored)) return Submission{folder, &language};
+  }
+  return std::nullopt;
+}
+
+std::optional<std::string> reason_to_refuse(const fs::path& folder) {
+  std::error_code error;
+  if (fs::is_symlink(folder, error)) return "its folder is a symbolic link";
+  const fs::path root = fs::canonical(folder, error);
+  std::vector<fs::path> entries;
+  if (!error) {
+    for (fs::recursive_directory_iterator entry(root, error), end; !error && entry != end;
+         entry.increment(error)) {
+      entries.push_back(entry->path());
+    }
+  }
+  if (error) return "it cannot be read: " + error.message();
+  std::ranges::sort(entries);
+  for (const fs::path& entry : entries) {
+    const std::string name = entry.lexically_relative(root).string();
+    const fs::path target = fs::canonical(entry, error);
+    if (error || std::ranges::mismatch(root, target).in1 != root.end()) {
+      return name + " is a symbolic link that leaves the submission; hand in the file itself";
+    }
+    if (!fs::is_regular_file(target, error) && !fs::is_directory(target, error)) {
+      return name + " is neither a regular file nor a folder; remove it";
+    }
   }
   return std::nullopt;
 }

@@ -38,6 +38,11 @@ struct Submission {
 /// The program in that folder; nullopt where there is none that the course knows.
 std::optional<Submission> find_submission(const std::filesystem::path& folder);
 
+/// Checks that reading a submission cannot reach any other file, or block. Returns the reason for
+/// refusing it if `folder` is a symbolic link, or if it contains at any depth a link that does not
+/// resolve inside it, a special file, or an unreadable folder. Returns nullopt otherwise.
+std::optional<std::string> reason_to_refuse(const std::filesystem::path& folder);
+
 /// Makes the program where its language asks for it. Empty, or what the compiler said.
 std::string build(const Submission& submission);
 
