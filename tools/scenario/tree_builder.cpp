@@ -249,7 +249,7 @@ bool build_tree(Document& document, const SourceText& source, int set, Value& ro
                      "a file holds one scenario, and a second document begins here");
     }
   } catch (const YAML::Exception& exception) {
-    if (exception.msg.starts_with(YAML::ErrorMsg::UNKNOWN_ANCHOR)) {
+    if (exception.msg.starts_with("the referenced anchor is not defined")) {
       document.error(codes::kNotPlain, builder.place(exception.mark), kNoAliases,
                      "write the value out, or quote a text that begins with *");
       return false;

@@ -74,6 +74,17 @@ std::string not_kept(const std::string& name, std::uint64_t seed, const fs::path
   return text + did_you_mean(near.empty() ? near : near + '@' + std::to_string(seed));
 }
 
+// Returns the folder of the stored run NAME@TAIL, or an empty path. For a path with a plain seed
+// the caller finds the run by the content of the file; a tail with a hash identifies it already.
+fs::path stored_run(const fs::path& runs, std::string name, const std::string& tail, bool is_seed) {
+  if (name != folder_name(name)) {
+    if (is_seed) return {};
+    name = fs::path(name).stem().string();
+  }
+  const fs::path folder = scenario_folder(runs, name) / folder_name(tail);
+  return !tail.empty() && is_run(folder) ? folder : fs::path();
+}
+
 }  // namespace
 
 std::optional<RunReference> find_reference(const std::string& text, const fs::path& runs,
@@ -104,12 +115,7 @@ std::optional<RunReference> find_reference(const std::string& text, const fs::pa
   const std::string tail = text.substr(at + 1);
   std::uint64_t seed = 0;
   const bool is_seed = parse_whole(tail, seed);
-  // A path with a seed is looked up by the content of the file, later. Only a hash in the tail
-  // identifies the stored run without it.
-  const std::string stored_name =
-      !is_seed && name != folder_name(name) ? fs::path(name).stem().string() : name;
-  const fs::path folder = scenario_folder(runs, stored_name) / folder_name(tail);
-  if (!tail.empty() && stored_name == folder_name(stored_name) && is_run(folder)) {
+  if (const fs::path folder = stored_run(runs, name, tail, is_seed); !folder.empty()) {
     return RunReference{folder, "", {}, namesakes_of(folder)};
   }
   if (!is_seed) {
