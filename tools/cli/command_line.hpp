@@ -34,6 +34,9 @@ class CommandLine {
   void add(FlagRow row, bool& value);
   void add(FlagRow row, std::optional<std::string>& value);
   void add(FlagRow row, std::vector<std::string>& values);
+  /// Adds --no-exec. Every command that loads a scenario named by the user calls this;
+  /// read_arguments() copies the value to Surroundings::no_exec.
+  void add_no_exec();
   /// What is no flag: at least `least` of them, at most `most` (0: any number).
   void add_positionals(std::string name, std::vector<std::string>& values, std::size_t least,
                        std::size_t most);
@@ -45,6 +48,7 @@ class CommandLine {
   bool wants_help() const { return help_; }
   /// Returns how often `-v` was given.
   int verbosity() const { return verbosity_; }
+  bool no_exec() const { return no_exec_; }
   std::string short_help() const;
   std::string help() const;
   std::string usage() const;
@@ -75,6 +79,7 @@ class CommandLine {
   bool short_help_ = false;
   bool help_ = false;
   int verbosity_ = 0;
+  bool no_exec_ = false;
 };
 
 /// error[CLI003] if a token begins with a dash of Unicode that looks like '-'. Tokens after "--"

@@ -29,6 +29,7 @@ bool read_arguments(CommandLine& line, const std::vector<std::string>& arguments
     set_log_level(line.verbosity() == 1 ? LogLevel::kInfo : LogLevel::kDebug);
     log_info("sim ", sim_version(), ", ", compiler_text(), ", ", build_text());
   }
+  around.no_exec = line.no_exec();
   if (line.wants_help()) {
     around.out << for_terminal(style_for(around, "never", false), line.help());
     return false;
