@@ -118,6 +118,20 @@ void watch_cuts(sim::World& world, const TellCut& tell) {
   world.watch<Concluded>(look);
 }
 
+std::vector<Prerequisite> prerequisites() {
+  return {
+      {{"acceptors", "break_promises", "share_ballots", "abort_whatever_was_accepted",
+        "presume_yes", "forgetful_acceptor"},
+       "protocol",
+       "consensus|paxos_commit"},
+      {{"commit_at_once"}, "protocol", "three_phase|quorum"},
+      {{"trust_the_restarted"}, "protocol", "three_phase"},
+      {{"commit_quorum", "quorums_miss_each_other", "change_sides", "abort_unprepared"},
+       "protocol",
+       "quorum"},
+  };
+}
+
 }  // namespace
 
 Options options_of(const Cluster& cluster) {
@@ -147,6 +161,7 @@ Room room() {
       "D. Skeen: Nonblocking Commit Protocols, 1981, and A Quorum-Based Commit Protocol, 1982; "
       "J. Gray, L. Lamport: Consensus on Transaction Commit, 2006";
   room.variants = rows_of(variants());
+  room.prerequisites = prerequisites();
   room.settings = settings();
   room.workloads = {"list-append", "rw-register", "bank"};
   room.messages = {"Prepare", "Vote",  "Inquire", "Standing", "PrepareToCommit", "PrepareToAbort",

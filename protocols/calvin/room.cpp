@@ -77,6 +77,10 @@ Room room() {
       "A. Thomson and others: Calvin: Fast Distributed Transactions for Partitioned Database "
       "Systems, 2012";
   room.variants = rows_of(variants());
+  room.prerequisites = {
+      {{"forget_the_position"}, "reads", "beside"},
+      {{"each_for_itself"}, kNeedsWorkload, "bank"},
+  };
   room.settings = {
       {"reads", "log|beside", "log",
        "transactions that only read get a place in the log, too; or are answered beside it, for a "

@@ -121,6 +121,9 @@ Room room() {
       "K. M. Chandy, L. Lamport: Distributed Snapshots: Determining Global States of Distributed "
       "Systems, 1985";
   room.variants = rows_of(variants());
+  room.prerequisites = {
+      {{"initiators"}, "snapshot_every", "!0s"},
+  };
   room.settings = {
       {"program", "transfers|token|work|locks|mutex", "transfers",
        "what snapshots are taken of: money that is sent about, a token on a ring, work that is "

@@ -36,9 +36,10 @@ struct Finding {
 
 /// How much of a run follows from its scenario, seed and overrides.
 enum class Determinism : std::uint8_t {
-  full,      ///< all of it, everywhere
-  lockstep,  ///< all that programs from outside leave to it, who only answer what they are sent
-  recorded,  ///< not when things happen: programs from outside go on by themselves
+  full,       ///< all of it, everywhere
+  lockstep,   ///< all that programs from outside leave to it, who only answer what they are sent
+  unchecked,  ///< looks like lockstep, but the run was not repeated to confirm that
+  recorded,   ///< not when things happen: programs from outside go on by themselves
 };
 
 /// What a node's program wrote for people.

@@ -67,6 +67,20 @@ struct RareWords {
   std::string value;    ///< "on"; empty: any but the standard one
 };
 
+/// A condition without which some settings or variants have no effect. If a name appears in several
+/// prerequisites, all of them must hold.
+struct Prerequisite {
+  std::vector<std::string> names;  ///< the settings and variants that depend on the condition
+  std::string key;                 ///< a setting's name, kNeedsWorkload or kNeedsCommand
+  /// The accepted values: "on", "set|sequence", "!0s" for any other value than 0s, or empty for any
+  /// other value than the setting's default.
+  std::string values;
+};
+/// Prerequisite::key for the kind of the workload.
+inline constexpr const char* kNeedsWorkload = "workload.kind";
+/// Prerequisite::key for an operator command that some step gives.
+inline constexpr const char* kNeedsCommand = "operator";
+
 /// Where one run's cluster lives.
 struct Cluster {
   sim::World& world;
@@ -101,6 +115,8 @@ struct Room {
   std::string paper;  ///< whose algorithm, where written
   std::vector<VariantRow> variants;
   std::vector<SettingRow> settings;
+  /// A scenario that uses a setting or variant without its prerequisite gets a warning.
+  std::vector<Prerequisite> prerequisites;
   /// The workloads this room's clients can serve: "register".
   std::vector<std::string> workloads;
   /// What those ask for and this room's clients cannot do: "cas".

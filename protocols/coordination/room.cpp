@@ -117,6 +117,13 @@ Room room() {
       "F. Junqueira, B. Reed, M. Serafini: Zab: High-performance broadcast for primary-backup "
       "systems, 2011";
   room.variants = rows_of(variants());
+  room.prerequisites = {
+      {{"sync_with_the_leader_alone"}, "reads", "sync"},
+      {{"session_timeout", "end_session_at_the_leader", "gone_means_mine", "writes_without_fence"},
+       kNeedsWorkload,
+       "lock|recipes"},
+      {{"reader_follows_reader", "barrier_only_counts"}, kNeedsWorkload, "recipes"},
+  };
   room.settings = {
       {"reads", "local|sync", "sync",
        "what a read sees: what its server knows, as with ZooKeeper, or, after a sync, whatever was "

@@ -144,6 +144,21 @@ void watch_states(sim::World& world, const TellState& tell) {
   world.watch<Believes>(look);
 }
 
+std::vector<Prerequisite> prerequisites() {
+  return {
+      {{"merge_adds"}, "type", "counter"},
+      {{"remove_by_value", "forget_the_removed"}, "type", "set|sequence"},
+      {{"stamp_by_clock"}, "type", "register"},
+      {{"order_by_name"}, "type", "sequence"},
+      {{"interest"}, "rumours", "!0s"},
+      {{"helpers", "bear_suspicion", "dead_for_good", "forget_the_dead", "suspect_for_ever"},
+       "detector",
+       "swim"},
+      {{"suspicion"}, "detector", "swim|timeout"},
+      {{"phi", "learn_from_outages"}, "detector", "phi"},
+  };
+}
+
 }  // namespace
 
 Options options_of(const Cluster& cluster) {
@@ -180,6 +195,7 @@ Room room() {
       "Epidemic Algorithms for Replicated Database Maintenance, 1987; A. Das, I. Gupta, A. "
       "Motivala: SWIM, 2002";
   room.variants = rows_of(variants());
+  room.prerequisites = prerequisites();
   room.settings = settings();
   room.workloads = {"counter", "set", "register"};
   room.checkers = {{"counter", ""}, {"set", "set"}, {"register", ""}};  // reads may be old

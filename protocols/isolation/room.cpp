@@ -92,6 +92,23 @@ void watch_states(sim::World& world, const TellState& tell) {
   world.watch<Blocked>(look);
 }
 
+std::vector<Prerequisite> prerequisites() {
+  return {
+      {{"lock_patience", "unlock_after_write", "wait_in_a_circle"},
+       "isolation",
+       "read_uncommitted|read_committed|repeatable_read|two_phase_locking"},
+      {{"snapshot_moves", "last_committer_wins"}, "isolation", "snapshot|serializable_snapshot"},
+      {{"snapshot_of_the_client"},
+       "isolation",
+       "optimistic_by_time|snapshot|serializable_snapshot"},
+      {{"forget_past_conflicts"}, "isolation", "serializable_snapshot"},
+      {{"compare_beginnings"}, "isolation", "optimistic_by_time"},
+      {{"validate_then_commit"},
+       "isolation",
+       "optimistic_by_version|optimistic_by_time|snapshot|serializable_snapshot"},
+  };
+}
+
 }  // namespace
 
 Options options_of(const Cluster& cluster) {
@@ -114,6 +131,7 @@ Room room() {
       "K. Eswaran and others, 1976; H. Kung, J. Robinson, 1981; H. Berenson and others, 1995; M. "
       "Cahill, U. Roehm, A. Fekete, 2008";
   room.variants = rows_of(variants());
+  room.prerequisites = prerequisites();
   room.settings = {
       {"isolation", names_of_isolations(), std::string(kStandard.name),
        "locks that are held for longer and longer; or nobody waits, and a transaction is validated "

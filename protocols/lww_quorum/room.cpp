@@ -149,6 +149,17 @@ void watch_states(sim::World& world, const TellState& tell) {
   world.watch<Forgot>(look);
 }
 
+std::vector<Prerequisite> prerequisites() {
+  return {
+      {{"per_server_vectors"}, "order", "siblings|clients"},
+      {{"stamp_ignores_read"}, "order", "lamport"},
+      {{"repair_overwrites"}, "read_repair", "after|before"},
+      {{"hints_never_delivered"}, "handoff", "!0s"},
+      {{"first_child_only"}, "anti_entropy", "!0s"},
+      {{"acknowledge_at_once"}, "w", "!1"},
+  };
+}
+
 }  // namespace
 
 Options options_of(const Cluster& cluster) {
@@ -176,6 +187,7 @@ Room room() {
   room.about = "a Dynamo-style store: any node takes any question, and asks N, R or W replicas";
   room.paper = "G. DeCandia and others: Dynamo: Amazon's Highly Available Key-value Store, 2007";
   room.variants = rows_of(variants());
+  room.prerequisites = prerequisites();
   room.settings = settings();
   room.workloads = {"register", "set"};
   room.unserved = {"cas"};

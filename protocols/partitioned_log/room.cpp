@@ -158,6 +158,9 @@ Room room() {
       "J. Kreps, N. Narkhede, J. Rao: Kafka: a Distributed Messaging System for Log Processing, "
       "2011";
   room.variants = rows_of(variants());
+  room.prerequisites = {
+      {{"ignore_min_insync"}, "min_insync", "!1"},
+  };
   room.settings = settings();
   room.workloads = {"log"};
   room.messages = {"Produce",   "Produced", "Fetch",          "Fetched",

@@ -139,6 +139,10 @@ Room room() {
   room.about = "a replicated key-value store: each command is chosen by two quorums that meet";
   room.paper = "L. Lamport: Paxos Made Simple, 2001";
   room.variants = rows_of(variants());
+  room.prerequisites = {
+      {{"pause", "duel_without_pause"}, "proposers", "anybody"},
+      {{"promise_during_lease", "restart_forgets_lease"}, "lease", "!0s"},
+  };
   room.settings = {
       {"proposers", "leader|anybody", "leader",
        "who proposes: one distinguished server, or whoever a client turns to"},

@@ -149,6 +149,26 @@ std::unique_ptr<Client> client_of(const Cluster& cluster, sim::Node& machine, in
   return std::make_unique<RaftClient>(cluster, machine, process, client, patience);
 }
 
+std::vector<Prerequisite> prerequisites() {
+  return {
+      {{"piece_max", "snapshot_forgets_sessions", "snapshot_cuts_newer_entries",
+        "forgotten_is_a_conflict"},
+       "snapshot_every",
+       ""},
+      {{"pre_vote_despite_leader"}, "pre_vote", "on"},
+      {{"leader_without_majority"}, "check_quorum", "on"},
+      {{"drift_max", "lease_ignores_restart", "lease_by_wall_clock", "lease_kept_in_transfer"},
+       "leases",
+       "on"},
+      {{"lease_kept_in_transfer"}, kNeedsCommand, "transfer"},
+      {{"members_change_before_own_commit"}, kNeedsCommand, "add|remove|replace"},
+      {{"replacement", "replacement_at_once", "joint_change_ends_uncommitted"},
+       kNeedsCommand,
+       "replace"},
+      {{"replacement_at_once", "joint_change_ends_uncommitted"}, "replacement", "joint"},
+  };
+}
+
 }  // namespace
 
 Options options_of(const Cluster& cluster) {
@@ -181,6 +201,7 @@ Room room() {
   room.about = "a replicated key-value store: one leader, a log on every server";
   room.paper = "D. Ongaro, J. Ousterhout: In Search of an Understandable Consensus Algorithm, 2014";
   room.variants = rows_of(variants());
+  room.prerequisites = prerequisites();
   room.settings = settings();
   room.workloads = {"register"};
   room.messages = messages();

@@ -70,6 +70,9 @@ Room room() {
       "clocks: "
       "S. Kulkarni and others, 2014";
   room.variants = rows_of(variants());
+  room.prerequisites = {
+      {{"answer_at_once"}, "uncertainty", "!0s"},
+  };
   room.settings = {
       {"uncertainty", "duration", "7ms",
        "every wall clock is so near to the true time, and commits wait it out; 0ms: hybrid clocks, "

@@ -197,6 +197,11 @@ Room room() {
       "J. Gray: Notes on Data Base Operating Systems, 1978; presumed abort: C. Mohan, "
       "B. Lindsay, R. Obermarck, 1986";
   room.variants = rows_of(variants());
+  room.prerequisites = {
+      {{"deadlock_interval", "wait_for_ever"}, "deadlocks", "detection"},
+      {{"take_over_by_guess"}, "asks", "everybody"},
+      {{"disk_full_at_commit"}, "log_max", ""},
+  };
   room.settings = settings();
   room.workloads = {"bank", "list-append", "rw-register"};
   room.commands = {{"decide",

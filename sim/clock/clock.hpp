@@ -31,7 +31,10 @@ class Clock {
   /// Time since some instant of this machine's past. Never goes back, not even over a restart.
   Duration monotonic() const { return monotonic_at(*world_now_); }
   /// The time of day as this machine believes it.
-  WallTime wall() const { return WallTime{kWallStart + monotonic() + wall_offset_}; }
+  WallTime wall() const {
+    ++wall_reads_;
+    return WallTime{kWallStart + monotonic() + wall_offset_};
+  }
 
   /// The span of world time in which this node's clock advances by `local`, from now on: what a
   /// timer of that length really takes here. Rounded up, so that a timer never ends early on its
@@ -46,6 +49,8 @@ class Clock {
   std::int64_t drift_ppm() const { return drift_ppm_; }
   /// Moves the wall clock by `step`, either way; the monotonic clock does not notice.
   void step_wall(Duration step) { wall_offset_ += step; }
+  /// Returns the number of calls to wall() so far.
+  std::uint64_t wall_reads() const { return wall_reads_; }
   /// Stops and restarts both clocks: a frozen machine's time does not pass.
   void freeze();
   void thaw();
@@ -64,6 +69,7 @@ class Clock {
   Duration wall_offset_{};
   std::int64_t drift_ppm_ = 0;
   bool frozen_ = false;
+  mutable std::uint64_t wall_reads_ = 0;
 };
 
 }  // namespace ordeal::sim

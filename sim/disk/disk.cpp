@@ -33,6 +33,7 @@ std::uint64_t Disk::size(const std::string& file) const {
 std::string Disk::read(const std::string& file) const {
   const auto found = files_.find(file);
   if (found == files_.end()) return {};
+  ++reads_[file];
   std::string content = found->second->durable;
   for (const Change& change : found->second->pending) apply(content, change);
   return content;
@@ -109,11 +110,13 @@ bool Disk::try_sync(const std::string& name) {
   kernel_.wake_at(kernel_.now() + latency, kernel_.waiter());
   kernel_.block();
   while (!kernel_.is_ending() && has(DiskTrouble::Kind::stalls, name)) {
+    ++disrupted_syncs_[name];
     stalled_.push_back(kernel_.waiter());
     kernel_.block();
   }
   if (kernel_.is_ending()) return true;
   if (has(DiskTrouble::Kind::fails, name)) {
+    ++disrupted_syncs_[name];
     kernel_.record(EventKind::disk, node_, kNoNode, fold(number, hash_bytes(name)), kFailed);
     file->pending.clear();
     file->size = file->durable.size();
@@ -142,6 +145,14 @@ void Disk::end(const DiskTrouble& trouble) {
   require(found != troubles_.end(), "trouble that ends has begun");
   troubles_.erase(found);
   for (const Waiter& waiter : std::exchange(stalled_, {})) kernel_.wake_soon(waiter);
+}
+
+std::uint64_t Disk::disrupted_syncs(const std::string& name) const {
+  std::uint64_t total = 0;
+  for (const auto& [file, count] : disrupted_syncs_) {
+    if (name.empty() || name == file) total += count;
+  }
+  return total;
 }
 
 bool Disk::has_ended_life() const {

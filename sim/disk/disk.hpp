@@ -93,6 +93,11 @@ class Disk {
   }
   /// Changes one bit of what is durable. Requires a bit within the file.
   void flip(const std::string& name, std::uint64_t bit);
+  /// Returns how many times a sync of the file (of any file, if `name` is empty) has been stalled
+  /// or has failed.
+  std::uint64_t disrupted_syncs(const std::string& name) const;
+  /// Returns how many times read() has returned the content of a file with this name.
+  std::uint64_t read_count(const std::string& name) const { return reads_[name]; }
 
  private:
   struct Change {
@@ -131,6 +136,8 @@ class Disk {
   decltype(files_)::value_type* opened_ = nullptr;  // last, of files_: the next is mostly the same
   std::vector<Rename> renames_;
   std::vector<DiskTrouble> troubles_;
+  std::map<std::string, std::uint64_t> disrupted_syncs_;  // by file name
+  mutable std::map<std::string, std::uint64_t> reads_;    // by file name
   std::vector<Waiter> stalled_;
   std::uint32_t ended_life_ = 0;  // the latest that a failed sync has ended; 0: none
 };

@@ -18,7 +18,7 @@ class ActiveRules final : public ActiveFault {
   }
   bool has_acted(const Stage& stage) const override {
     return std::ranges::any_of(handles_, [&](std::uint32_t handle) {
-      return stage.world().network().has_met_a_message(handle);
+      return stage.world().network().rule_has_acted(handle);
     });
   }
   void end(Stage& stage) override {

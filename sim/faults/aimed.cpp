@@ -41,10 +41,14 @@ class Gate final : public ActiveFault {
     if (act_ == GateAct::lose) {
       const std::uint64_t waiting = network.held_count(pattern_, Waiting::all);
       network.lose_held(pattern_, nth_);
-      if (nth_ != 0 && nth_ <= waiting) return;
+      dropped_held_ = waiting > 0 && nth_ <= waiting;
+      if (nth_ != 0 && dropped_held_) return;
       if (nth_ != 0) left = nth_ - waiting;
     }
     gate_ = network.close_gate(pattern_, act_, left);
+  }
+  bool has_acted(const Stage& stage) const override {
+    return dropped_held_ || stage.world().network().gate_has_acted(gate_);
   }
   void end(Stage& stage) override {
     if (gate_ != 0) stage.world().network().open_gate(gate_);
@@ -55,6 +59,7 @@ class Gate final : public ActiveFault {
   GateAct act_;
   std::uint64_t nth_;
   std::uint32_t gate_ = 0;
+  bool dropped_held_ = false;  // it dropped a message that a hold had stopped earlier
 };
 
 // "hold every Keep from n1 to n3", "drop the 2nd Prepare to n2"

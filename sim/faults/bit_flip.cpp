@@ -12,7 +12,14 @@ class ActiveBitFlip final : public ActiveFault {
   ActiveBitFlip(NodeId victim, std::string file, std::uint64_t bit)
       : victim_(victim), file_(std::move(file)), bit_(bit) {}
   Victims victims() const override { return {{victim_}, {}}; }
-  void begin(Stage& stage) override { stage.world().node(victim_).disk().flip(file_, bit_); }
+  void begin(Stage& stage) override {
+    Disk& disk = stage.world().node(victim_).disk();
+    disk.flip(file_, bit_);
+    reads_before_ = disk.read_count(file_);
+  }
+  bool has_acted(const Stage& stage) const override {
+    return stage.world().node(victim_).disk().read_count(file_) > reads_before_;
+  }
   void end(Stage&) override {}
   bool lasts() const override { return false; }
 
@@ -20,6 +27,7 @@ class ActiveBitFlip final : public ActiveFault {
   NodeId victim_;
   std::string file_;
   std::uint64_t bit_;
+  std::uint64_t reads_before_ = 0;
 };
 
 }  // namespace

@@ -17,13 +17,24 @@ class ActiveClockFault final : public ActiveFault {
       added_.push_back(add_drift(stage, victim, drift_ppm_));
       if (step_ != Duration::zero()) stage.world().step_wall(victim, step_);
     }
+    reads_before_ = wall_reads(stage);
   }
   void end(Stage& stage) override {
     for (std::size_t i = 0; i < victims_.size(); ++i) add_drift(stage, victims_[i], -added_[i]);
   }
   bool lasts() const override { return drift_ppm_ != 0; }
+  // A drift changes every timer. A step is visible only to code that reads the wall clock.
+  bool has_acted(const Stage& stage) const override {
+    return drift_ppm_ != 0 || wall_reads(stage) > reads_before_;
+  }
 
  private:
+  std::uint64_t wall_reads(const Stage& stage) const {
+    std::uint64_t reads = 0;
+    for (const NodeId victim : victims_) reads += stage.world().node(victim).clock().wall_reads();
+    return reads;
+  }
+
   // What it really added.
   static std::int64_t add_drift(Stage& stage, NodeId node, std::int64_t ppm) {
     const std::int64_t before = stage.world().node(node).clock().drift_ppm();
@@ -36,6 +47,7 @@ class ActiveClockFault final : public ActiveFault {
   std::int64_t drift_ppm_;
   Duration step_;
   std::vector<std::int64_t> added_;
+  std::uint64_t reads_before_ = 0;
 };
 
 }  // namespace

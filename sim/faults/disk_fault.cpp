@@ -12,6 +12,10 @@ class ActiveDiskFault final : public ActiveFault {
   Victims victims() const override { return {victims_, {}}; }
   void begin(Stage& stage) override {
     for (const NodeId victim : victims_) stage.world().node(victim).disk().begin(trouble_);
+    disrupted_before_ = disrupted_syncs(stage);
+  }
+  bool has_acted(const Stage& stage) const override {
+    return disrupted_syncs(stage) > disrupted_before_;
   }
   void end(Stage& stage) override {
     for (const NodeId victim : victims_) {
@@ -22,8 +26,17 @@ class ActiveDiskFault final : public ActiveFault {
   }
 
  private:
+  std::uint64_t disrupted_syncs(const Stage& stage) const {
+    std::uint64_t count = 0;
+    for (const NodeId victim : victims_) {
+      count += stage.world().node(victim).disk().disrupted_syncs(trouble_.file);
+    }
+    return count;
+  }
+
   std::vector<NodeId> victims_;
   DiskTrouble trouble_;
+  std::uint64_t disrupted_before_ = 0;
 };
 
 }  // namespace

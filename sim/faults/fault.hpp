@@ -79,7 +79,8 @@ class ActiveFault {
   virtual void end(Stage& stage) = 0;
   /// Is there anything to mend? False for what is done once (a clock that jumped).
   virtual bool lasts() const { return true; }
-  /// Has it changed anything since it began? A cut through which nobody sent has not. Before end().
+  /// Returns true if the fault has changed anything since begin(). For example, a partition has not
+  /// if no message tried to cross it. Must not change the world. REQUIRES: end() was not called.
   virtual bool has_acted(const Stage& /*stage*/) const { return true; }
 };
 

@@ -151,6 +151,7 @@ void FaultDriver::begin(std::size_t index, bool in_a_step, std::uint64_t cause, 
   if (over_) return;
   if (!world.decisions().chance(Name::parse(name) / kHappens, kAlways,
                                 [&] { return name + "/happens"; })) {
+    disabled_.insert(planned.id);
     return;
   }
   FaultRecord record;
@@ -170,7 +171,10 @@ void FaultDriver::begin(std::size_t index, bool in_a_step, std::uint64_t cause, 
   records_.push_back(record);
   if (!active) return;
   active->begin(stage_);
-  if (!active->lasts()) return;
+  if (!active->lasts()) {
+    permanent_.push_back({index, records_.size() - 1, std::move(active)});
+    return;
+  }
   lasting_.push_back({index, records_.size() - 1, std::move(active)});
   if (planned.lasts) {
     schedule(world.now() + *planned.lasts, Act::end, index, record.began_event);
@@ -215,6 +219,14 @@ void FaultDriver::redraw(std::vector<PlannedFault> drawn) {
 void FaultDriver::mend(std::string_view id) {
   for (std::size_t i = 0; i < plan_.size(); ++i) {
     if (plan_[i].id == id) end(i);
+  }
+}
+
+void FaultDriver::update_effects() {
+  for (const std::vector<Lasting>* faults : {&lasting_, &permanent_}) {
+    for (const Lasting& each : *faults) {
+      records_[each.record].has_acted = each.fault->has_acted(stage_);
+    }
   }
 }
 

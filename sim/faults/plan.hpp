@@ -28,7 +28,8 @@ struct PlannedFault {
   std::optional<Duration> patience;  ///< after which it begins without its moment
   std::optional<Duration> lasts;     ///< mended after that; by end_all() only, if empty
   std::shared_ptr<const Fault> fault;
-  bool is_drawn = false;  ///< by a generator: other luck would have planned another
+  bool is_drawn = false;      ///< by a generator: other luck would have planned another
+  std::string drawn_as = {};  ///< the kind in the generator's list: "partition" also yields isolate
 
   /// "faults/2": the root of its decisions.
   std::string name() const { return "faults/" + id; }
@@ -44,7 +45,7 @@ struct FaultRecord {
   Time began{};
   std::optional<Time> ended;
   bool befell_somebody = true;
-  bool has_acted = true;  ///< false: nobody was there, or no message met it
+  bool has_acted = true;  ///< see ActiveFault::has_acted(); false if it had no target
   Victims victims;
   std::uint64_t began_event = 0;  ///< indices into the trace
   std::uint64_t ended_event = 0;
@@ -72,8 +73,15 @@ class FaultDriver {
   void redraw(std::vector<PlannedFault> drawn);
   /// Ends, now, the fault of that id, if it lasts.
   void mend(std::string_view id);
-  /// In the order they began.
+  /// In the order they began. `has_acted` is final only for faults that have ended.
   const std::vector<FaultRecord>& records() const { return records_; }
+  /// Updates `has_acted` of the faults that are still active or are permanent, such as a bit flip.
+  /// Call it at the end of the run. It does not change the trace.
+  void update_effects();
+  /// Returns every fault that was planned so far, including those given to befall().
+  const std::vector<PlannedFault>& plan() const { return plan_; }
+  /// Returns true if the fault was due, but its decision faults/<id>/happens was false.
+  bool was_disabled(const std::string& id) const { return disabled_.contains(id); }
 
   /// For this folder's events: acts on the first thing that is due.
   void act_on_due();
@@ -107,7 +115,9 @@ class FaultDriver {
   std::set<Moment::Kind> watched_;
   std::map<std::size_t, NodeId> whose_;  // by index into plan_: the moment that has come
   std::set<Due> due_;
-  std::vector<Lasting> lasting_;  // in the order they began
+  std::vector<Lasting> lasting_;    // in the order they began
+  std::vector<Lasting> permanent_;  // never ended; kept for update_effects()
+  std::set<std::string> disabled_;
   std::vector<FaultRecord> records_;
   bool over_ = false;
 };

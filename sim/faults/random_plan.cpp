@@ -45,16 +45,21 @@ class Draw {
         generator_(generator),
         id_(generator.id + "/" + std::to_string(k)),
         name_("faults/" + id_),
+        is_first_(k == 1),
         out_max_(generator.minority_down ? (nodes_.size() - 1) / 2 : nodes_.size()) {}
 
-  Duration gap() { return duration("gap", generator_.every_least, generator_.every_greatest); }
+  Duration gap() {
+    if (has_fixed_gap()) return *generator_.first;
+    return duration("gap", generator_.every_least, generator_.every_greatest);
+  }
+  bool has_fixed_gap() const { return is_first_ && generator_.first.has_value(); }
   // One that is known to be longer than that.
   Duration gap_beyond(Duration passed) {
     return duration("gap/beyond", passed + Duration{1}, generator_.every_greatest);
   }
 
-  // Empty when nobody may be befallen.
-  std::optional<PlannedFault> fault_at(Time at) {
+  // Returns the fault. If it has no allowed target, appends it to `skipped` and returns nothing.
+  std::optional<PlannedFault> fault_at(Time at, std::vector<SkippedFault>& skipped) {
     begin_ = at;
     const std::string kind = choose("kind", generator_.kinds);
     lasts_ = duration("lasts", generator_.lasts_least, generator_.lasts_greatest);
@@ -67,9 +72,15 @@ class Draw {
     planned.id = id_;
     planned.at = at;
     planned.is_drawn = true;
+    planned.drawn_as = kind;
     if (lasts_ > Duration::zero()) planned.lasts = lasts_;
     planned.fault = generator_.repeated ? generator_.repeated : make(kind);
-    if (!planned.fault) return std::nullopt;
+    if (!planned.fault) {
+      using enum SkippedFault::Reason;
+      const auto limit = out_max_ == 0 ? no_minority : too_many_down;
+      skipped.push_back({generator_.id, kind, has_too_few_nodes_ ? too_few_nodes : limit});
+      return std::nullopt;
+    }
     if (planned.moment) planned.moment->node = victim_;
     return planned;
   }
@@ -175,6 +186,7 @@ class Draw {
     if (kind == "partition") {
       return make_cut(choose("shape", {"partition", "isolate", "one_way", "ring"}));
     }
+    if (kind == "split") return make_cut("partition");
     if (kind == "isolate" || kind == "one_way" || kind == "ring") return make_cut(kind);
     if (kind == "crash") {
       const std::optional<Target> target = take_out_one(true);
@@ -209,7 +221,8 @@ class Draw {
   }
 
   std::shared_ptr<const Fault> make_cut(const std::string& shape) {
-    if (nodes_.size() < 2) return nullptr;
+    has_too_few_nodes_ = nodes_.size() < (shape == "ring" ? 3U : 2U);
+    if (has_too_few_nodes_) return nullptr;
     if (shape == "ring") return make_ring();
     if (shape == "isolate") {
       const std::optional<Target> target = take_out_one(false);
@@ -233,7 +246,6 @@ class Draw {
   }
 
   std::shared_ptr<const Fault> make_ring() {
-    if (nodes_.size() < 3) return nullptr;
     Names left = nodes_;
     Names order;
     while (!left.empty()) {
@@ -286,7 +298,9 @@ class Draw {
   const RandomFaults& generator_;
   std::string id_;
   std::string name_;
+  bool is_first_;
   std::size_t out_max_;
+  bool has_too_few_nodes_ = false;
   Time begin_{};
   Duration lasts_{};
   Duration patience_{};  // before that, for a moment
@@ -318,14 +332,16 @@ class Generators {
       while (true) {
         Draw fault(decisions_, nodes_, outages_, generators_[i], ++count);
         const Duration gap = fault.gap();
-        at += at + gap > now ? gap : fault.gap_beyond(now - at);
+        at += at + gap > now || fault.has_fixed_gap() ? gap : fault.gap_beyond(now - at);
         if (at >= end_) break;
-        std::optional<PlannedFault> planned = fault.fault_at(at);
+        std::optional<PlannedFault> planned = fault.fault_at(at, skipped_);
         if (planned) plan.push_back(std::move(*planned));
       }
     }
     return plan;
   }
+
+  std::vector<SkippedFault> take_skipped() { return std::move(skipped_); }
 
   // What begins after `now` is not drawn yet.
   void forget_after(Time now) {
@@ -353,14 +369,18 @@ class Generators {
   const Time end_;
   std::vector<Drawn> drawn_;  // by each generator, before what draw() returns
   std::vector<Outage> outages_;
+  std::vector<SkippedFault> skipped_;
 };
 
 }  // namespace
 
 std::vector<PlannedFault> draw_faults(Decisions& decisions, const std::vector<std::string>& nodes,
                                       const std::vector<RandomFaults>& generators,
-                                      Duration run_time) {
-  return Generators(decisions, nodes, generators, run_time).draw(Time{});
+                                      Duration run_time, std::vector<SkippedFault>* skipped) {
+  Generators all(decisions, nodes, generators, run_time);
+  std::vector<PlannedFault> plan = all.draw(Time{});
+  if (skipped != nullptr) *skipped = all.take_skipped();
+  return plan;
 }
 
 std::vector<PlannedFault> redraw_faults(Decisions& decisions, const std::vector<std::string>& nodes,

@@ -9,7 +9,9 @@
 // a character of its own, faults/<id>/kinds and /pace: few kinds of faults or all, at the pace that
 // is written, or 4 or 16 times as fast (swarm testing: A. Groce and others, 2012).
 
+#include <cstdint>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -35,6 +37,19 @@ struct RandomFaults {
   /// If given, this fault comes again and again, and only its times are drawn. It counts as
   /// scripted: nobody minds whom it takes out of service. A `lasts` of zero means to the end.
   std::shared_ptr<const Fault> repeated;
+  std::optional<Duration> first = {};  ///< start time of the first fault; empty: after one gap
+};
+
+/// A fault that a generator drew but left out of the plan.
+struct SkippedFault {
+  enum class Reason : std::uint8_t {
+    too_few_nodes,  ///< a cut needs two nodes, and a ring three
+    no_minority,    ///< `minority_down` with one or two nodes never allows an outage
+    too_many_down,  ///< other faults had taken down as many nodes as are allowed
+  };
+  std::string generator;
+  std::string kind;
+  Reason reason = Reason::too_many_down;
 };
 
 /// The faults that begin before `run_time`, in the order of generators and then of time.
@@ -44,15 +59,17 @@ struct RandomFaults {
 /// Out of service, by their planned times, are nodes that are crashed, paused, isolated, on the
 /// smaller side of a partition, or deaf or mute by a one-way cut. Where the target that was drawn
 /// is not allowed, the next one that is, in the order of `nodes`, stands in for it; where none is,
-/// the fault is left out. A node is never crashed or paused twice at once. Later generators mind
-/// the faults of earlier ones; nobody minds scripted faults, so that adding one moves nothing.
+/// the fault is left out, and listed in `skipped` unless that is null. A node is never crashed or
+/// paused twice at once. Later generators mind the faults of earlier ones; nobody minds scripted
+/// faults, so that adding one moves nothing.
 ///
 /// A generator that names whom its faults befall minds what befalls those, and nobody else.
 ///
 /// Requires valid generators, with different ids, and nodes' names that differ.
 std::vector<PlannedFault> draw_faults(Decisions& decisions, const std::vector<std::string>& nodes,
                                       const std::vector<RandomFaults>& generators,
-                                      Duration run_time);
+                                      Duration run_time,
+                                      std::vector<SkippedFault>* skipped = nullptr);
 
 /// The luck changes: from now on `decisions` answer as `seed` does, and what had not begun by `now`
 /// is drawn again. Returns those faults. They mind all that goes on, of later generators too; but

@@ -1,5 +1,7 @@
 #include "sim/faults/slow_node.hpp"
 
+#include <algorithm>
+
 #include "sim/faults/words.hpp"
 
 namespace ordeal::sim {
@@ -15,6 +17,11 @@ class ActiveSlowNode final : public ActiveFault {
     for (const NodeId node : victims_) {
       kernel.slow_down(node, each_, name_ + "/" + kernel.name_of(node));
     }
+  }
+  bool has_acted(const Stage& stage) const override {
+    return std::ranges::any_of(victims_, [&](NodeId node) {
+      return stage.world().kernel().machine(node).slowness->turns > 0;
+    });
   }
   void end(Stage& stage) override {
     for (const NodeId node : victims_) stage.world().kernel().speed_up(node);

@@ -51,6 +51,11 @@ std::vector<Event> Gates::open(std::uint32_t gate) {
   return take_unblocked();
 }
 
+bool Gates::has_acted(std::uint32_t gate) const {
+  const auto found = std::ranges::find(gates_, gate, &Gate::handle);
+  return found != gates_.end() && found->has_acted;
+}
+
 GateAct Gates::judge(std::string_view type, NodeId from, NodeId to) {
   GateAct act = GateAct::pass;
   judged_by_ = 0;
@@ -58,6 +63,7 @@ GateAct Gates::judge(std::string_view type, NodeId from, NodeId to) {
     if (!gate.pattern.matches(type, from, to)) continue;
     ++gate.seen;
     if (gate.nth != 0 && gate.seen != gate.nth) continue;
+    gate.has_acted = true;
     act = gate.act;
     judged_by_ = gate.handle;
   }

@@ -51,6 +51,9 @@ class Gates {
   /// Takes the gate away. What waits at it is the answer, in the order it came.
   std::vector<Event> open(std::uint32_t gate);
 
+  /// Returns true if the gate is still closed and has selected a message to hold or drop.
+  bool has_acted(std::uint32_t gate) const;
+
   GateAct judge(std::string_view type, NodeId from, NodeId to);
   /// Takes over an event of which judge() has just said hold.
   void hold(const Event& event) { held_.push_back({event, judged_by_}); }
@@ -70,6 +73,7 @@ class Gates {
     GateAct act;
     std::uint64_t nth;
     std::uint64_t seen = 0;
+    bool has_acted = false;
   };
   struct Held {
     Event event;

@@ -136,20 +136,23 @@ Network::Fate Network::fate_by_rules(Name root, NodeId from, NodeId to, Payload&
   for (ActiveRule& active : rules_) {
     const LinkRule& rule = active.rule;
     if (!rule.links.contains(from, to)) continue;
-    const std::string& field = rule.corruption.field;
-    active.has_met = active.has_met || field.empty() || flippable_bits(message, field) != 0;
+    const Duration delay_before = fate.held + fate.slowed;
     const Name name = root / std::string_view(rule.name);
     const auto text = [&](const char* purpose) {
       return message_text(from, to, message.type().name, k) + "/" + rule.name + "/" + purpose;
     };
-    if (rule.cut) fate.lost = "cut";
+    if (rule.cut) {
+      fate.lost = "cut";
+      active.has_acted = true;
+    }
     if (!rule.loss.is_never() &&
         decisions.chance(name / kLost, rule.loss, [&] { return text("lost"); })) {
       fate.lost = "lost";
+      active.has_acted = true;
     }
-    if (!rule.duplicate.is_never()) {
-      fate.twice |=
-          decisions.chance(name / kDuplicated, rule.duplicate, [&] { return text("duplicated"); });
+    if (!rule.duplicate.is_never() &&
+        decisions.chance(name / kDuplicated, rule.duplicate, [&] { return text("duplicated"); })) {
+      fate.twice = active.has_acted = true;
     }
     if (!rule.reorder.is_never() &&
         decisions.chance(name / kReordered, rule.reorder, [&] { return text("reordered"); })) {
@@ -163,8 +166,9 @@ Network::Fate Network::fate_by_rules(Name root, NodeId from, NodeId to, Payload&
     if (!rule.corruption.share.is_never() &&
         decisions.chance(name / kCorrupted, rule.corruption.share,
                          [&] { return text("corrupted"); })) {
-      corrupt(rule.corruption, text("bit"), message, fate);
+      active.has_acted |= corrupt(rule.corruption, text("bit"), message, fate);
     }
+    active.has_acted |= fate.held + fate.slowed != delay_before;
   }
   return fate;
 }
@@ -184,19 +188,21 @@ void Network::throttle(ActiveRule& active, NodeId from, const Payload& message, 
   fate.slowed += busy_until - kernel_.now();
 }
 
-void Network::corrupt(const Corruption& corruption, const std::string& decision, Payload& message,
+// Returns true if it changed or dropped the message.
+bool Network::corrupt(const Corruption& corruption, const std::string& decision, Payload& message,
                       Fate& fate) {
   const std::uint64_t bits = flippable_bits(message, corruption.field);
-  if (bits == 0 || fate.lost != nullptr) return;
+  if (bits == 0 || fate.lost != nullptr) return false;
   if (corruption.has_checksum) {
     fate.lost = "bad checksum";
-    return;
+    return true;
   }
   const auto text = [&] { return decision; };
   Wire broken(corruption.field, kernel_.decisions().index(Name::parse(decision), bits, text));
   message = message.passed_over(broken);
   kernel_.record(EventKind::fault, kNoNode, kNoNode, 0,
                  "corrupt " + std::string(message.type().name) + ": " + broken.damage());
+  return true;
 }
 
 void Network::deliver_at(Time when, NodeId from, NodeId to, std::uint64_t number, Payload&& message,
@@ -228,6 +234,9 @@ bool Network::reaches(Event& event) {
   const bool cut = options_.in_flight == InFlightAtCut::lost && !rules_.empty() && from != to &&
                    event.extra == 0 && is_cut(from, to);
   if (up && !cut) return true;
+  for (ActiveRule& active : rules_) {
+    active.has_acted |= up && active.rule.cut && active.rule.links.contains(from, to);
+  }
   const CallTag call{event.words[2]};
   if (kernel_.machine(to).refuses_calls && !cut && call.word != 0 && !call.is_reply()) {
     refuse(event);
@@ -340,9 +349,9 @@ void Network::lift_rule(std::uint32_t handle) {
   std::erase_if(rules_, [&](const ActiveRule& active) { return active.handle == handle; });
 }
 
-bool Network::has_met_a_message(std::uint32_t handle) const {
+bool Network::rule_has_acted(std::uint32_t handle) const {
   const auto rule = std::ranges::find(rules_, handle, &ActiveRule::handle);
-  return rule != rules_.end() && rule->has_met;
+  return rule != rules_.end() && rule->has_acted;
 }
 
 bool Network::is_cut(NodeId from, NodeId to) const {

@@ -67,8 +67,9 @@ class Network {
   /// only.
   std::uint32_t add_rule(LinkRule rule);
   void lift_rule(std::uint32_t handle);
-  /// Was a message sent on one of its links since then?
-  bool has_met_a_message(std::uint32_t handle) const;
+  /// Returns true if the rule is still in force and has dropped, delayed, duplicated or corrupted a
+  /// message.
+  bool rule_has_acted(std::uint32_t handle) const;
 
   /// Is the link cut now? For harnesses.
   bool is_cut(NodeId from, NodeId to) const;
@@ -78,6 +79,8 @@ class Network {
   /// comes, or all for 0. The handle takes the gate away, and what waits at it goes through.
   std::uint32_t close_gate(MessagePattern pattern, GateAct act, std::uint64_t nth);
   void open_gate(std::uint32_t gate);
+  /// See Gates::has_acted().
+  bool gate_has_acted(std::uint32_t gate) const { return gates_ && gates_->has_acted(gate); }
   /// How many such messages wait.
   std::uint64_t held_count(const MessagePattern& pattern, Waiting which) const;
   /// The nth of those that could go through, or all for 0, arrive now, before whatever luck has
@@ -117,7 +120,7 @@ class Network {
   struct ActiveRule {
     std::uint32_t handle;
     LinkRule rule;
-    bool has_met = false;
+    bool has_acted = false;
     std::map<NodeId, Time> busy_until = {};  // under a throttle: each sender's last byte leaves
   };
   struct Identity {  // keys are mixed already
@@ -132,7 +135,7 @@ class Network {
   std::string message_text(NodeId from, NodeId to, std::string_view type, std::uint64_t k) const;
   Fate fate_by_rules(Name root, NodeId from, NodeId to, Payload& message, std::uint64_t k);
   void throttle(ActiveRule& active, NodeId from, const Payload& message, Fate& fate);
-  void corrupt(const Corruption& corruption, const std::string& decision, Payload& message,
+  bool corrupt(const Corruption& corruption, const std::string& decision, Payload& message,
                Fate& fate);
   void refuse(const Event& event);
   void deliver_at(Time when, NodeId from, NodeId to, std::uint64_t number, Payload&& message,

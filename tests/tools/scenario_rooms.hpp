@@ -51,6 +51,8 @@ inline std::vector<ordeal::protocols::Room> rooms() {
   registers.unserved = {"cas"};
   registers.roles = {{"keeper"}};
   registers.client = raft.client;
+  registers.variants = {{"skip_a_copy", ""}};
+  registers.prerequisites = {{{"skip_a_copy"}, "copies", "!1"}};
   protocols::Room gossip;
   gossip.name = "gossip";
   return {raft, registers, gossip};

@@ -297,11 +297,12 @@ TEST_CASE("a hold or drop that meets no message is told, with its place") {
           1, "faults:\n  - {at: 1500ms, drop: Do, nth: all, for: 100ms}\n");
   CHECK_MESSAGE(!idle.failure, idle.failure->text());
   CHECK(idle.verdict == RunVerdict::pass);
+  const std::string idle_gate = " had no effect: no matching message arrived while it was active";
   CHECK(idle.warnings ==
-        Warnings{"EVD004: test.yaml:9:5: \"hold every Done to c2\" met no message",
-                 "EVD004: test.yaml:10:5: \"hold every Do from c2\" met no message",
-                 "EVD004: test.yaml:11:5: \"drop the 2nd Done to c1\" met no message",
-                 "EVD004: test.yaml: fault 1: \"drop every Do\" met no message"});
+        Warnings{"EVD004: test.yaml: fault 1 {drop: Do, nth: all}" + idle_gate,
+                 "EVD004: test.yaml:9:5: {hold: Done, to: c2, nth: all}" + idle_gate,
+                 "EVD004: test.yaml:10:5: {hold: Do, from: c2, nth: all}" + idle_gate,
+                 "EVD004: test.yaml:11:5: {drop: Done, to: c1, nth: 2}" + idle_gate});
   const RunResult busy =
       run("  - {hold: Done, to: c2}\n"
           "  - {begin: read x, client: c2}\n"

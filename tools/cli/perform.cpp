@@ -2,6 +2,7 @@
 
 #include <unistd.h>
 
+#include <algorithm>
 #include <chrono>
 #include <deque>
 #include <filesystem>
@@ -55,6 +56,33 @@ std::string difference_text(const ReadyScenario& ready, const RunWish& wish, std
   const auto side = [](const std::string& text) { return text.empty() ? "(no event)" : text; };
   return "Event " + std::to_string(difference->index) + " was \"" + side(difference->stored) +
          "\" one time and \"" + side(difference->now) + "\" another.";
+}
+
+// Returns how often to repeat a run of exec programs. A short run may depend on a single coin flip,
+// which one repetition misses half of the time; a long run has many chances to diverge.
+std::uint64_t repetitions_of(const Scenario& scenario, const RunResult& result) {
+  constexpr std::uint64_t kBudgetEvents = 2'000;
+  constexpr std::uint64_t kEventsPerLaunch = 100;  // the cost of starting a program
+  if (result.failure) return 1;
+  const std::uint64_t cost = result.event_count + kEventsPerLaunch * scenario.nodes.size();
+  return std::max<std::uint64_t>(kBudgetEvents / cost, 1);
+}
+
+// Repeats a run whose events were kept. Returns a sentence about the first event that differs, or
+// nothing if the traces are equal.
+std::optional<std::string> first_divergence(const ReadyScenario& ready, const RunWish& wish,
+                                            const RunResult& result, sim::StackPool& stacks) {
+  std::optional<std::string> found;
+  const auto compare = [&](std::uint64_t index, const sim::TraceEvent& event,
+                           sim::NodeNames names) {
+    if (found || index > result.events.size()) return;
+    const sim::TraceEvent& original = result.events[index - 1];
+    if (original.chain == event.chain) return;
+    found = "Event " + std::to_string(index) + " was `" + sim::Trace::text(original, names) +
+            "` in one run and `" + sim::Trace::text(event, names) + "` in the other.";
+  };
+  if (retrace(ready, wish, compare, stacks) == result.digest) return std::nullopt;
+  return found.value_or("One run has more events than the other.");
 }
 
 // What events do not tell: what nodes hold, what belongs together, what their clocks show.
@@ -143,6 +171,28 @@ bool begins_alike(const ReadyScenario& ready, const RunWish& wish, const RunResu
   RunOptions options = options_of(wish, stacks);
   options.part = RunPart::beginning;
   return run_scenario(ready.scenario, *ready.room, options).digest == result.beginning_digest;
+}
+
+void check_exec_determinism(const ReadyScenario& ready, const RunWish& wish, FinishedRun& run,
+                            sim::StackPool& stacks) {
+  using enum protocols::Determinism;
+  if (run.result.determinism != unchecked) return;
+  std::optional<std::string> divergence;
+  for (auto left = repetitions_of(ready.scenario, run.result); left > 0 && !divergence; --left) {
+    divergence = first_divergence(ready, wish, run.result, stacks);
+    if (RunWatch::interrupted()) return;
+  }
+  run.result.determinism = run.record.determinism = divergence ? recorded : lockstep;
+  if (!divergence || run.result.failure)
+    return;  // a program may die at a different point each time
+  run.result.warnings.push_back(
+      std::string(kNondeterministicCode) +
+      ": the programs are nondeterministic: the same seed gave two different traces, so the "
+      "verdict "
+      "may differ next time. " +
+      *divergence +
+      " Seed random generators from SIM_SEED and the node's name, and do not read the real clock.");
+  run.record.warnings = run.result.warnings;
 }
 
 void break_as_nondeterministic(const ReadyScenario& ready, const RunWish& wish, FinishedRun& run,

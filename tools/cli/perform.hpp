@@ -59,6 +59,12 @@ TracedRun untraced(const ReadyScenario& ready, const RunResult& result);
 bool begins_alike(const ReadyScenario& ready, const RunWish& wish, const RunResult& result,
                   sim::StackPool& stacks);
 
+/// Repeats a run of exec programs whose determinism is `unchecked`; does nothing for other runs.
+/// The run becomes `lockstep` if every repetition has the same trace. Otherwise it becomes
+/// `recorded`, with a warning that shows the first differing event. The verdict does not change.
+void check_exec_determinism(const ReadyScenario& ready, const RunWish& wish, FinishedRun& run,
+                            sim::StackPool& stacks);
+
 /// For a run that came to another digest when it was made again: it is broken, and its failure
 /// names the first event that differs between two further runs.
 void break_as_nondeterministic(const ReadyScenario& ready, const RunWish& wish, FinishedRun& run,

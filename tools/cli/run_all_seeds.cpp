@@ -61,6 +61,7 @@ class SeedCampaign {
   RunRecord run(std::uint64_t seed) {
     if (auto made = session_.made_runs().find(origin_, seed)) return *std::move(made);
     ShownRun run(session_, ready_, seed, false, stacks_);
+    if (seed == seeds_.range.first) run.check_determinism();  // one sample keeps the sweep fast
     if (session_.flags().keep == Keep::all && !RunWatch::interrupted()) {
       run.examine({!run.passed(), true});
       run.tell(false);

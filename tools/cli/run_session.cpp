@@ -15,8 +15,9 @@
 namespace ordeal::tools {
 
 std::string counts_line(std::uint64_t passed, std::uint64_t failed, std::uint64_t skipped,
-                        std::uint64_t stale) {
+                        std::uint64_t stale, std::uint64_t inconclusive) {
   std::string line = std::to_string(passed) + " passed, " + std::to_string(failed) + " failed";
+  if (inconclusive != 0) line += ", " + std::to_string(inconclusive) + " inconclusive";
   if (stale != 0) line += ", " + std::to_string(stale) + " stale";
   if (skipped != 0) line += ", " + std::to_string(skipped) + " skipped";
   return line + '\n';
@@ -128,7 +129,8 @@ void RunSession::close(const ReadyScenario& ready, const Tally& tally) {
   using Status = TestCase::Status;
   Status status = tally.has_violation() ? Status::failed : Status::unjudged;
   if (tally.failed() == 0 && is_interrupted()) status = Status::skipped;
-  if (tally.failed() + tally.skipped() + tally.stale() == 0) status = Status::passed;
+  if (tally.failed() + tally.skipped() + tally.stale() + tally.vacuous() == 0)
+    status = Status::passed;
   TestCase& test = add_case(ready, status);
   test.seeds = tally.run();
   for (const Tally::Kind& kind : tally.failures()) {
@@ -138,6 +140,7 @@ void RunSession::close(const ReadyScenario& ready, const Tally& tally) {
   failed_ += tally.failed();
   skipped_ += tally.skipped();
   stale_ += tally.stale();
+  vacuous_ += tally.vacuous();
   if (tally.has_violation()) end_with(ExitCode::violation);
   if (tally.has_broken()) end_with(ExitCode::broken);
   if (tally.has_inconclusive()) end_with(ExitCode::inconclusive);
@@ -200,7 +203,7 @@ ExitCode RunSession::finish() {
   const bool is_lesser = worse(exit_, ExitCode::violation) != exit_;
   const ExitCode exit = is_interrupted() && is_lesser ? interrupted_by(interrupted_by_) : exit_;
   if (is_human()) {
-    around_.out << counts_line(passed_, failed_, skipped_, stale_) << std::flush;
+    around_.out << counts_line(passed_, failed_, skipped_, stale_, vacuous_) << std::flush;
   } else if (flags_.format == Format::json) {
     Json document = {{"format", "sim-run"}, {"version", 1}, {"sim", sim_version()}};
     document["runs"] = std::move(runs_);
@@ -208,6 +211,7 @@ ExitCode RunSession::finish() {
     document["passed"] = passed_;
     document["failed"] = failed_;
     document["skipped"] = skipped_;
+    if (vacuous_ != 0) document["inconclusive"] = vacuous_;
     if (stale_ != 0) document["stale"] = stale_;
     if (scenarios_.size() == 1) {
       document["digest_of_digests"] = scenarios_[0]["digest_of_digests"];

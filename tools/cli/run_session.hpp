@@ -93,6 +93,7 @@ class RunSession {
   std::uint64_t failed_ = 0;
   std::uint64_t skipped_ = 0;
   std::uint64_t stale_ = 0;
+  std::uint64_t vacuous_ = 0;
   ExitCode exit_ = ExitCode::ok;
   int interrupted_by_ = 0;
   Json runs_ = Json::array();
@@ -103,8 +104,8 @@ class RunSession {
   std::chrono::steady_clock::time_point opened_ = std::chrono::steady_clock::now();
 };
 
-/// "N passed, N failed", and the stale and the skipped ones if there are any.
+/// "N passed, N failed", and the inconclusive, stale and skipped ones if there are any.
 std::string counts_line(std::uint64_t passed, std::uint64_t failed, std::uint64_t skipped,
-                        std::uint64_t stale = 0);
+                        std::uint64_t stale = 0, std::uint64_t inconclusive = 0);
 
 }  // namespace ordeal::tools

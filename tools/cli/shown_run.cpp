@@ -96,8 +96,9 @@ std::uint64_t ShownRun::trace_again(bool keeps_events) {
   folder_->begin_events();
   traced_ = untraced(ready_, run_.result);
   const OnEvent keep = std::bind_front(&RunFolder::add_event, &*folder_);
-  const std::uint64_t digest = is_recorded() ? recall(run_.result, keep, &*traced_)
-                                             : retrace(ready_, wish_, keep, stacks_, &*traced_);
+  const std::uint64_t digest = ready_.scenario.protocol == kExec
+                                   ? recall(run_.result, keep, &*traced_)
+                                   : retrace(ready_, wish_, keep, stacks_, &*traced_);
   const bool was_cut_short = RunWatch::interrupted() != 0;
   if (!folder_->finish_events(digest, was_cut_short) && !was_cut_short) {
     session_.warn("no room for the events of the run; " + as_typed("trace") + " makes them again");
@@ -106,18 +107,13 @@ std::uint64_t ShownRun::trace_again(bool keeps_events) {
 }
 
 void ShownRun::make_again(bool keeps_events) {
-  if (is_recorded()) {
+  if (ready_.scenario.protocol == kExec) {  // its events were kept, and it was repeated already
     if (keeps_events && !passed()) trace_again(true);
     return;
   }
   const bool is_same = passed() ? begins_alike(ready_, wish_, run_.result, stacks_)
                                 : trace_again(keeps_events) == run_.result.digest;
   if (is_same || RunWatch::interrupted()) return;
-  if (ready_.scenario.protocol == kExec) {  // they draw lots of their own, or look at the clock
-    run_.result.determinism = run_.record.determinism = protocols::Determinism::recorded;
-    if (keeps_events && !passed()) trace_again(true);
-    return;
-  }
   break_as_nondeterministic(ready_, wish_, run_, stacks_);
   if (keeps_events) run_.record.digest = run_.result.digest = trace_again(true);
 }
@@ -126,6 +122,7 @@ void ShownRun::examine(Care care) {
   if (care.keeps) {
     folder_.emplace(session_.flags().runs_dir, ready_.scenario, wish_.seed, wish_.overrides);
   }
+  check_determinism();
   if (care.makes_again) {
     make_again(care.keeps && run_.result.event_count <= kKeptEventsMax);
     find_causes(ready_, wish_, run_, stacks_);

@@ -28,6 +28,9 @@ class ShownRun {
   /// It is the run that shows how a regression stands.
   void conclude(const Replay& replay);
 
+  /// See check_exec_determinism(). examine() includes this.
+  void check_determinism() { check_exec_determinism(ready_, wish_, run_, stacks_); }
+
   /// How closely to look.
   struct Care {
     bool makes_again;  ///< does the same come of it? And what led to it, if it did not pass

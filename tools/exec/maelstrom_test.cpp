@@ -36,6 +36,12 @@ class MaelstromWords {
   void refuse(const std::string& flag, const std::string& wanted, const std::string& word) {
     if (problem_.empty()) problem_ = flag + " takes " + wanted + ", not \"" + word + '"';
   }
+  // Refuses a flag that is given although the condition under which it has an effect is not met.
+  void require(const std::string& flag, const Word& word, bool is_met,
+               const std::string& condition) {
+    if (!word || is_met || !problem_.empty()) return;
+    problem_ = flag + " has no effect without " + condition + "; remove it";
+  }
 
  private:
   std::string& problem_;
@@ -89,20 +95,40 @@ std::string latency_text(const MaelstromTest& test, MaelstromWords& words) {
   return milliseconds_text(mean);
 }
 
-std::string faults_text_of(const MaelstromTest& test, MaelstromWords& words) {
-  std::vector<std::string> kinds;
-  for (const std::string& fault : split_at_commas(test.nemesis.value_or(""))) {
-    if (fault != "partition" && fault != "kill" && fault != "pause") {
-      words.refuse("--nemesis", "partition, kill or pause", fault);
-    }
-    kinds.push_back(fault == "kill" ? "crash" : fault);
-  }
-  if (kinds.empty()) return "";
+// Returns the kinds of fault for one nemesis. Like Jepsen's, the partitions cut both directions.
+std::string nemesis_kinds(const std::string& nemesis, std::size_t nodes, MaelstromWords& words) {
+  if (nemesis == "partition") return nodes < 3 ? "[isolate]" : "[split, isolate, ring]";
+  if (nemesis == "kill") return "[crash]";
+  if (nemesis != "pause") words.refuse("--nemesis", "partition, kill or pause", nemesis);
+  return "[pause]";
+}
+
+// Returns one generator for each nemesis. As in Jepsen, the first partition starts at once. The
+// first kill or pause waits until the programs have state to lose, but still fits the time limit.
+std::string faults_text_of(const MaelstromTest& test, std::size_t nodes, double time_limit,
+                           MaelstromWords& words) {
   const double interval = words.number("--nemesis-interval", test.nemesis_interval, 10);
-  return "faults:\n  - {every: " + milliseconds_text(interval) + ".." +
-         milliseconds_text(3 * interval) + ", random: " + list_text_of(kinds) +
-         ", lasts: " + milliseconds_text(interval / 2) + ".." +
-         milliseconds_text(interval * 3 / 2) + ", max_down: all}\n";
+  std::string text;
+  for (const std::string& nemesis : split_at_commas(test.nemesis.value_or(""))) {
+    const double first = nemesis == "partition" ? 0 : std::min(interval, time_limit) / 2;
+    text += "  - {first: " + milliseconds_text(first) + ", every: " + milliseconds_text(interval) +
+            ".." + milliseconds_text(3 * interval) +
+            ", random: " + nemesis_kinds(nemesis, nodes, words) +
+            ", lasts: " + milliseconds_text(interval / 2) + ".." +
+            milliseconds_text(interval * 3 / 2) + ", max_down: all}\n";
+  }
+  return text.empty() ? text : "faults:\n" + text;
+}
+
+void refuse_flags_without_effect(const MaelstromTest& test, const ExecWorkload& workload,
+                                 MaelstromWords& words) {
+  const bool has_transactions = workload.maelstrom.starts_with("txn");
+  words.require("--nemesis-interval", test.nemesis_interval, test.nemesis.has_value(), "--nemesis");
+  words.require("--latency-dist", test.latency_dist, test.latency.has_value(), "--latency");
+  words.require("--key-count", test.key_count, workload.has_keys, "a workload with keys");
+  words.require("--max-txn-length", test.max_txn_length, has_transactions, "a txn workload");
+  words.require("--consistency-models", test.consistency_models, has_transactions,
+                "a txn workload");
 }
 
 std::string checks_text_of(const MaelstromTest& test, const ExecWorkload& workload,
@@ -157,6 +183,7 @@ std::string scenario_of(const MaelstromTest& test, std::string& problem) {
     words.refuse("--workload", "one of " + known, name);
     return "";
   }
+  refuse_flags_without_effect(test, *workload, words);
   std::vector<std::string> command = test.arguments;
   command.insert(command.begin(), std::filesystem::absolute(*test.bin).lexically_normal());
   const std::vector<std::string> nodes = node_names(test, words);
@@ -169,7 +196,7 @@ std::string scenario_of(const MaelstromTest& test, std::string& problem) {
   if (test.latency) text += "network: {latency: " + latency_text(test, words) + "}\n";
   text += workload_text_of(test, *workload, clients, words);
   text += "time: {run: " + milliseconds_text(time) + ", recover: 20s}\n";
-  text += faults_text_of(test, words);
+  text += faults_text_of(test, nodes.size(), time, words);
   text += checks_text_of(test, *workload, words);
   return text;
 }

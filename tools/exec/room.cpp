@@ -38,7 +38,7 @@ class ExecProperties final : public protocols::Properties {
 
  private:
   const protocols::Cluster& cluster_;
-  protocols::Determinism determinism_ = protocols::Determinism::lockstep;
+  protocols::Determinism determinism_ = protocols::Determinism::unchecked;
 };
 
 // Programs begin in a folder of their own, and are to be found from there.
@@ -95,6 +95,7 @@ protocols::Room exec_room() {
       {"topology", std::string(kTopologies), "grid",
        "the neighbours that broadcast nodes are told"},
   };
+  room.prerequisites = {{{"topology"}, protocols::kNeedsWorkload, "broadcast"}};
   room.boot = [](const protocols::Cluster& cluster, sim::NodeId node) {
     return sim::runs<ExecProgram>(options_of(cluster, node));
   };

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <map>
 
 namespace ordeal::tools {
 namespace {
@@ -22,7 +23,7 @@ std::uint64_t clean_seeds_needed(std::uint64_t failed, std::uint64_t run) {
 
 void Evidence::add(const RunRecord& record) {
   marks_.insert(record.marks.begin(), record.marks.end());
-  for (const RunRecord::FaultLine& fault : record.faults) faults_[fault.kind] |= fault.has_acted;
+  merge_effects(record.fault_effects, effects_);
 }
 
 std::vector<std::string> Evidence::never_reached(const std::vector<std::string>& marks) const {
@@ -33,11 +34,20 @@ std::vector<std::string> Evidence::never_reached(const std::vector<std::string>&
 }
 
 std::vector<std::string> Evidence::without_effect() const {
+  std::map<std::string, bool> acted;
+  for (const FaultEffect& effect : effects_) {
+    if (effect.outcome != FaultOutcome::disabled) acted[effect.kind] |= effect.count > 0;
+  }
   std::vector<std::string> kinds;
-  for (const auto& [kind, has_acted] : faults_) {
+  for (const auto& [kind, has_acted] : acted) {
     if (!has_acted) kinds.push_back(kind);
   }
   return kinds;
+}
+
+bool Evidence::is_vacuous() const {
+  return !without_effect().empty() &&
+         std::ranges::none_of(effects_, tested_the_protocol, &FaultEffect::outcome);
 }
 
 }  // namespace ordeal::tools

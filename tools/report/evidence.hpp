@@ -4,7 +4,6 @@
 // for many seeds: J. Hanley and A. Lippman-Hand 1983.)
 
 #include <cstdint>
-#include <map>
 #include <set>
 #include <string>
 #include <vector>
@@ -27,12 +26,16 @@ class Evidence {
 
   /// Those of the marks of a room that no run has reached.
   std::vector<std::string> never_reached(const std::vector<std::string>& marks) const;
-  /// The kinds of faults that were there and never changed anything.
+  /// Returns the effects of the requested faults, summed over all runs.
+  const std::vector<FaultEffect>& fault_effects() const { return effects_; }
+  /// Returns the requested kinds of fault that took effect in no run, in alphabetical order.
   std::vector<std::string> without_effect() const;
+  /// Returns true if faults were requested and none of them tested the protocol in any run.
+  bool is_vacuous() const;
 
  private:
   std::set<std::string> marks_;
-  std::map<std::string, bool> faults_;  // by kind: has any of them acted?
+  std::vector<FaultEffect> effects_;
 };
 
 }  // namespace ordeal::tools

@@ -92,6 +92,11 @@ void read_lists(const Json& json, RunRecord& record) {
     if (line.contains("needed")) record.faults.back().needed = line["needed"].get<bool>();
     record.faults.back().has_acted = line.value("has_acted", true);
   }
+  for (const Json& line : json.value("fault_effects", Json::array())) {
+    const auto outcome = parse_outcome(line.at("outcome").get<std::string>());
+    record.fault_effects.push_back({line.at("id"), line.at("kind"),
+                                    outcome.value_or(FaultOutcome::not_drawn), line.at("count")});
+  }
   record.marks = json.value("marks", std::vector<std::string>());
   if (json.contains("findings")) {
     for (const Json& finding : json["findings"]) {
@@ -189,6 +194,7 @@ RunRecord record_of(const Scenario& scenario, const RunResult& result) {
                              fault.ended ? nanoseconds(*fault.ended) : -1});
     record.faults.back().has_acted = fault.has_acted;
   }
+  record.fault_effects = result.fault_effects;
   record.marks.assign(result.marks.begin(), result.marks.end());
   record.findings = result.findings;
   record.warnings = result.warnings;
@@ -221,6 +227,17 @@ RunRecord record_of_crash(const Scenario& scenario, std::uint64_t seed, const st
   return record;
 }
 
+Json fault_effects_json(const std::vector<FaultEffect>& effects) {
+  Json list = Json::array();
+  for (const FaultEffect& effect : effects) {
+    list.push_back({{"id", effect.id},
+                    {"kind", effect.kind},
+                    {"outcome", outcome_name(effect.outcome)},
+                    {"count", effect.count}});
+  }
+  return list;
+}
+
 Json to_json(const RunRecord& record) {
   Json json = {{"scenario", record.scenario},
                {"seed", record.seed},
@@ -244,6 +261,8 @@ Json to_json(const RunRecord& record) {
   json["ok"] = record.ok;
   json["checks"] = checks_json(record);
   json["faults"] = faults_json(record);
+  if (!record.fault_effects.empty())
+    json["fault_effects"] = fault_effects_json(record.fault_effects);
   if (!record.marks.empty()) json["marks"] = record.marks;
   for (const protocols::Finding& finding : record.findings) {
     json["findings"].push_back({{"title", finding.title}, {"lines", finding.lines}});
@@ -273,7 +292,8 @@ RunRecord record_from_json(const Json& json) {
   record.title = optional_text(json, "title");
   record.broke = optional_text(json, "broke");
   record.line = json.value("line", 0);
-  for (const auto each : {protocols::Determinism::lockstep, protocols::Determinism::recorded}) {
+  using enum protocols::Determinism;
+  for (const auto each : {lockstep, unchecked, recorded}) {
     if (optional_text(json, "determinism") == determinism_text(each)) record.determinism = each;
   }
   parse_digest(json.at("digest"), record.digest);
@@ -293,6 +313,8 @@ const char* determinism_text(protocols::Determinism determinism) {
       return "full";
     case protocols::Determinism::lockstep:
       return "lockstep";
+    case protocols::Determinism::unchecked:
+      return "unchecked";
     case protocols::Determinism::recorded:
       return "recorded";
   }

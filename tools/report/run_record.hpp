@@ -6,6 +6,7 @@
 #include <nlohmann/json_fwd.hpp>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -19,6 +20,9 @@ using Json = nlohmann::ordered_json;
 
 /// The document on one line, with U+FFFD for what is no UTF-8.
 std::string on_one_line(const Json& json);
+
+/// The code of the warning that two runs of exec programs with the same seed differed.
+inline constexpr std::string_view kNondeterministicCode = "EVD011";
 
 struct RunRecord {
   /// An operation of a witness, in the words of the run's page.
@@ -73,6 +77,7 @@ struct RunRecord {
   std::uint64_t ok = 0;
   std::vector<CheckLine> checks;
   std::vector<FaultLine> faults;
+  std::vector<FaultEffect> fault_effects;
   std::vector<std::string> marks;  ///< that were reached
   std::vector<protocols::Finding> findings;
   std::vector<Number> numbers;  ///< if somebody looked at its events
@@ -102,7 +107,10 @@ void add_borders(const RunResult& result, RunRecord& record);
 Json to_json(const RunRecord& record);
 RunRecord record_from_json(const Json& json);
 
-/// "full", "lockstep", "recorded".
+/// Returns the list that to_json() writes under "fault_effects".
+Json fault_effects_json(const std::vector<FaultEffect>& effects);
+
+/// "full", "lockstep", "unchecked", "recorded".
 const char* determinism_text(protocols::Determinism determinism);
 
 /// The word of run_verdict_text(), read back. False for any other word.

@@ -17,6 +17,10 @@ namespace {
 
 constexpr std::size_t kKindsMax = 20;  // a broken run may say something else in each seed
 
+constexpr const char* kVacuousSweepCode = "EVD010";
+constexpr const char* kVacuousSweepTitle =
+    "no requested fault took effect in any seed, so the sweep says nothing about fault tolerance";
+
 // Two digits: 0.0597 -> "6%", 0.00597 -> "0.6%".
 std::string share_text(double share) {
   std::array<char, 32> digits;
@@ -73,6 +77,7 @@ std::uint64_t Tally::add(const RunRecord& record) {
     if (told.seeds++ == 0) told = {1, record.seed, warning};
   }
   evidence_.add(record);
+  if (record.determinism == protocols::Determinism::recorded) ++recorded_;
   if (record.expected) ++met_;
   if (record.standing == Standing::stale) ++stale_;
   if (!is_search_) {
@@ -102,8 +107,13 @@ std::uint64_t Tally::with(RunVerdict verdict) const {
   return counts_[static_cast<std::size_t>(verdict)];
 }
 
+std::uint64_t Tally::vacuous() const {
+  const bool is_complete = run_ == planned() && met_ == run_;
+  return is_complete && is_clean() && evidence_.is_vacuous() ? run_ : 0;
+}
+
 std::uint64_t Tally::passed() const {
-  if (!is_search_) return met_;
+  if (!is_search_) return met_ - vacuous();
   return found_ && !unexpected_ && !has_broken() ? 1 : 0;
 }
 
@@ -129,6 +139,7 @@ bool Tally::has_violation() const {
 
 bool Tally::has_inconclusive() const {
   if (is_search_) return skipped() != 0;
+  if (vacuous() != 0) return true;
   return !scenario_.expect.inconclusive && with(RunVerdict::inconclusive) != 0;
 }
 
@@ -141,11 +152,15 @@ std::vector<Tally::Kind> Tally::failures() const {
   if (is_search_ && !found_ && failures.empty()) {
     failures.push_back({RunVerdict::pass, false, "", "", 0, search_text(), run_, first_});
   }
+  if (vacuous() != 0) {
+    failures.push_back({RunVerdict::inconclusive, false, kVacuousSweepCode, "", 0,
+                        kVacuousSweepTitle, run_, first_});
+  }
   return failures;
 }
 
 std::string Tally::headline(const Style& style, std::int64_t wall_ns) const {
-  const bool good = failed() == 0 && skipped() == 0;
+  const bool good = failed() + skipped() + vacuous() == 0;
   const Tint tint = good ? Tint::good : failed() != 0 ? Tint::bad : Tint::doubt;
   const std::string sign = good ? style.tick() : failed() != 0 ? style.cross() : "?";
   std::vector<std::string> facts = {
@@ -186,6 +201,33 @@ std::string Tally::kinds_table(const Style& style) const {
   return out;
 }
 
+// Returns the warnings that most seeds share, nondeterminism in any seed, and the faults that took
+// effect in no seed.
+std::string Tally::warnings_summary(const Style& style) const {
+  if (is_settled()) return "";
+  const auto lead = [&](const std::string& text) {
+    return "  " + style.painted(Tint::doubt, text);
+  };
+  const auto ineffective = describe_ineffective(scenario_, evidence_.fault_effects());
+  // With `each`, the summary has its own line about combinations that did not occur.
+  const bool covers_faults = !ineffective.empty() || scenario_.each_fault;
+  std::string out;
+  for (const auto& [code, told] : warnings_) {
+    const bool is_common = !is_search_ && 2 * told.seeds > run_;
+    if (code != kNondeterministicCode && !is_common) continue;
+    if (code == kNoEffectCode && covers_faults) continue;
+    out += hanging(lead("warning") + " in " + counted(told.seeds, "seed") + ", first in " +
+                       std::to_string(told.first_seed) + ": ",
+                   told.text);
+  }
+  for (const std::string& sentence : ineffective) {
+    out += hanging(lead("warning[" + std::string(kNoEffectCode) + "]:") + ' ', sentence);
+  }
+  if (vacuous() == 0) return out;
+  return out + hanging(lead("inconclusive[" + std::string(kVacuousSweepCode) + "]:") + ' ',
+                       kVacuousSweepTitle);
+}
+
 std::string Tally::text(const Style& style, std::int64_t wall_ns, bool interrupted) const {
   std::string out = headline(style, wall_ns);
   std::vector<std::string> facts = {"  " + grouped(with(RunVerdict::pass)) + " pass"};
@@ -195,6 +237,7 @@ std::string Tally::text(const Style& style, std::int64_t wall_ns, bool interrupt
     facts.push_back(grouped(with(verdict)) + ' ' + run_verdict_text(verdict));
   }
   if (run_ < planned()) facts.push_back(grouped(planned() - run_) + " not run");
+  if (recorded_ != 0) facts.push_back(grouped(recorded_) + " nondeterministic");
   facts.push_back("digest of digests " + sim::digest_text(digests_));
   out += facts_line(facts, 2);
   if (is_search_) out += hanging("  ", search_text());
@@ -202,13 +245,7 @@ std::string Tally::text(const Style& style, std::int64_t wall_ns, bool interrupt
     out += "  interrupted; the rest is --seeds " + std::to_string(first_ + run_) + ".." +
            std::to_string(last_) + '\n';
   }
-  for (const auto& [code, told] : warnings_) {
-    if (is_search_ || 2 * told.seeds <= run_) continue;  // said by most seeds, or not worth a line
-    out += hanging("  " + style.painted(Tint::doubt, "warning") + " in " +
-                       counted(told.seeds, "seed") + ", first in " +
-                       std::to_string(told.first_seed) + ": ",
-                   told.text);
-  }
+  out += warnings_summary(style);
   const bool page_says_it = is_search_ && kinds_.size() == 1 && found_;
   return page_says_it ? out : out + kinds_table(style);
 }
@@ -227,19 +264,25 @@ std::string Tally::worth_text(const std::vector<std::string>& marks) const {
   if (const std::uint64_t needed = clean_seeds_needed(); needed > 1) {
     return "  once mended, " + counted(needed, "clean seed") + " in a row say so (95%)\n";
   }
-  if (!is_clean()) return "";
+  if (!is_clean() || vacuous() != 0) return "";
   const std::string reached = listed("never reached", evidence_.never_reached(marks));
-  const std::string acted = listed("never had an effect", evidence_.without_effect());
-  std::string text = "  at most " + share_text(failure_bound(run_)) + " of all seeds fail (95%)\n";
-  if (!reached.empty()) text += hanging("  ", reached + (acted.empty() ? "" : "; " + acted));
-  if (reached.empty() && !acted.empty()) text += hanging("  ", acted);
-  return text;
+  const std::string bound =
+      "  at most " + share_text(failure_bound(run_)) + " of all seeds fail (95%)\n";
+  return reached.empty() ? bound : bound + hanging("  ", reached);
 }
 
 void Tally::add_worth(const std::vector<std::string>& marks, Json& json) const {
   if (const std::uint64_t needed = clean_seeds_needed()) json["clean_seeds_needed"] = needed;
+  if (const auto& effects = evidence_.fault_effects(); !effects.empty() && run_ > 1) {
+    json["fault_effects"] = fault_effects_json(effects);
+    json["fault_warnings"] = describe_ineffective(scenario_, effects);
+  }
   if (!is_clean()) return;
-  json["failure_bound"] = failure_bound(run_);
+  if (vacuous() != 0) {
+    json["inconclusive"] = {{"code", kVacuousSweepCode}, {"title", kVacuousSweepTitle}};
+  } else {
+    json["failure_bound"] = failure_bound(run_);
+  }
   json["never_reached"] = evidence_.never_reached(marks);
   json["without_effect"] = evidence_.without_effect();
 }

@@ -59,6 +59,10 @@ class Tally {
   std::uint64_t skipped() const;
   /// Regressions that tell nothing any more; they have not failed.
   std::uint64_t stale() const { return stale_; }
+  /// Returns the number of runs if the sweep is complete and all of them passed, but no requested
+  /// fault tested the protocol; otherwise 0. Such a sweep is inconclusive, and its runs count
+  /// neither as passed nor as failed.
+  std::uint64_t vacuous() const;
   std::uint64_t with(RunVerdict verdict) const;
   /// The worst that came of it: what the exit code is made from. A violation only if unexpected.
   bool has_violation() const;
@@ -94,6 +98,7 @@ class Tally {
   std::uint64_t clean_seeds_needed() const;
   std::string headline(const Style& style, std::int64_t wall_ns) const;
   std::string search_text() const;
+  std::string warnings_summary(const Style& style) const;
   std::string kinds_table(const Style& style) const;
 
   const Scenario& scenario_;
@@ -104,6 +109,7 @@ class Tally {
   std::uint64_t counts_[4] = {};
   std::uint64_t met_ = 0;
   std::uint64_t stale_ = 0;
+  std::uint64_t recorded_ = 0;  // runs of exec programs that cannot be repeated
   std::optional<std::uint64_t> found_;
   std::optional<std::uint64_t> unexpected_;
   std::optional<std::uint64_t> first_failed_;

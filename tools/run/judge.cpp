@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <set>
 #include <string>
 #include <utility>
 
@@ -9,7 +10,7 @@
 #include "checkers/certify.hpp"
 #include "checkers/registry.hpp"
 #include "tools/report/certificate_text.hpp"
-#include "tools/run/idle_gates.hpp"
+#include "tools/report/numbers.hpp"
 #include "tools/run/judge_availability.hpp"
 
 namespace ordeal::tools {
@@ -40,6 +41,23 @@ void certify_verdict(checkers::Judge& judge, const checkers::Report& report, Che
   outcome.title = outcome.name + ": " + outcome.certificate;
 }
 
+// Returns the number of keys that the checker looked at. A checker of transactions or logs reports
+// on the whole history as one object, so its keys are counted in the history.
+std::size_t checked_key_count(const checkers::History& history, const checkers::Report& report) {
+  if (report.keys.size() != 1) return report.keys.size();
+  std::set<checkers::Value> keys;
+  for (const checkers::Operation& operation : history.operations()) {
+    if (operation.function != checkers::Function::kTxn) {
+      keys.insert(history.key_value(operation.key));
+    } else if (operation.input.is_list()) {
+      for (const checkers::Value part : history.values().elements_of(operation.input)) {
+        keys.insert(history.values().elements_of(part)[1]);  // [function key value]
+      }
+    }
+  }
+  return keys.size();
+}
+
 CheckResult ask_checker(const Check& check, const Workload& workload, RunResult& result) {
   CheckResult outcome;
   outcome.check = check;
@@ -57,8 +75,7 @@ CheckResult ask_checker(const Check& check, const Workload& workload, RunResult&
     outcome.title = "the budget of " + std::to_string(report.exhausted->limit) + ' ' +
                     report.exhausted->budget + " ran out";
   }
-  outcome.summary =
-      std::to_string(report.keys.size()) + (report.keys.size() == 1 ? " key" : " keys");
+  outcome.summary = counted(checked_key_count(result.history, report), "key");
   // Where nothing succeeded, nothing_succeeded() says so, of the run as a whole.
   if (result.operations_ok == 0) {
     const bool is_reason = outcome.verdict == RunVerdict::inconclusive && outcome.title.empty();
@@ -154,9 +171,6 @@ void judge(const Scenario& scenario, RunResult& result) {
     }
   }
   if (shows_nothing(scenario, result)) result.checks.push_back(nothing_succeeded(result));
-  for (std::string& warning : warnings_of_idle_gates(scenario, result)) {
-    result.warnings.push_back(std::move(warning));
-  }
   if (result.failure) result.verdict = RunVerdict::broken;
   for (const CheckResult& check : result.checks) {
     result.verdict = std::max(result.verdict, check.verdict);

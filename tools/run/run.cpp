@@ -10,7 +10,6 @@
 
 #include "sim/faults/random_plan.hpp"
 #include "sim/world.hpp"
-#include "tools/run/idle_gates.hpp"
 #include "tools/run/judge.hpp"
 #include "tools/run/programs.hpp"
 #include "tools/run/script.hpp"
@@ -29,7 +28,7 @@ sim::WorldOptions world_options(const Scenario& scenario, const RunOptions& opti
   world.network = scenario.network;
   world.disk = scenario.disk;
   world.limits = scenario.limits;
-  world.keep_events = options.keep_events || options.on_event || has_gates(scenario);
+  world.keep_events = options.keep_events || options.on_event;
   world.stacks = options.stacks;
   world.stack_size = scenario.stack_size;
   return world;
@@ -44,10 +43,11 @@ void set_clocks(const Scenario& scenario, sim::World& world) {
 }
 
 std::vector<sim::PlannedFault> plan_faults(const Scenario& scenario, sim::World& world,
-                                           std::uint64_t seed) {
+                                           std::uint64_t seed,
+                                           std::vector<sim::SkippedFault>& skipped) {
   std::vector<sim::PlannedFault> plan = scenario.faults;
   std::vector<sim::PlannedFault> drawn = sim::draw_faults(
-      world.decisions(), scenario.nodes, scenario.random_faults, scenario.run_time);
+      world.decisions(), scenario.nodes, scenario.random_faults, scenario.run_time, &skipped);
   std::move(drawn.begin(), drawn.end(), std::back_inserter(plan));
   if (scenario.each_fault) {
     std::ranges::move(sim::combination(*scenario.each_fault, seed), std::back_inserter(plan));
@@ -85,7 +85,7 @@ class OngoingRun::Run {
     if (room.client) workload_ = std::make_unique<WorkloadDriver>(cluster_, room, scenario);
     if (workload_ && options.list_decisions) workload_->listen();
     set_clocks(scenario, world_);
-    std::vector<sim::PlannedFault> plan = plan_faults(scenario, world_, options.seed);
+    std::vector<sim::PlannedFault> plan = plan_faults(scenario, world_, options.seed, skipped_);
     if (options.list_decisions) plan_ = plan;
     faults_ = std::make_unique<sim::FaultDriver>(world_, cluster_.nodes, std::move(plan));
     if (!scenario.steps.empty()) {
@@ -150,7 +150,9 @@ class OngoingRun::Run {
       result.history = workload_->take_history();
     }
     if (script_) result.operations_stated = script_->stated_count();
+    faults_->update_effects();
     result.faults = faults_->records();
+    result.fault_effects = fault_effects(scenario_, *faults_, skipped_);
     result.roles = std::move(roles_);
     result.marks.insert(world_.marks().begin(), world_.marks().end());
     result.role_number = role_number_;
@@ -166,7 +168,6 @@ class OngoingRun::Run {
     result.node_names = node_names_;
     warn_of_unheard(result);
     result.events = std::move(events_);
-    result.stopped = std::move(stopped_);
     result.decisions = world_.decisions().asked();
     result.plan = std::move(plan_);
     result.unused_overrides = world_.decisions().unused();
@@ -239,7 +240,6 @@ class OngoingRun::Run {
     for (sim::TraceEvent& event : fresh_) {
       ++seen_;
       if (options_.on_event) options_.on_event(seen_, event, {&node_names_});
-      if (is_stopped_message(event)) stopped_.push_back({seen_, event});
       if (options_.keep_events) events_.push_back(std::move(event));
     }
     return fresh_.size();
@@ -257,6 +257,7 @@ class OngoingRun::Run {
   std::unique_ptr<sim::FaultDriver> faults_;
   std::unique_ptr<Script> script_;
   std::vector<sim::PlannedFault> plan_;
+  std::vector<sim::SkippedFault> skipped_;
   std::vector<RoleChange> roles_;
   std::vector<std::string> node_names_;
   std::optional<std::uint64_t> beginning_digest_;
@@ -266,7 +267,6 @@ class OngoingRun::Run {
   std::vector<sim::TraceEvent> fresh_;  // not looked at yet
   std::uint64_t seen_ = 0;
   std::vector<sim::TraceEvent> events_;
-  std::vector<MessageStopped> stopped_;
 };
 
 const char* run_verdict_text(RunVerdict verdict) {
@@ -335,7 +335,11 @@ RunResult OngoingRun::finish() {
   run_->go_to(sim::kEndOfTime);
   if (options_.on_world) options_.on_world(nullptr);
   RunResult result = run_->result();
-  if (options_.part == RunPart::all) judge(scenario_, result);
+  if (options_.part != RunPart::all) return result;
+  judge(scenario_, result);
+  const bool passed = result.verdict == RunVerdict::pass;
+  std::ranges::move(no_effect_warnings(scenario_, result.fault_effects, passed),
+                    std::back_inserter(result.warnings));
   return result;
 }
 

@@ -22,6 +22,7 @@
 #include "sim/faults/plan.hpp"
 #include "sim/trace/trace.hpp"
 #include "tools/run/availability.hpp"
+#include "tools/run/fault_effects.hpp"
 #include "tools/scenario/scenario.hpp"
 
 namespace ordeal::tools {
@@ -89,12 +90,6 @@ struct RoleChange {
 /// Every role that was taken, the one that was taken least often first.
 std::vector<std::string> rarest_roles_first(const std::vector<RoleChange>& roles);
 
-/// A message that a hold or a drop has met: the number of the event, and the event.
-struct MessageStopped {
-  std::uint64_t index = 0;
-  sim::TraceEvent event;
-};
-
 struct RunResult {
   std::uint64_t seed = 0;
   RunVerdict verdict = RunVerdict::pass;
@@ -112,6 +107,7 @@ struct RunResult {
   std::vector<Waiting> waits;
   std::size_t nodes_needed = 0;  ///< so many nodes have to be whole for the protocol to serve
   std::vector<sim::FaultRecord> faults;
+  std::vector<FaultEffect> fault_effects;  ///< of every requested fault, begun or not
   std::vector<RoleChange> roles;
   std::set<std::string> marks;  ///< that were reached
   std::vector<CheckResult> checks;
@@ -126,7 +122,6 @@ struct RunResult {
   std::vector<std::string> node_names;
   std::vector<sim::TraceEvent> events;        ///< if kept
   std::vector<sim::TraceEvent> causes;        ///< of a property's break, the nearest first
-  std::vector<MessageStopped> stopped;        ///< of a scenario that holds or drops messages
   std::vector<sim::AskedDecision> decisions;  ///< if listed
   std::vector<sim::PlannedFault> plan;        ///< if listed: the drawn faults, too
   std::vector<Step> asked;                    ///< if listed: what the workload asked for

@@ -3,8 +3,6 @@
 #include <algorithm>
 #include <map>
 
-#include "tools/run/idle_gates.hpp"
-
 namespace ordeal::tools {
 namespace {
 
@@ -22,11 +20,11 @@ std::map<std::string, std::string> roles_at(const RunResult& result,
   return roles;
 }
 
-std::string missing_fault(const Circumstance& one, const Scenario& scenario,
-                          const RunResult& result) {
+std::string missing_fault(const Circumstance& one, const RunResult& result) {
   const sim::FaultRecord* record = find_record(result, one.name);
   if (record == nullptr) return "fault " + one.name + " befell nobody";
-  if (is_idle_gate(scenario, result, *record)) return "fault " + one.name + " met no message";
+  const bool is_gate = record->kind == "hold" || record->kind == "drop";
+  if (is_gate && !record->has_acted) return "fault " + one.name + " met no message";
   if (one.role.empty()) return "";
   const std::map<std::string, std::string> roles = roles_at(result, *record);
   const auto has_role = [&](const auto& holder) {
@@ -46,10 +44,10 @@ bool breaks(const RunResult& result, const std::string& what) {
   });
 }
 
-std::string missing(const Circumstance& one, const Scenario& scenario, const RunResult& result) {
+std::string missing(const Circumstance& one, const RunResult& result) {
   switch (one.kind) {
     case Circumstance::Kind::fault:
-      return missing_fault(one, scenario, result);
+      return missing_fault(one, result);
     case Circumstance::Kind::mark:
       return result.marks.contains(one.name) ? "" : "nobody reached the mark " + one.name;
     case Circumstance::Kind::property: {
@@ -68,7 +66,7 @@ std::string missing_of_trigger(const Scenario& scenario, const RunResult& result
     if (is_unknown && check.name == scenario.guards->breaks) return check.title;
   }
   for (const Circumstance& one : scenario.guards->reached) {
-    if (std::string what = missing(one, scenario, result); !what.empty()) return what;
+    if (std::string what = missing(one, result); !what.empty()) return what;
   }
   return "";
 }

@@ -12,7 +12,7 @@ namespace ordeal::tools {
 bool breaks(const RunResult& result, const std::string& what);
 
 /// Was it so in that run? Empty; else what was otherwise, in words.
-std::string missing(const Circumstance& one, const Scenario& scenario, const RunResult& result);
+std::string missing(const Circumstance& one, const RunResult& result);
 
 /// What a run lacks to be one that was on its way to what `scenario` guards against; empty:
 /// nothing. It went on to its end, there is a verdict on it, and every circumstance was so.

@@ -73,7 +73,8 @@ constexpr std::array kCodes = {
     ScenarioCodeRow{kOtherFormat,
                     "The file is written in a format that this version does not read."},
     ScenarioCodeRow{kNoChange,
-                    "The fault changes nothing: it needs a drift or a step that is not zero."},
+                    "The fault cannot change anything: a clock fault has neither drift nor step, "
+                    "or a disk or clock fault targets exec programs."},
     ScenarioCodeRow{kNoSuchFault, "No fault of that id has happened before this step."},
     ScenarioCodeRow{kNoSuchMessage, "The protocol sends no message of that type."},
     ScenarioCodeRow{kNoSuchMark, "The protocol's code reaches no mark of that name."},
@@ -90,6 +91,9 @@ constexpr std::array kCodes = {
     ScenarioCodeRow{kNobodyFits, "With so few nodes the fault's target is always empty."},
     ScenarioCodeRow{kNothingLasts,
                     "The key says how long the fault lasts, but nothing of it does."},
+    ScenarioCodeRow{kUnmetPrerequisite,
+                    "The setting or variant has no effect under the other settings, the workload "
+                    "and the steps."},
 };
 
 }  // namespace

@@ -70,6 +70,7 @@ inline constexpr std::string_view kAfterTheEnd = "SEM410";
 inline constexpr std::string_view kNodeInNoGroup = "SEM411";
 inline constexpr std::string_view kNobodyFits = "SEM412";
 inline constexpr std::string_view kNothingLasts = "SEM413";
+inline constexpr std::string_view kUnmetPrerequisite = "SEM420";
 
 }  // namespace codes
 

@@ -355,6 +355,7 @@ std::vector<std::string> keys_of_fault(const std::string& kind) {
 }
 
 FaultPointer read_fault(Reading& reading, const std::string& kind, const Fields& fields) {
+  if (!accept_fault(reading, kind, fields)) return nullptr;
   const Value& value = *fields.find(kind);
   if (kind == "partition") return read_partition(reading, value);
   if (kind == "isolate") return read_isolate(reading, value);

@@ -21,6 +21,8 @@ Words drawn_kinds(bool all) {
         row.drawn == sim::Drawn::yes || (row.drawn == sim::Drawn::by_name && !all);
     if (is_meant) kinds.emplace_back(row.kind);
   }
+  // "partition" draws cuts of every shape; "split" draws only partitions into two groups.
+  if (!all) kinds.emplace_back("split");
   return kinds;
 }
 
@@ -88,7 +90,7 @@ Words read_among(Reading& reading, const Value& value) {
 }  // namespace
 
 void add_generator(Reading& reading, const Value& every, sim::RandomFaults random) {
-  if (random.every_least >= reading.scenario.run_time) {
+  if (random.first.value_or(random.every_least) >= reading.scenario.run_time) {
     reading.document.warning(codes::kAfterTheEnd, every.place,
                              "the first of these faults would start after the run ends (" +
                                  sim::duration_text(reading.scenario.run_time) + ")");
@@ -99,7 +101,7 @@ void add_generator(Reading& reading, const Value& every, sim::RandomFaults rando
 void read_random(Reading& reading, const Value& item, std::size_t position) {
   Document& document = reading.document;
   const Fields fields(document, item, "a generator of random faults",
-                      {"id", "every", "random", "among", "lasts", "max_down", "aim"});
+                      {"id", "first", "every", "random", "among", "lasts", "max_down", "aim"});
   sim::RandomFaults random;
   random.id = read_fault_id(reading, fields, std::to_string(position));
   bool is_good = !random.id.empty();
@@ -117,6 +119,10 @@ void read_random(Reading& reading, const Value& item, std::size_t position) {
   random.lasts_greatest = std::chrono::seconds(5);
   take(every, std::chrono::milliseconds(1), random.every_least, random.every_greatest);
   take(lasts, sim::Duration{1}, random.lasts_least, random.lasts_greatest);
+  if (const Value* first = fields.find("first")) {
+    random.first = read_duration(document, *first);
+    is_good = is_good && random.first.has_value();
+  }
   const auto kinds =
       read_kinds(reading, *fields.find("random"),
                  {"random", "a random fault", drawn_kinds(false), drawn_kinds(true)});
@@ -138,7 +144,13 @@ void read_random(Reading& reading, const Value& item, std::size_t position) {
     random.moments = moments_of(*reading.room, fullest_settings(reading.scenario, *reading.room));
   }
   if (every == nullptr || !kinds || !is_good || !is_new_fault(reading, fields, random.id)) return;
-  random.kinds = *kinds;
+  // "all" stands for the kinds that can act; a kind that is named and cannot is an error.
+  const Value& given = *fields.find("random");
+  for (std::size_t i = 0; i < kinds->size(); ++i) {
+    const Place* place = given.is_list() ? &given.items[i].place : nullptr;
+    if (accept_fault_kind(reading, (*kinds)[i], random.among, place))
+      random.kinds.push_back((*kinds)[i]);
+  }
   add_generator(reading, *every, std::move(random));
 }
 

@@ -70,13 +70,14 @@ void read_parts(Reading& reading, const Fields& fields) {
   read("network", read_network);
   read("disk", read_disk);
   read("clocks", read_clocks);
+  check_exec_environment(reading, fields);
   read("workload", read_workload);
+  read("time", read_time);
+  read("faults", read_faults);
+  read("steps", read_steps);  // may choose the workload
   if (reading.scenario.protocol == kExec) {
     reading.scenario.settings[kWorkloadSetting] = reading.scenario.workload.kind;
   }
-  read("time", read_time);
-  read("faults", read_faults);
-  read("steps", read_steps);
   if (!read("check", read_checks)) default_checks(reading);
   read("expect", read_expect);
   read("guards", read_guards);
@@ -127,6 +128,7 @@ LoadedScenario load_scenario_text(const std::string& name, const std::string& te
   read_titles(reading, fields);
   read_parts(reading, fields);
   if (document.error_count() == 0) {
+    if (reading.room != nullptr) check_prerequisites(reading, *fields.find("nodes"));
     scenario.resolved = resolved_text(scenario);
     scenario.hash = sim::hash_bytes(scenario.resolved);
   }

@@ -146,7 +146,8 @@ std::string random_text(const sim::RandomFaults& random) {
   std::optional<sim::Duration> lasts;
   if (random.lasts_least > sim::Duration::zero()) lasts = random.lasts_least;
   if (random.repeated) return when + fault_keys(*random.repeated, lasts) + "}";
-  return when + ", random: " + sim::names_text(random.kinds) +
+  return when + (random.first ? ", first: " + duration_text(*random.first) : "") +
+         ", random: " + sim::names_text(random.kinds) +
          (random.among.empty() ? "" : ", among: " + sim::names_text(random.among)) +
          ", lasts: " + duration_text(random.lasts_least) + ".." +
          duration_text(random.lasts_greatest) +

@@ -112,6 +112,21 @@ std::shared_ptr<const sim::Fault> read_fault(Reading& reading, const std::string
 /// The keys that describe such a fault, its own word first.
 std::vector<std::string> keys_of_fault(const std::string& kind);
 
+// --- exec_faults.cpp ---------------------------------------------------------------------------
+/// Returns false if no fault of this kind can act on `targets` (empty: any node) because the nodes
+/// run exec programs. Then reports an error at `place`, unless that is null.
+bool accept_fault_kind(Reading& reading, const std::string& kind,
+                       const std::vector<std::string>& targets, const Place* place);
+/// Like accept_fault_kind() for one scripted fault, including its options. Always reports.
+bool accept_fault(Reading& reading, const std::string& kind, const Fields& fields);
+/// Reports the scenario's `disk` and `clocks` if they configure nodes that run exec programs.
+void check_exec_environment(Reading& reading, const Fields& fields);
+
+// --- prerequisites.cpp -------------------------------------------------------------------------
+/// Warns about each setting and variant in `program`, the map under `nodes`, whose prerequisite is
+/// not met. REQUIRES: the whole scenario was read without errors.
+void check_prerequisites(Reading& reading, const Value& program);
+
 // --- names.cpp ---------------------------------------------------------------------------------
 bool contains(const std::vector<std::string>& words, const std::string& word);
 /// The words that mean a role, in the protocols of the field.

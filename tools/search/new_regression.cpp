@@ -33,7 +33,7 @@ std::vector<std::string> roles_of(const RunResult& result) {
 std::vector<Circumstance> circumstances_of(const Scenario& scenario, const RunResult& result) {
   std::vector<Circumstance> all;
   const auto add = [&](Circumstance one) {
-    if (missing(one, scenario, result).empty()) all.push_back(std::move(one));
+    if (missing(one, result).empty()) all.push_back(std::move(one));
   };
   std::vector<std::string> nodes = scenario.nodes;
   nodes.insert(nodes.begin(), "");  // anybody
@@ -66,7 +66,7 @@ Neighbours look_around(const Scenario& kept, const std::vector<Circumstance>& ci
     if (!fails && !missing_of_trigger(near, result).empty()) continue;
     std::set<std::size_t>& had = (fails ? neighbours.failed : neighbours.passed).emplace_back();
     for (std::size_t i = 0; i < circumstances.size(); ++i) {
-      if (missing(circumstances[i], near, result).empty()) had.insert(i);
+      if (missing(circumstances[i], result).empty()) had.insert(i);
     }
   }
   return neighbours;

@@ -1,0 +1,101 @@
+// Warns about settings and variants that have no effect under the rest of the scenario.
+#include <algorithm>
+
+#include "tools/scenario/codes.hpp"
+#include "tools/scenario/reading.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+// Returns one spelling for equal values: "0ms", "0s" and "0s..0s" all become "0s".
+std::string canonical_value(const std::string& text) {
+  if (const std::size_t dots = text.find(".."); dots != std::string::npos) {
+    const std::string least = canonical_value(text.substr(0, dots));
+    const std::string greatest = canonical_value(text.substr(dots + 2));
+    return least == greatest ? least : least + ".." + greatest;
+  }
+  sim::Duration duration{};
+  return sim::parse_duration(text, duration) ? sim::duration_text(duration) : text;
+}
+
+// Returns every value that a Prerequisite::key can have in any run, on any node.
+std::vector<std::string> possible_values(const Scenario& scenario, const std::string& key) {
+  if (key == protocols::kNeedsWorkload) return {scenario.workload.kind};
+  std::vector<std::string> values;
+  if (key == protocols::kNeedsCommand) {
+    for (const Step& step : scenario.steps) {
+      if (step.kind == StepKind::operate) values.push_back(step.command.name);
+    }
+    return values;
+  }
+  if (scenario.drawn_settings.contains(key)) values = scenario.drawn_settings.at(key);
+  if (scenario.settings.contains(key)) values.push_back(scenario.settings.at(key));
+  for (const NodeVersion& version : scenario.versions) {
+    if (version.settings.contains(key)) values.push_back(version.settings.at(key));
+  }
+  return values;
+}
+
+// Returns true if `key` can have one of the `accepted` values; see Prerequisite::values.
+bool can_be(const Reading& reading, const std::string& key, std::string accepted) {
+  if (accepted.empty()) {
+    const auto row = std::ranges::find(reading.room->settings, key, &protocols::SettingRow::name);
+    sim::require(row != reading.room->settings.end(), "a prerequisite names an existing setting");
+    accepted = '!' + row->standard;
+  }
+  return std::ranges::any_of(possible_values(reading.scenario, key), [&](const std::string& value) {
+    return accepted.starts_with('!') ? canonical_value(value) != canonical_value(accepted.substr(1))
+                                     : contains(choices_of(accepted), value);
+  });
+}
+
+bool is_met(const Reading& reading, const protocols::Prerequisite& prerequisite) {
+  // Steps can perform operations that the workload does not generate.
+  const bool is_scripted =
+      prerequisite.key == protocols::kNeedsWorkload && !reading.scenario.steps.empty();
+  return is_scripted || can_be(reading, prerequisite.key, prerequisite.values);
+}
+
+std::string condition_text(const protocols::Prerequisite& prerequisite) {
+  const std::string& values = prerequisite.values;
+  const std::string key = '`' + prerequisite.key + '`';
+  if (values.empty()) return key + " is changed from its default";
+  if (values.starts_with('!')) return key + " is something other than " + values.substr(1);
+  std::string choices;
+  for (const std::string& choice : choices_of(values)) {
+    choices += (choices.empty() ? "" : " or ") + choice;
+  }
+  return prerequisite.key == protocols::kNeedsCommand
+             ? "a step gives the operator command " + choices
+             : key + " is " + choices;
+}
+
+// `what` is "setting" or "variant".
+void check_name(Reading& reading, const std::string& what, const std::string& name,
+                const Place& place) {
+  for (const protocols::Prerequisite& prerequisite : reading.room->prerequisites) {
+    if (!contains(prerequisite.names, name) || is_met(reading, prerequisite)) continue;
+    if (what == "setting" && !can_be(reading, name, "")) return;  // it only restates the default
+    reading.document.warning(
+        codes::kUnmetPrerequisite, place,
+        "the " + what + ' ' + name + " has no effect unless " + condition_text(prerequisite),
+        "change the scenario accordingly, or remove the " + what);
+    return;
+  }
+}
+
+}  // namespace
+
+void check_prerequisites(Reading& reading, const Value& program) {
+  if (const Value* variant = program.find("variant")) {
+    check_name(reading, "variant", variant->text, variant->place);
+  }
+  if (const Value* settings = program.find("settings")) {
+    for (const Key& key : settings->keys) check_name(reading, "setting", key.text, key.place);
+  }
+  if (const Value* versions = program.find("versions")) {
+    for (const Value& version : versions->items) check_prerequisites(reading, version);
+  }
+}
+
+}  // namespace ordeal::tools
