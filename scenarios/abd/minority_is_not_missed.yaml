@@ -10,7 +10,7 @@ workload: {kind: register, rate: 10/s, keys: 2, mix: {read: 50%, write: 50%, cas
 time: {run: 10s, recover: 1s}
 faults:
   - {at: 1s, crash: n1}
-  - {at: 1s, isolate: n2}
+  - {at: 1s, partition: [[n2], [c1, c2, c3, n1, n3, n4, n5]]}
 check:
   - linearizable
   - invariants

@@ -76,6 +76,22 @@ std::vector<RunRecord::OperationLine> witness_from_json(const Json& check) {
   return witness;
 }
 
+std::vector<FaultEffect> fault_effects_from_json(const Json& run) {
+  std::vector<FaultEffect> effects;
+  for (const Json& line : run.value("fault_effects", Json::array())) {
+    const auto outcome = parse_outcome(line.at("outcome").get<std::string>());
+    effects.push_back({line.at("id"), line.at("kind"), outcome.value_or(FaultOutcome::not_drawn),
+                       line.at("count")});
+  }
+  return effects;
+}
+
+void add_faults_json(const RunRecord& record, Json& json) {
+  json["faults"] = faults_json(record);
+  if (record.fault_effects.empty()) return;
+  json["fault_effects"] = fault_effects_json(record.fault_effects);
+}
+
 void read_lists(const Json& json, RunRecord& record) {
   for (const Json& line : json.at("checks")) {
     record.checks.push_back(
@@ -92,11 +108,7 @@ void read_lists(const Json& json, RunRecord& record) {
     if (line.contains("needed")) record.faults.back().needed = line["needed"].get<bool>();
     record.faults.back().has_acted = line.value("has_acted", true);
   }
-  for (const Json& line : json.value("fault_effects", Json::array())) {
-    const auto outcome = parse_outcome(line.at("outcome").get<std::string>());
-    record.fault_effects.push_back({line.at("id"), line.at("kind"),
-                                    outcome.value_or(FaultOutcome::not_drawn), line.at("count")});
-  }
+  record.fault_effects = fault_effects_from_json(json);
   record.marks = json.value("marks", std::vector<std::string>());
   if (json.contains("findings")) {
     for (const Json& finding : json["findings"]) {
@@ -260,9 +272,7 @@ Json to_json(const RunRecord& record) {
   json["operations"] = record.operations;
   json["ok"] = record.ok;
   json["checks"] = checks_json(record);
-  json["faults"] = faults_json(record);
-  if (!record.fault_effects.empty())
-    json["fault_effects"] = fault_effects_json(record.fault_effects);
+  add_faults_json(record, json);
   if (!record.marks.empty()) json["marks"] = record.marks;
   for (const protocols::Finding& finding : record.findings) {
     json["findings"].push_back({{"title", finding.title}, {"lines", finding.lines}});

@@ -150,9 +150,7 @@ class OngoingRun::Run {
       result.history = workload_->take_history();
     }
     if (script_) result.operations_stated = script_->stated_count();
-    faults_->update_effects();
-    result.faults = faults_->records();
-    result.fault_effects = fault_effects(scenario_, *faults_, skipped_);
+    add_faults(result);
     result.roles = std::move(roles_);
     result.marks.insert(world_.marks().begin(), world_.marks().end());
     result.role_number = role_number_;
@@ -173,6 +171,12 @@ class OngoingRun::Run {
     result.unused_overrides = world_.decisions().unused();
     result.bad_overrides = world_.decisions().bad();
     return result;
+  }
+
+  void add_faults(RunResult& result) {
+    faults_->update_effects();
+    result.faults = faults_->records();
+    result.fault_effects = fault_effects(scenario_, *faults_, skipped_);
   }
 
   // Somebody has forgotten a handler.
