@@ -103,6 +103,10 @@ ordeal_library(protocols ordeal::sim)
 ordeal_library(tools ordeal::protocols ordeal::checkers ${yaml_cpp} SQLite::SQLite3 CLI11::CLI11
   nlohmann_json::nlohmann_json)
 
+# Outside the simulator and the checkers, -O1 compiles in three quarters of the time and sweeps as fast.
+target_compile_options(ordeal_protocols PRIVATE $<$<CONFIG:Release>:-O1>)
+target_compile_options(ordeal_tools PRIVATE $<$<CONFIG:Release>:-O1>)
+
 if(TARGET ordeal_tools)
   # spdlog and fmt are compiled in: their shared libraries have another name in each release.
   target_link_libraries(ordeal_tools PRIVATE $<BUILD_INTERFACE:spdlog::spdlog_header_only>)

@@ -19,6 +19,7 @@
 #include <utility>
 
 #include "tools/child/inherited_descriptors.hpp"
+#include "tools/support/log.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -104,6 +105,7 @@ Child::Child(const std::vector<std::string>& command, const std::vector<std::str
     ::waitpid(id_, nullptr, 0);
   }
   if (error != 0) throw std::system_error(error, std::generic_category(), command.front());
+  log_info("started process ", id_, ": ", command_for_log(command));
   ::setpgid(id_, id_);  // whoever of the two comes first
   ::fcntl(down.writes.number(), F_SETFL, O_NONBLOCK);
   ::fcntl(up.reads.number(), F_SETFL, O_NONBLOCK);
@@ -114,6 +116,7 @@ Child::Child(const std::vector<std::string>& command, const std::vector<std::str
 }
 
 Child::~Child() {
+  log_debug("stopping process ", id_);
   ::kill(-id_, SIGKILL);
   if (!has_ended_) ::waitpid(id_, nullptr, 0);
 }

@@ -10,6 +10,7 @@
 #include "tools/cli/check_readings.hpp"
 #include "tools/cli/missing_value.hpp"
 #include "tools/cli/usage.hpp"
+#include "tools/support/log.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -100,6 +101,9 @@ void judge(CheckedFile& file, const CheckRequest& request, checkers::CheckOption
   for (const std::string& name : request.checkers) rows.push_back(checkers::find_checker(name));
   if (rows.empty()) rows.push_back(checkers::checker_that_fits(*file.history));
   for (const checkers::CheckerRow* row : rows) {
+    if (row != nullptr) {
+      log_info("checking ", file.history->operations().size(), " operations with ", row->name);
+    }
     file.reports.push_back(row == nullptr ? no_checker_fits(*file.history) : judge.ask(*row));
     suggest_function_flags(*file.history, file.reports.back());
     if (row != nullptr && !request.missing) suggest_missing_value(judge, *row, file.reports.back());
@@ -125,6 +129,7 @@ CheckedFile read_and_judge(const CheckInput& input, const CheckRequest& request,
     time_is_up.emplace([end] { return std::chrono::steady_clock::now() >= end; });
   }
   std::string name = input.name == "-" ? "stdin" : input.name;
+  log_info("reading the history ", name);
   checkers::FunctionRenaming renaming(request.functions);
   CheckedFile file = check_read_file(
       input, request,

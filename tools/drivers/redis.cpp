@@ -11,6 +11,7 @@
 #include "tools/drivers/drivers.hpp"
 #include "tools/drivers/redis_operation.hpp"
 #include "tools/drivers/store_address.hpp"
+#include "tools/support/log.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -87,6 +88,7 @@ class RedisDriver final : public Driver {
       outcome.served_by = node->link->node();
       if (outcome.ending != Ending::fail || redirect == replies.end()) return outcome;
       address = member_address(address, redirect->text.substr(redirect->text.rfind(' ') + 1));
+      log_debug("Redis redirect: ", redirect->text);
       is_asking = redirect->text.starts_with("ASK");  // applies to this request alone
       if (!is_asking) owners_[request.hash_tag] = address;
     }

@@ -4,11 +4,13 @@
 #include <cstdio>
 
 #include "tools/child/inherited_descriptors.hpp"
+#include "tools/support/log.hpp"
 
 namespace ordeal::tools {
 
 ShellRun run_in_shell(const std::string& command) {
   constexpr std::size_t kKept = std::size_t{1} << 20;  // what a compiler says can be endless
+  log_info("running ", command);
   close_descriptors_on_exec();
   std::FILE* output = ::popen(command.c_str(), "r");
   if (output == nullptr) return {"no program can be started", false};

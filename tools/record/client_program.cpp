@@ -12,6 +12,7 @@
 #include <cstring>
 
 #include "tools/child/inherited_descriptors.hpp"
+#include "tools/support/log.hpp"
 
 extern char** environ;  // NOLINT(readability-redundant-declaration): not every unistd.h has it
 
@@ -60,7 +61,10 @@ pid_t start_process(const std::vector<std::string>& command, int in, int out, in
   const int failure = ::posix_spawnp(&pid, words[0], &files, &attributes, words.data(), environ);
   ::posix_spawnattr_destroy(&attributes);
   ::posix_spawn_file_actions_destroy(&files);
-  if (failure == 0) return pid;
+  if (failure == 0) {
+    log_info("started process ", pid, ": ", command_for_log(command));
+    return pid;
+  }
   error = command.front() + ": " + std::strerror(failure);
   return -1;
 }

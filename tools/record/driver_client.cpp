@@ -6,6 +6,8 @@
 #include <utility>
 
 #include "sim/core/fiber.hpp"
+#include "tools/drivers/store_address.hpp"
+#include "tools/support/log.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -98,6 +100,10 @@ StartClient start_drivers(const DriverPlan& plan, const std::string& mark, int c
              std::string& /*error*/) -> std::unique_ptr<SystemClient> {
     // Whoever got no answer turns to the next.
     const std::size_t home = (client + life) % addresses->size();
+    const StoreAddress address = read_store_address((*addresses)[home]);  // without the password
+    log_at(life == 0 ? LogLevel::kInfo : LogLevel::kDebug, "client ", client, " uses the ",
+           row->name, " driver with ", address.host,
+           address.port == 0 ? "" : ':' + std::to_string(address.port));
     const DriverPlace place{addresses, home, plan.workload, plan.isolation, plan.deduplicates};
     return std::make_unique<DriverClient>(pools, *row, place, mark, plan.failed_cas_is_evidence,
                                           complaints);

@@ -6,6 +6,7 @@
 #include "checkers/formats/write_jsonl.hpp"
 #include "tools/record/client_words.hpp"
 #include "tools/run/recording.hpp"
+#include "tools/support/log.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -89,6 +90,7 @@ void LiveHistory::complete(std::int64_t time_ns, std::int64_t process, const Ask
 }
 
 void LiveHistory::note_fault(std::int64_t time_ns, std::string_view command, bool heals) {
+  log_info(heals ? "healed: " : "fault: ", command);
   text_.append("{\"time\":").append(std::to_string(time_ns));
   text_.append(R"(,"process":"nemesis","type":"info","f":)")
       .append(heals ? R"("heal")" : R"("fault")");

@@ -8,6 +8,8 @@
 #include <cstdio>
 #include <memory>
 
+#include "tools/report/printable.hpp"
+
 namespace ordeal::tools {
 namespace {
 
@@ -40,8 +42,9 @@ void set_log_level(LogLevel level) {
 bool is_logged(LogLevel level) { return level <= log_level; }
 
 void write_log(LogLevel level, const std::string& message) {
+  const std::string line = Escaper().escape(without_line_feeds(message));
   process_logger().log(level == LogLevel::kDebug ? spdlog::level::debug : spdlog::level::info,
-                       spdlog::string_view_t(message));
+                       spdlog::string_view_t(line));
 }
 
 std::string command_for_log(const std::vector<std::string>& command) {

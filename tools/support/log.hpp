@@ -23,7 +23,8 @@ void set_log_level(LogLevel level);
 /// Returns true if messages of `level` are printed.
 bool is_logged(LogLevel level);
 
-/// Prints one line with the wall-clock time, the process id and the level.
+/// Prints one line with the wall-clock time, the process id and the level. Control characters
+/// are escaped.
 /// REQUIRES: is_logged(level).
 void write_log(LogLevel level, const std::string& message);
 
