@@ -12,22 +12,25 @@
 
 namespace ordeal::checkers {
 
-// The atlas of consistency: small histories that tell the models of the lattice apart. For snapshot
-// isolation and serializability this is write skew, `[rx0 wy2] | [ry0 wx4]`.
+// The atlas is a catalogue of minimal histories that separate the consistency models of the
+// lattice. For example, write skew, `[rx0 wy2] | [ry0 wx4]`, separates snapshot isolation from
+// serializability.
 //
-// Histories are written in the format `lanes`. The size of one is its number of reads and writes.
-// That no smaller history does the same is proved by enumeration (tests/checkers/atlas_test.cpp).
+// Histories are written in the `lanes` format. The size of a history is its number of reads and
+// writes. Minimality is proved by enumeration (tests/checkers/atlas_test.cpp).
 
 struct AtlasHistory {
   std::string_view lanes;
-  std::string_view shows;  // what happens there, by its name in the field if it has one
+  std::string_view shows;  // describes the anomaly, by its standard name if it has one
 };
 
-// Histories that tell two models apart, smallest first: of single operations; of transactions.
+// Return the separating histories of single operations and of transactions, respectively, smallest
+// first.
 std::span<const AtlasHistory> atlas_of_operations();
 std::span<const AtlasHistory> atlas_of_transactions();
 
-// A history that satisfies several models, but not the one that they seem to add up to.
+// A history that satisfies all models in `together` but violates `missed`, the model that their
+// conjunction might be expected to imply.
 struct AtlasSurprise {
   std::vector<std::string_view> together;
   std::string_view missed;
@@ -35,26 +38,31 @@ struct AtlasSurprise {
 };
 std::span<const AtlasSurprise> atlas_surprises();
 
-// All histories up to these sizes were enumerated, in search of smaller ones.
+// All histories up to these sizes were enumerated to rule out smaller examples.
 inline constexpr std::size_t kEnumeratedOperations = 7;
 inline constexpr std::size_t kEnumeratedTransactions = 6;
-inline constexpr std::size_t kEnumeratedOfBoth = 5;  // transactions of one operation each
+inline constexpr std::size_t kEnumeratedOfBoth = 5;  // single-operation transactions
 
-// The number of reads and writes.
+// Returns the number of reads and writes in `lanes`.
 std::size_t size_of(std::string_view lanes);
 
-// The history as this model judges it: for a level of isolation, each single operation becomes a
-// transaction, in brackets. Requires: the model is in the lattice.
+// Returns the history in the form that `model` checks. For an isolation level, each single
+// operation is put in brackets and becomes a transaction.
+// REQUIRES: `model` is in the lattice.
 std::string written_for(std::string_view model, std::string_view lanes);
 
-// The parsed history, with the switches of its format. Requires: the lanes are well formed.
+// Parses `lanes` and returns the history together with the semantics of its format.
+// REQUIRES: `lanes` is well formed.
 HistoryFile history_of(std::string_view lanes);
 
-// The report of the model's checker: a refusal if it needs real time and the lanes have none.
+// Checks the history against `model`. The report is a refusal if the model needs a real-time order
+// and the history has none.
 Report judged_by(std::string_view model, std::string_view lanes);
 
-// The smallest history that the first model allows and the second forbids, or null. If either is a
-// model of single operations, both judge histories of those. Requires: both are in the lattice.
+// Returns the smallest atlas history that satisfies `allowing` and violates `forbidding`, or null
+// if there is none. If either is a single-operation model, only histories of single operations are
+// considered.
+// REQUIRES: both models are in the lattice.
 const AtlasHistory* smallest_between(std::string_view allowing, std::string_view forbidding);
 
 }  // namespace ordeal::checkers

@@ -15,21 +15,22 @@ namespace {
 
 using Names = std::vector<std::string_view>;
 
-// What an anomaly of a workload says about the transactions that the clients are known to have
-// asked for, though the history does not show them: a transfer reads and writes two accounts, an
-// insert reads that the other one of its pair is not there.
+// The isolation levels that a workload anomaly rules out. The history does not show the underlying
+// transactions, but the workload defines them: a transfer reads and writes two accounts, and an
+// insert first reads that the other row of its pair is absent.
 struct Implied {
   std::string_view code;
-  std::array<std::string_view, 2> violated;  // "" for none
+  std::array<std::string_view, 2> violated;  // "" marks an unused slot
 };
 constexpr std::array kImplied = {
-    // Whoever sees a consistent state sees every transfer whole, and all that its balances rest on;
-    // without lost updates, which that excludes as well, they add up.
+    // A reader of a consistent state sees each transfer atomically, along with all transfers that
+    // its balances depend on. Consistent view also excludes lost updates, so the balances add up.
     Implied{kBankWrongTotal, {"consistent-view", "repeatable-read"}},
     Implied{kWriteSkew, {"serializable", ""}},
-    // A read is one transaction, and its snapshot has a write and not one that was over before.
+    // The read is a single transaction whose snapshot contains a write but misses an earlier write
+    // that had already completed.
     Implied{kCausalReverse, {"strong-snapshot-isolation", ""}},
-    // Each row is inserted and read by a transaction of its own, in the order of a process.
+    // Each row is inserted and read in its own transaction, in process order.
     Implied{kSequentialInserts, {"transactional-causal", ""}},
 };
 
@@ -37,8 +38,8 @@ bool is_in_lattice(const Report& report) { return find_in_lattice(report.checker
 
 class Border {
  public:
-  // The models that have something to say about the history, and ask for the same object if the
-  // report is about one of them.
+  // Starts with every model that applies to the history undecided. If the report is from a lattice
+  // checker and names an object model, only checkers that support that object model are included.
   Border(const History& history, const Report& report, Sessions sessions)
       : sessions_(sessions == Sessions::kBindEveryLevel &&
                   (is_in_lattice(report) ? report.model == "rw-register"
@@ -53,7 +54,8 @@ class Border {
     }
   }
 
-  // What follows from an anomaly where no model can be asked about the history itself.
+  // Marks the models that a workload anomaly implies are violated. Used when no model can check the
+  // history directly.
   void learn_implied(const Report& report) {
     const auto row = std::ranges::find(kImplied, report.code, &Implied::code);
     if (row == kImplied.end()) return;
@@ -67,7 +69,8 @@ class Border {
     }
   }
 
-  // What a report tells of its own model, and of those it found satisfied or violated besides.
+  // Applies the report's verdict on its own model, and any other models that it lists as satisfied
+  // or violated.
   void learn(const Report& report) {
     if (!report.refusal.empty()) return;
     if (report.verdict == Verdict::kValid) satisfies(report.checker);
@@ -109,7 +112,7 @@ class Border {
   }
 
   bool sessions_;
-  std::vector<Place> stands_;  // as in the lattice: strongest first
+  std::vector<Place> stands_;  // in lattice order, strongest first
 };
 
 std::vector<std::string> strings_of(const Names& names) { return {names.begin(), names.end()}; }

@@ -8,26 +8,30 @@
 
 namespace ordeal::checkers {
 
-// How much work complete_border() may do.
+// Limits on the work that complete_border() may do.
 struct BorderLimits {
-  // Longer histories are not judged again; the border then follows from the report alone.
+  // Longer histories are not checked against further models. The result is then derived from the
+  // existing report alone.
   std::uint64_t operations_max = 10'000;
-  // For each search that only the border needs.
+  // Step budget of each additional search.
   std::uint64_t steps_max = 50'000;
 };
 
-// For users who ask for the border: any length, and about half a second per model.
+// Limits used when the user explicitly asks for the strongest satisfied and weakest violated
+// models: any history length, and about half a second per model.
 inline constexpr BorderLimits kWholeBorder{std::numeric_limits<std::uint64_t>::max(), 5'000'000};
 
-// Adds to a report the strongest models that the history satisfies, and the weakest it violates.
-//   Write skew alone satisfies snapshot isolation, and violates serializability.
-// Starts with the verdict and the anomalies of the report, and applies the implications of the
-// lattice. While models are undecided, asks the strongest of them, so that a good history is judged
-// only once more. What remains undecided goes into models_undecided.
+// Adds to `report` the strongest consistency models that the history satisfies and the weakest that
+// it violates. For example, a history whose only anomaly is write skew satisfies snapshot isolation
+// and violates serializability.
 //
-// Checkers of workloads are not in the lattice. Their histories are judged by the models that fit;
-// if none does, by what the anomaly implies for the transactions behind it. Does nothing if the
-// report is a refusal, or if no operation succeeded.
+// Starts from the report's verdict and anomalies and applies the implications of the lattice. It
+// then repeatedly checks the strongest undecided model, so a correct history needs only one more
+// check. Models that remain undecided are listed in `models_undecided`.
+//
+// Workload checkers are not in the lattice. Their histories are checked against the models that
+// apply. If none applies, the violated models are inferred from what the anomaly implies about the
+// underlying transactions. Does nothing if the report is a refusal or no operation succeeded.
 void complete_border(Judge& judge, const BorderLimits& limits, Report& report);
 
 }  // namespace ordeal::checkers

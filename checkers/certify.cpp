@@ -24,7 +24,7 @@ Certification certify(Judge& judge, const Report& report) {
   const History& history = judge.history();
   Claim claim{report.checker, report.model, options.semantics, report.verdict, options.total};
   claim.switches.values = &history.values();
-  // The verifier does not know the operations of a caller's own model.
+  // The verifier has no built-in semantics for the operations of a user-defined model.
   const bool is_own = proof->is_of_objects && !is_plain_object(history, claim.model);
   return {*proof, is_own ? verify_by_model(history, claim, *proof, *find_model(claim.model))
                          : verify_proof(history, claim, *proof)};

@@ -8,19 +8,18 @@
 
 namespace ordeal::checkers {
 
-// The certificate of a verdict, and the answer of the verifier.
+// The certificate for a verdict and the result of verifying it.
 struct Certification {
-  Certificate certificate;    // empty if none was made
-  Verification verification;  // if there is no certificate, it says why
+  Certificate certificate;  // empty if none was produced
+  Verification verification;  // gives the reason if there is no certificate
 };
 
-// Hands the proof of a report to the verifier. Requires: the checker gave this report for this
-// history with these options. If they did not ask for the proof (CheckOptions::keep_order), the
-// checker is asked again.
-//
-// A refused certificate is a bug of ours: the verdict may be wrong.
+// Passes the report's proof to the independent verifier. If `options` did not request a proof
+// (CheckOptions::keep_order), runs the checker again to obtain one. A rejected certificate
+// indicates a bug in Ordeal, and the verdict may be wrong.
+// REQUIRES: the checker produced `report` for `history` with `options`.
 Certification certify(const History& history, const CheckOptions& options, const Report& report);
-// The same for a report that this judge gave with its own options.
+// As above, for a report that `judge` produced with its own options.
 Certification certify(Judge& judge, const Report& report);
 
 }  // namespace ordeal::checkers

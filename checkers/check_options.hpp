@@ -8,20 +8,22 @@
 
 namespace ordeal::checkers {
 
-// How to judge a history. The defaults are Jepsen's conventions and a budget of a few seconds.
+// Options for checking a history. The defaults are Jepsen's conventions and a budget of a few
+// seconds.
 struct CheckOptions {
-  std::string model;    // empty: the first model that has every function of the history
-  Semantics semantics;  // what fail, a failed cas and a nil read mean; initial values
+  std::string model;  // empty: the first model that supports every function in the history
+  Semantics semantics;  // meaning of fail, failed cas and nil reads; initial values
 
-  std::optional<std::int64_t> total;  // of a bank: the sum of all accounts
+  std::optional<std::int64_t> total;  // bank workload: the sum of all balances
 
-  // The budget of each key. It counts work, not time, so it is the same on every machine. A step
-  // takes some tens of nanoseconds; memory is the bytes of remembered configurations.
+  // Search budget per key. It measures work rather than time, so results are the same on every
+  // machine. A step takes tens of nanoseconds. Memory is the size of the cached configurations in
+  // bytes.
   std::uint64_t steps_max = 200'000'000;
   std::uint64_t memory_max = std::uint64_t{1} << 30;
 
-  bool keep_order = false;  // report the proof of the verdict, and an order of every valid key
-  bool shrink = true;       // false: report the first invalid part that is found
+  bool keep_order = false;  // report a proof of the verdict and an order for each valid key
+  bool shrink = true;  // if false, report the first invalid subhistory found
 };
 
 }  // namespace ordeal::checkers

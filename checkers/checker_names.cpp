@@ -8,7 +8,7 @@
 namespace ordeal::checkers {
 namespace {
 
-// Adya's portable levels (1999), Bailis and others' names (2013), Elle's, Bouajjani and others'.
+// Names from Adya's portable levels (1999), Bailis et al. (2013), Elle, and Bouajjani et al.
 constexpr std::array kAliases = {
     CheckerAlias{"linearizability", "linearizable"},
     CheckerAlias{"LIN", "linearizable"},

@@ -5,9 +5,9 @@
 
 namespace ordeal::checkers {
 
-// The codes of violations and warnings: the constant, the code, the name of the anomaly, and what
-// it means. Each row makes the constant here and a row of violation_codes(). The codes of
-// transactions need no constants, and are in codes.cpp.
+// Defines the violation and warning codes. Each entry gives a constant, the code, the anomaly's
+// name and its meaning, and expands to a constant here and an entry of violation_codes().
+// Transaction codes need no constants and are defined in codes.cpp.
 #define ORDEAL_CODES_OF_OBJECTS(CODE)                                                              \
   CODE(kNotLinearizable, "LIN000", "not linearizable",                                             \
        "no order of the operations explains what they returned")                                   \
@@ -140,16 +140,18 @@ ORDEAL_CODES_OF_OBJECTS(ORDEAL_CODE_CONSTANT)
 ORDEAL_CODES_OF_SESSIONS_AND_WORKLOADS(ORDEAL_CODE_CONSTANT)
 #undef ORDEAL_CODE_CONSTANT
 
+// Describes one violation or warning code.
 struct CodeRow {
   std::string_view code;
   std::string_view title;      // "stale read: a read returned ..."
-  std::string_view name = {};  // "stale read"; transactions/anomaly.cpp has those of transactions
+  std::string_view name = {};  // "stale read"; for transactions, see transactions/anomaly.cpp
 };
 
-// All codes.
+// Returns all violation and warning codes.
 std::span<const CodeRow> violation_codes();
 
-// The row of a code, and its title. Requires: there is one.
+// Return the entry for `code` and its title, respectively.
+// REQUIRES: `code` is a known code.
 const CodeRow& row_of_code(std::string_view code);
 std::string_view title_of(std::string_view code);
 

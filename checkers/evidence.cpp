@@ -13,7 +13,7 @@ bool shows_nothing(const History& history) {
 }
 
 void count_evidence(const History& history, Report& report, bool refusals_tell) {
-  std::map<Function, std::array<std::uint64_t, 3>> counts;  // by completion
+  std::map<Function, std::array<std::uint64_t, 3>> counts;  // indexed by Completion
   for (const Operation& operation : history.operations()) {
     ++counts[operation.function][static_cast<std::size_t>(operation.completion)];
   }

@@ -5,15 +5,16 @@
 
 namespace ordeal::checkers {
 
-// Whether no operation succeeded. Such a history is valid by every definition, and proves nothing.
+// Returns true if no operation succeeded. Such a history is vacuously valid under every model.
 bool shows_nothing(const History& history);
 
-// Adds to the report how the operations of each function ended. Warns (EVD001) of functions that
-// never succeeded, since the history says nothing about them; or only once if nothing succeeded.
-// `refusals_tell`: a failed cas is evidence, as it found another value.
+// Adds the number of ok, fail and info completions of each function to `report`. Adds an EVD001
+// warning for each function that never succeeded, since the history does not test it, or a single
+// warning if nothing succeeded at all. If `refusals_tell` is true, a failed cas counts as evidence
+// because it observed a different value.
 void count_evidence(const History& history, Report& report, bool refusals_tell = false);
 
-// A row of the report for the history as a whole, with the verdict so far.
+// Returns a KeyReport that covers the entire history and carries the current verdict of `report`.
 KeyReport whole_of(const History& history, const Report& report, std::string_view method);
 
 }  // namespace ordeal::checkers

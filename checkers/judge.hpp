@@ -10,26 +10,29 @@ namespace ordeal::checkers {
 enum class TxnModel : std::uint8_t;
 class TransactionExamination;
 
-// Judges one history by several checkers, and computes only once what levels of isolation share.
-// Each report is the one that the checker gives alone, but for one rule: see ask().
+// Runs several checkers on one history, and computes the analysis shared by the isolation levels
+// only once. Each report equals the one that the checker would produce alone, with the one
+// exception described at ask().
 class Judge {
  public:
-  // Requires: the history outlives it.
+  // REQUIRES: `history` outlives this object.
   Judge(const History& history, CheckOptions options);
   ~Judge();
 
   const History& history() const { return history_; }
   const CheckOptions& options() const { return options_; }
 
-  // If no operation succeeded, the verdict is unknown: such a history is valid by every definition,
-  // and proves nothing.
+  // Runs `checker` and returns its report. If no operation succeeded, a valid verdict becomes
+  // unknown, because such a history is vacuously valid under every model.
   Report ask(const CheckerRow& checker) { return ask(checker, options_); }
-  // With other options. Requires: the same semantics. Shared results keep the budget of the judge,
-  // so a larger one finds nothing more there.
+  // As above, with different options. The shared analysis keeps the budget given to the
+  // constructor, so a larger budget here does not extend it.
+  // REQUIRES: `options` has the same semantics as options().
   Report ask(const CheckerRow& checker, const CheckOptions& options);
 
-  // The history as transactions of this model. The reference is valid until another model is asked
-  // for. Requires: all operations are transactions.
+  // Returns the shared analysis of the history as transactions of `model`. The reference is valid
+  // until a different model is requested.
+  // REQUIRES: all operations are transactions.
   TransactionExamination& transactions(TxnModel model);
 
  private:

@@ -15,7 +15,7 @@ LatticeRow alone(std::string_view name, std::string_view about,
   return {name, about, Subject::kSingleObjects, std::move(implies)};
 }
 
-// Models of single operations, each with the next weaker ones.
+// Returns the single-operation models, each with its immediately weaker models.
 std::vector<LatticeRow> single_object_rows() {
   return {
       alone("linearizable", "every operation takes effect at one moment while it runs",
@@ -51,7 +51,7 @@ LatticeRow row_of_level(const LevelRow& level) {
     if (!has_between(level.level, weaker.level)) row.implies.push_back(weaker.name);
   }
   std::reverse(row.implies.begin(), row.implies.end());
-  // A transaction of one operation is that operation.
+  // A single-operation transaction is equivalent to that operation.
   if (level.level == Level::kStrictSerializable) row.implies.emplace_back("linearizable");
   if (level.level == Level::kStrongSessionSerializable) {
     row.implies.emplace_back("sequential-consistency");
@@ -67,7 +67,7 @@ std::vector<LatticeRow> all_rows() {
   return rows;
 }
 
-// A set of models: bit i stands for row i of the lattice.
+// A set of models, in which bit i represents entry i of the lattice.
 using Models = std::uint64_t;
 
 std::size_t index_of(std::string_view name) {
@@ -75,8 +75,8 @@ std::size_t index_of(std::string_view name) {
   return static_cast<std::size_t>(row - lattice().begin());
 }
 
-// By row: the models that it implies, itself too. They all come later in the lattice. One more row,
-// which implies nothing, stands for unknown names.
+// Returns, for each model, the set of models that it implies, including itself. Implied models
+// always come later in the lattice. An extra empty entry represents unknown names.
 std::vector<Models> transitive_closure(bool sessions) {
   std::vector<Models> implied(lattice().size() + 1);
   for (std::size_t row = lattice().size(); row-- > 0;) {
@@ -97,7 +97,7 @@ bool row_implies(std::size_t stronger, std::size_t weaker, bool sessions) {
   return (implied[sessions ? 1 : 0][stronger] >> weaker & 1) != 0;
 }
 
-// Keeps the models that none of the others makes redundant.
+// Returns the models in `some` that no other model in it makes redundant.
 template <class IsRedundantBeside>
 std::vector<std::string_view> without_redundant(std::span<const std::string_view> some,
                                                 const IsRedundantBeside& is_redundant_beside) {

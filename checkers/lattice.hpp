@@ -7,39 +7,44 @@
 
 namespace ordeal::checkers {
 
-// What the histories of a model consist of.
+// The kind of operations that a consistency model applies to.
 enum class Subject : std::uint8_t {
-  kTransactions,   // lists of reads and writes of many keys
-  kSingleObjects,  // one operation on one key at a time
+  kTransactions,  // reads and writes of multiple keys
+  kSingleObjects,  // operations on a single key
 };
 
-// A model of consistency. Not the model of an object (register, queue, ...), which says what its
-// operations do.
+// A consistency model in the lattice. This is distinct from an object model (register, queue, ...),
+// which is the sequential specification of a data type.
 struct LatticeRow {
-  std::string_view name;  // that of its checker
+  std::string_view name;  // also the name of its checker
   std::string_view about;
   Subject subject = Subject::kSingleObjects;
-  // The next weaker models: each allows every history of this one. Between levels of isolation this
-  // assumes that process order binds only the levels that say so (list-append).
+  // The immediately weaker models, each of which allows every history that this one allows. Between
+  // isolation levels, this assumes that process order constrains only the levels that explicitly
+  // require it (as for list-append).
   std::vector<std::string_view> implies;
 };
 
-// All models, strongest first: the only table of implications. Those between levels of isolation
-// follow from what each forbids (transactions/levels.cpp); lattice.cpp lists the others. A test
-// checks that a history that a model accepts is accepted by all models that it implies. One
-// exception: if what failed may have happened (FailMeaning::kInDoubt), linearizability lets it
-// happen after later operations of its process, and the models of sessions do not.
+// Returns all consistency models, strongest first. This is the only table of implications.
+// Implications between isolation levels are derived from the anomalies that each forbids
+// (transactions/levels.cpp), and lattice.cpp lists the rest.
+//
+// A test checks that a history accepted by a model is accepted by every model that it implies.
+// There is one exception: if failed operations are indeterminate (FailMeaning::kInDoubt),
+// linearizability lets one take effect after later operations of its process, whereas the
+// session-based models do not.
 std::span<const LatticeRow> lattice();
 
-// The row of that name, or null.
+// Returns the model called `name`, or null if there is none.
 const LatticeRow* find_in_lattice(std::string_view name);
 
-// Whether every history of model `stronger` is one of model `weaker`; or they are equal.
-// `sessions`: process order binds every level (rw-register), which implies more. False for unknown
-// names.
+// Returns true if every history that satisfies `stronger` also satisfies `weaker`, including when
+// they are the same model. Returns false for unknown names. Set `sessions` if process order
+// constrains every level (as for rw-register), which adds implications.
 bool model_implies(std::string_view stronger, std::string_view weaker, bool sessions);
 
-// The weakest of some models (they imply no other) and the strongest (no other implies them).
+// Return the minimal elements of `some` (models that imply no other in it) and the maximal elements
+// (models that no other in it implies), respectively.
 std::vector<std::string_view> weakest_models(std::span<const std::string_view> some, bool sessions);
 std::vector<std::string_view> strongest_models(std::span<const std::string_view> some,
                                                bool sessions);

@@ -9,11 +9,14 @@
 
 namespace ordeal::checkers {
 
-// Shrinks a set of operations that shows something: leaves out halves, then smaller parts, then
-// single operations.
-//   {1, 2, 3, 4}, of which 2 and 3 show it: tries {3, 4}, {1, 2}, ..., and returns {2, 3}.
-// Keeps the order of the ids. No single operation can be left out of the result, unless may_try()
-// ended the search early. Requires: shows_it(ids). Never calls it with an empty set.
+// Minimizes a set of operations by delta debugging: removes halves, then smaller chunks, then
+// single operations, as long as shows_it() stays true. For example, if {1, 2, 3, 4} needs only 2
+// and 3, it tries {3, 4}, {1, 2}, ... and returns {2, 3}.
+//
+// Preserves the order of the ids. The result is 1-minimal (no single operation can be removed)
+// unless may_try() returned false and ended the search early. Never calls shows_it() with an empty
+// set.
+// REQUIRES: shows_it(ids).
 template <class ShowsIt, class MayTry>
 std::vector<OperationId> leave_out(std::vector<OperationId> ids, const ShowsIt& shows_it,
                                    const MayTry& may_try) {

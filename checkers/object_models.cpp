@@ -17,7 +17,7 @@
 namespace ordeal::checkers {
 namespace {
 
-// Every model of an object, with its functions, its shortcuts and the rules that explain it.
+// The built-in object models, with their functions, specialized algorithms and explanation rules.
 namespace objects {
 
 using enum Function;
@@ -41,7 +41,8 @@ constexpr std::array<ObjectRule, sizeof...(kRule)> kRules = {kRule...};
 constexpr ModelExtras kRegisterExtras = {ReadShape::kAnything, decide_register, search_register,
                                          kRules<register_pattern, each_after_the_other>};
 
-// In order of preference: a history gets the first model that has all its functions.
+// In order of preference: a history is checked against the first model that supports all its
+// functions.
 constexpr std::array kTable = {
     model_row<Register>("register", "one value per key: read, write", kOfRegister, kRegisterExtras),
     model_row<Register>("cas-register", "one value per key: read, write, compare and set",
@@ -82,7 +83,7 @@ constexpr std::array kTable = {
         {.reads = ReadShape::kRegisters, .rules = kRules<impossible_read_in_transaction>}),
 };
 
-// The table, and what add_model() added.
+// Returns the built-in models followed by those from add_model().
 std::vector<ModelRow>& all() {
   static std::vector<ModelRow> models(kTable.begin(), kTable.end());
   return models;
@@ -100,7 +101,7 @@ bool add_model(const ModelRow& model) {
 }
 
 const ModelRow* find_model(std::string_view name) {
-  if (name == "fenced-lock") name = "mutex";  // the tokens in the history tell which one
+  if (name == "fenced-lock") name = "mutex";  // one model; tokens in the history imply fencing
   const auto row = std::ranges::find(objects::all(), name, &ModelRow::name);
   return row == objects::all().end() ? nullptr : &*row;
 }

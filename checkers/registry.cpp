@@ -49,7 +49,8 @@ std::vector<std::string_view> names_of_linearizability_models() {
   return names;
 }
 
-// What is written is a row there and what is read many: no object of ours does that.
+// Returns true for workloads that write single rows but read many at once, which no object model
+// supports.
 bool is_of_rows(const History& history) {
   return fits_causal_reverse(history) || fits_sequential_inserts(history);
 }
@@ -66,7 +67,7 @@ bool fits_linearizability(const History& history) {
   return history.has_real_time() && fits_sequential_consistency(history);
 }
 
-// Reads of rows are of as many objects as there are keys.
+// A read of several rows spans one object per key.
 bool fits_one_convergence(const History& history) {
   return fits_convergence(history) && !fits_sequential_inserts(history);
 }
@@ -98,8 +99,8 @@ constexpr CheckerRow level_row(std::string_view name, std::string_view about) {
           level};
 }
 
-// Plain causal consistency of registers (Bouajjani and others 2017). Whoever asks for it of
-// transactions means the level of that name.
+// Checks causal consistency of registers (Bouajjani et al. 2017). For transactions, `causal` means
+// the transactional isolation level instead.
 Report check_causal(const History& history, const CheckOptions& options) {
   const bool registers =
       options.model.empty() ? !history.is_transactional()
@@ -108,7 +109,8 @@ Report check_causal(const History& history, const CheckOptions& options) {
                    : check_level(history, options, Level::kCausal);
 }
 
-// What Jepsen calls sequential is asked for by the name of the model.
+// Users request Jepsen's `sequential` workload by the name of the consistency model, so dispatch on
+// the history.
 Report check_sequential(const History& history, const CheckOptions& options) {
   return options.model.empty() && fits_sequential_inserts(history)
              ? check_sequential_inserts(history, options)

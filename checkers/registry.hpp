@@ -13,28 +13,29 @@
 
 namespace ordeal::checkers {
 
-// A checker, as tools and users know it.
+// Describes a registered checker.
 struct CheckerRow {
   std::string_view name;
   std::string_view about;
-  // The models that it accepts, in order of preference; empty if there is no choice.
+  // Returns the supported models in order of preference. Empty if the checker has no choice of
+  // model.
   std::vector<std::string_view> (*models)();
-  // Whether it can judge a history with these functions.
+  // Returns true if the checker supports the functions in `history`.
   bool (*fits)(const History& history);
-  // Judges a history. Promises: never throws if the history is well formed; returns a refusal if it
-  // cannot judge it; equal histories and options give equal reports.
+  // Checks a history. Never throws on a well-formed history, and returns a refusal if it cannot
+  // check it. Equal histories and options produce equal reports.
   Report (*check)(const History& history, const CheckOptions& options);
   // The options that can change its verdict, named as the flags of `sim check` and separated and
   // surrounded by spaces: " fail nil-read ". "model" is implied if there are models.
   std::string_view options = {};
-  // The level of isolation that it decides, if any.
+  // The isolation level that the checker decides, if any.
   std::optional<Level> level = {};
 };
 
-// All checkers: the table in registry.cpp.
+// Returns all checkers, from the table in registry.cpp.
 std::span<const CheckerRow> checkers();
 
-// The checker of that name, or null.
+// Returns the checker with this name or alias, or null if there is none.
 const CheckerRow* find_checker(std::string_view name);
 
 // Returns true if the option can change the verdict of the checker with this model. An empty
@@ -46,7 +47,7 @@ bool reads_option(const CheckerRow& checker, std::string_view model, std::string
 // clause names those models instead.
 std::string where_option_applies(const CheckerRow& checker, std::string_view option);
 
-// The first checker that fits the history, used if nobody names one. Null if none fits.
+// Returns the first checker that fits the history, or null. Used when the user names no checker.
 const CheckerRow* checker_that_fits(const History& history);
 
 }  // namespace ordeal::checkers

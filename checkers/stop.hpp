@@ -5,12 +5,13 @@
 
 namespace ordeal::checkers {
 
-// Lets a caller end a check early, when its time is up. While this object lives, long computations
-// on this thread call is_over() now and then. Soon after it returns true they end as if their
-// budget had run out: the verdict is unknown, or a witness larger than necessary.
+// Cancels checks cooperatively, for example at a deadline. While this object exists, long
+// computations on the current thread poll is_over(). Soon after it returns true they stop as if
+// their budget had run out, so the verdict is unknown or the witness is larger than necessary.
 //
-// Without one, a report depends on the history and the options alone. No clock is read here.
-// Requires: the innermost is destroyed first, as in nested blocks.
+// Without a StopWhen, a report depends only on the history and the options. This class reads no
+// clock.
+// REQUIRES: instances are destroyed in reverse order of construction.
 class StopWhen {
  public:
   explicit StopWhen(std::function<bool()> is_over);
@@ -25,11 +26,11 @@ class StopWhen {
   StopWhen* outer_;
 };
 
-// Whether to end now. Once true, it stays true while that StopWhen lives. Calls is_over() each
-// time, so tight loops should use StopPoll.
+// Returns true if the current check should stop. The result stays true for the lifetime of the
+// StopWhen that triggered it. Calls is_over() every time, so tight loops should use StopPoll.
 bool is_stopped();
 
-// Asks is_stopped() only every 256th time. False without a StopWhen.
+// Calls is_stopped() only on every 256th poll. Always false if there is no StopWhen.
 class StopPoll {
  public:
   bool is_over() { return (++times_ & 0xff) == 0 && is_stopped(); }

@@ -35,7 +35,7 @@ std::vector<std::string> words_with(const Room& room, const Settings& settings,
                                     std::vector<std::string> words) {
   const auto comes = [&](const RareWords& rare) {
     const auto row = std::ranges::find(room.settings, rare.setting, &SettingRow::name);
-    if (row == room.settings.end()) return false;  // an operator's
+    if (row == room.settings.end()) return false;  // Enabled only by an admin command.
     const auto given = settings.find(rare.setting);
     const std::string& value = given == settings.end() ? row->standard : given->second;
     return rare.value.empty() ? value != row->standard : value == rare.value;

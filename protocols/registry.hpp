@@ -5,7 +5,7 @@
 
 namespace ordeal::protocols {
 
-/// Every protocol there is, one row each.
+/// Returns the specifications of all built-in protocols.
 const std::vector<Room>& registry();
 
 }  // namespace ordeal::protocols

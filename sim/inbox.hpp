@@ -1,6 +1,6 @@
 #pragma once
-// Messages taken by hand: for fibers that follow a plan and wait for "the next token" rather than
-// being called with it.
+// Provides Inbox, which lets a fiber receive messages with a blocking call instead of through a
+// handler. It suits sequential code, such as a loop that waits for the next token.
 
 #include <cstddef>
 #include <optional>
@@ -11,14 +11,15 @@
 
 namespace ordeal::sim {
 
-/// What a node knows of an inbox: a link of the chain of those that it has.
+/// The type-erased base of Inbox. Each node keeps its inboxes in an intrusive linked list.
 class AnyInbox {
  public:
   AnyInbox(const AnyInbox&) = delete;
   AnyInbox& operator=(const AnyInbox&) = delete;
   const PayloadType& type() const { return type_; }
+  /// Queues a delivered message. Called by the node.
   virtual void put(Payload&& message, NodeId from) = 0;
-  AnyInbox* next = nullptr;  ///< of the chain; the node's own
+  AnyInbox* next = nullptr;  ///< The next list element; managed by the node.
 
  protected:
   explicit AnyInbox(const PayloadType& type) : type_(type) {}
@@ -28,33 +29,36 @@ class AnyInbox {
   const PayloadType& type_;
 };
 
-/// A message and who sent it.
+/// A received message and its sender.
 template <class M>
 struct Letter {
   M message;
   NodeId from;
 };
 
-/// Collects the messages of one type that reach a node, while it lives; they then have no handler.
-/// Made by the program that reads it and destroyed with it. Unbounded.
+/// An unbounded queue of the messages of type M that a node receives. While the inbox exists, those
+/// messages bypass the program's handlers. It should be owned by the program that reads it.
 template <Described M>
 class Inbox final : public AnyInbox {
  public:
   explicit Inbox(Node& node) : AnyInbox(payload_type<M>), node_(node) { node_.add_inbox(*this); }
   ~Inbox() { node_.remove_inbox(*this); }
 
-  /// The next message, in the order of arrival. Blocks. Requires that no other fiber waits here.
+  /// Blocks until a message is available, then removes and returns it. Messages are returned in
+  /// arrival order.
+  /// REQUIRES: no other fiber is waiting on this inbox.
   Letter<M> receive() {
     while (size() == 0) {
       if (node_.kernel().is_ending()) {
         node_.kernel().refuse_wait();
-        return {};  // a destructor that waits gets nothing
+        return {};  // Called from a destructor during a crash.
       }
       wait();
     }
     return take();
   }
-  /// As receive(), but empty after `timeout` of the node's clock.
+  /// Like receive(), but returns nullopt if no message arrives within `timeout` on the node's
+  /// clock.
   std::optional<Letter<M>> receive(Duration timeout) {
     if (size() == 0) {
       Kernel& kernel = node_.kernel();
@@ -69,6 +73,7 @@ class Inbox final : public AnyInbox {
     if (size() == 0) return std::nullopt;
     return take();
   }
+  /// Returns the number of queued messages.
   std::size_t size() const { return letters_.size() - taken_; }
 
   void put(Payload&& message, NodeId from) override {
@@ -98,9 +103,9 @@ class Inbox final : public AnyInbox {
 
   Node& node_;
   Waiter reader_;
-  // No deque: that wanders through memory even while it never holds more than one.
+  // Not a deque, which keeps moving to new memory even if it never holds more than one element.
   std::vector<std::pair<Payload, NodeId>> letters_;
-  std::size_t taken_ = 0;  // of letters_, from the front
+  std::size_t taken_ = 0;  // Number of elements consumed from the front of letters_.
 };
 
 }  // namespace ordeal::sim

@@ -36,7 +36,7 @@ const EventType kTaskTimer = {[](Kernel& kernel, Event& event) {
                               },
                               [](Event& event) { delete timer_task_of(event); }, timer_rank, true};
 
-// Closes a call however the wait for it ends, a killed fiber included.
+// Closes an RPC slot however the wait ends, including when the fiber is killed.
 class OpenCall {
  public:
   OpenCall(World& world, Waiter caller) : world_(world), slot_(world.open_call(caller)) {}
@@ -66,7 +66,7 @@ Node::Node(World& world, NodeId id, std::shared_ptr<const Boot> boot)
       clock_(world.kernel().now_address()),
       boot_(std::move(boot)) {}
 
-Node::~Node() { program_.reset(); }  // first: it uses the rest
+Node::~Node() { program_.reset(); }  // The program uses the other members.
 
 const std::string& Node::name() const { return kernel_.name_of(id_); }
 
@@ -185,7 +185,7 @@ void Node::take_role(std::string_view role, std::uint64_t number) {
 
 void Node::start_life() {
   if (!boot_) return;
-  // In an event of its own: a hundred thousand nodes that start at once then share a few stacks.
+  // Start in a separate event, so that 100,000 nodes starting at once can share a few stacks.
   kernel_.spawn(id_, "start", [this] {
     program_ = boot_->make(*this);
     program_->start();
@@ -205,7 +205,8 @@ void Node::receive(NodeId from, Payload&& message, CallTag call) {
   for (AnyInbox* inbox = inboxes_; inbox != nullptr; inbox = inbox->next) {
     if (&inbox->type() == type) return inbox->put(std::move(message), from);
   }
-  if (!program_) return;  // still reading its disk: a machine that boots hears nothing
+  // Drop messages while the program is being constructed, e.g. during recovery from disk.
+  if (!program_) return;
   for (const HandlerRow& handler : program_->handlers()) {
     if (handler.type != type) continue;
     const std::string_view label = message.type().name;
@@ -214,7 +215,8 @@ void Node::receive(NodeId from, Payload&& message, CallTag call) {
     });
     return;
   }
-  // Late for an inbox that is gone: as it should be. Else somebody forgot a handler.
+  // A late message for a destroyed inbox is expected. Any other message indicates a missing
+  // handler.
   const bool is_late = std::find(collected_.begin(), collected_.end(), type) != collected_.end();
   if (!is_late) world_.tell_unheard(*this, message.type());
 }

@@ -1,10 +1,11 @@
 #pragma once
-// The machine as its program sees it. All of the world that protocol code may touch is here: send
-// and call, sleep and timers, fibers, clocks, disk, luck, and saying what it did. There is no
-// omniscience in it: each of these could be built over real sockets, files and clocks.
+// Defines Node, the interface through which protocol code uses its simulated machine: messages and
+// RPCs, timers, fibers, clocks, disk, randomness and trace events. The interface exposes no global
+// knowledge, so each operation could be implemented with real sockets, files and clocks.
 //
-// Whatever blocks, blocks the calling fiber only. Nothing here may be called from another node's
-// program, and nothing has an effect once this life has ended.
+// Blocking calls block only the calling fiber. A program must not call methods of another node.
+// Calls have no effect once the node's incarnation (the period from a start to the next crash) has
+// ended.
 
 #include <cstdint>
 #include <cstring>
@@ -27,11 +28,11 @@ namespace ordeal::sim {
 class World;
 class AnyInbox;
 
-/// A message that is called: it names what its handler answers.
+/// An RPC request: a described struct that declares its response type as `Reply`.
 template <class M>
 concept Called = Described<M> && Described<typename M::Reply>;
 
-/// The same, with a word to whoever forgot.
+/// Provides M::Reply as `Type`, with a helpful compile error if M does not declare it.
 template <class M>
 struct ReplyOf {
   static_assert(sizeof(M) == 0,
@@ -43,9 +44,11 @@ struct ReplyOf<M> {
   using Type = typename M::Reply;
 };
 
-/// Names a timer for cancel(). Harmless once the timer has fired.
+/// Identifies a timer for Node::cancel(). Remains safe to use after the timer has fired.
 using Timer = EventHandle;
 
+/// One simulated machine, created by World::add_node(). The Node, its clocks and its disk persist
+/// across crashes; its program does not.
 class Node {
  public:
   Node(World& world, NodeId id, std::shared_ptr<const Boot> boot);
@@ -56,17 +59,19 @@ class Node {
   NodeId id() const { return id_; }
   const std::string& name() const;
 
-  // --- messages ----------------------------------------------------------------------------------
-  /// Sends and forgets. The message may be lost, delayed, doubled or overtaken.
+  // Messages
+  /// Sends a one-way message without blocking. The message may be lost, delayed, duplicated or
+  /// reordered.
   template <class M>
   void send(NodeId to, M message) {
     if constexpr (require_described<M>()) send_payload(to, Payload::of(std::move(message)));
   }
-  /// The same for a message that has its box already, and with it a name that no C++ type has.
+  /// Sends an already boxed message, whose type name need not be that of a C++ type (see
+  /// payload_type_named()).
   void send(NodeId to, Payload message) { send_payload(to, std::move(message)); }
-  /// Sends, and waits for the answer or for `timeout` of this node's clock, whichever is first. An
-  /// empty result says only that no answer came: the other side may have acted. A machine that
-  /// refuses calls ends the wait early. Blocks.
+  /// Sends a request and blocks until the reply arrives or `timeout` passes on this node's clock.
+  /// Returns the reply, or nullopt if there was none; in that case the receiver may still have
+  /// processed the request. Returns nullopt early if the receiver is down and refuses calls.
   template <class M>
   std::optional<typename ReplyOf<M>::Type> call(NodeId to, M message, Duration timeout) {
     using Reply = typename ReplyOf<M>::Type;
@@ -77,55 +82,63 @@ class Node {
     return std::nullopt;
   }
 
-  // --- time --------------------------------------------------------------------------------------
+  // Time
   Clock& clock() { return clock_; }
   const Clock& clock() const { return clock_; }
-  /// Waits for `span` of this node's monotonic clock. Blocks.
+  /// Blocks for `span` on this node's monotonic clock.
   void sleep(Duration span);
-  /// Calls `action` on a fiber of its own after `span` of this node's clock, unless cancelled.
+  /// Starts a timer that runs `action` on a new fiber after `span` on this node's clock, unless it
+  /// is cancelled first.
   template <class F>
   Timer after(Duration span, F action);
-  /// True if the timer was still to come; then it never will.
+  /// Cancels a timer. Returns true if it was still pending, in which case it will never fire.
   bool cancel(Timer timer) { return kernel_.cancel(timer); }
 
-  // --- fibers ------------------------------------------------------------------------------------
-  /// Runs `task` on a fiber of its own, beginning at this instant but not before the caller waits.
-  /// `label` names it in messages; a literal.
+  // Fibers
+  /// Runs `task` on a new fiber. It starts at the current simulation time, but not before the
+  /// caller blocks or returns. `label` names the fiber in diagnostics; it is not copied, so pass a
+  /// string literal.
   void spawn(std::string_view label, Task task) { kernel_.spawn(id_, label, std::move(task)); }
 
-  // --- disk and luck -----------------------------------------------------------------------------
+  // Disk and randomness
   Disk& disk();
-  /// Luck by name: the k-th question for a purpose is the decision n2/random/<purpose>/k.
+  /// Returns a random duration from `distribution`. The k-th draw for a purpose is the decision
+  /// `<node>/random/<purpose>/<k>`.
   Duration draw(NamePart purpose, const Distribution& distribution);
-  /// Uniform in [0, count). Requires count > 0.
+  /// Returns a uniform random integer in [0, count). The decision is named as in draw().
+  /// REQUIRES: count > 0.
   std::uint64_t draw_below(NamePart purpose, std::uint64_t count);
 
-  // --- saying what happened
-  // ------------------------------------------------------------------------
-  /// Notes a fact for the trace, for properties and for the report: `node.note(Committed{index})`.
+  // Tracing
+  /// Emits `fact`, a described struct, as a trace event that properties and reports can observe,
+  /// e.g. `node.note(Committed{index})`.
   template <class N>
   void note(const N& fact);
-  /// This place in the code was reached: counted, and a place where a fault may be aimed.
+  /// Marks a failpoint: records that execution reached this point and lets faults trigger here.
+  /// Does not return if such a fault crashes the node.
   void reached(NamePart mark);
-  /// This node has taken a role, with the term, ballot, view or epoch it has it in.
+  /// Records that this node has taken `role` (e.g. "leader") in the term, ballot, view or epoch
+  /// `number`.
   void take_role(std::string_view role, std::uint64_t number);
 
-  // --- for the world and for this folder
-  // -----------------------------------------------------------
+  // For the World and simulator internals
   Kernel& kernel() { return kernel_; }
   World& world() { return world_; }
-  /// Requires that the node is down: a program may refer to what its boot holds.
+  /// Sets the factory for the programs of future incarnations.
+  /// REQUIRES: the node is down, because a running program may refer to data owned by its Boot.
   void set_boot(std::shared_ptr<const Boot> boot) { boot_ = std::move(boot); }
   void start_life();
   void end_life(UnsyncedWrites rule);
   void receive(NodeId from, Payload&& message, CallTag call);
-  /// The running program if it is a P and past its start; else null. For properties and clients.
+  /// Returns the running program if it is a P and has been constructed, and null otherwise.
+  /// Intended for properties and clients.
   template <class P>
   const P* program() const {
     const bool is_p = program_ && program_->type() == &program_type<P>;
     return is_p ? static_cast<const P*>(program_->object()) : nullptr;
   }
-  /// What the running program says that it holds, "State{count: 3}"; empty where it does not say.
+  /// Returns the running program's state() as text, e.g. "State{count: 3}". Empty if no program is
+  /// running or it has no state() method.
   std::string state_text(NodeNames names) const;
   const std::string& role() const { return role_; }
   std::uint64_t role_number() const { return role_number_; }
@@ -137,7 +150,8 @@ class Node {
     std::uint64_t purpose;
     std::uint64_t count;
   };
-  /// A small trivially copyable callable travels inside its event; anything else on the heap.
+  /// Invokes a small, trivially copyable callable stored inside its timer event. Other callables
+  /// are stored on the heap.
   using SmallAction = void (*)(const std::uint64_t* words);
 
   void send_payload(NodeId to, Payload&& message);
@@ -155,8 +169,8 @@ class Node {
   std::unique_ptr<Program> program_;
   std::unique_ptr<Disk> disk_;
   std::vector<Counter> counters_;
-  AnyInbox* inboxes_ = nullptr;                // the first that was added
-  std::vector<const PayloadType*> collected_;  // that an inbox has ever been for
+  AnyInbox* inboxes_ = nullptr;  // Head of the list, oldest first.
+  std::vector<const PayloadType*> collected_;  // Message types that have ever had an inbox.
   std::string role_;
 };
 

@@ -1,12 +1,22 @@
 #pragma once
-// What runs on a node: an ordinary class. It is made anew for each life, from the node's disk, with
-// a constructor taking Node& first, and may have
-//   using Handles = sim::Handles<RequestVote, AppendEntries>;   the messages it handles
-//   Vote on(const RequestVote&, NodeId from);                   a handler for each; it may block
-//   void start();                                               called on a fiber when it is made
-//   State state() const;                 what it holds, as a described struct: for traces, pictures
-// A message type listed without a handler does not compile. A message M that is called has
-// `using Reply = R;` and its handler returns R, or std::optional<R> where it may keep silent.
+// Defines how a program, the code that runs on a node, plugs into the simulator. A program is an
+// ordinary class whose constructor takes Node& as its first argument. It is constructed anew at
+// every start of the node, so only data on the node's disk survives a crash. It may declare any of
+// these members:
+//
+//   // The message types it handles.
+//   using Handles = sim::Handles<RequestVote, AppendEntries>;
+//   // One handler per message type. Handlers may block.
+//   Vote on(const RequestVote&, NodeId from);
+//   // Called on a fiber after construction.
+//   void start();
+//   // The current state as a described struct, for traces and diagrams.
+//   State state() const;
+//
+// Listing a message type without a handler is a compile error.
+//
+// An RPC request declares `using Reply = R;`. Its handler returns R, or std::optional<R> if it may
+// choose not to reply.
 
 #include <array>
 #include <concepts>
@@ -26,40 +36,45 @@ namespace ordeal::sim {
 
 class Node;
 
-/// A list of message types.
+/// The list of message types that a program handles.
 template <class... Messages>
 struct Handles {};
 
-/// One row of a program's table: how to give it a message.
+/// An entry in a program's dispatch table: a message type and the function that invokes its
+/// handler.
 struct HandlerRow {
   const PayloadType* type;
   void (*handle)(void* program, Node& node, const Payload& message, NodeId from, CallTag call);
 };
 
-/// Stands for the type P: compared by address, never printed.
+/// A tag whose address identifies the type P. The address is only compared, never printed.
 template <class P>
 inline constexpr char program_type = 0;
 
-/// A program as its node sees it.
+/// The type-erased interface through which a Node runs its program.
 class Program {
  public:
   virtual ~Program() = default;
+  /// Returns the address of program_type<P> for the user's class P.
   virtual const char* type() const = 0;
   virtual void start() = 0;
+  /// Returns a pointer to the instance of the user's class.
   virtual void* object() = 0;
   virtual std::span<const HandlerRow> handlers() const = 0;
-  /// Appends what it says that it holds, if it does.
+  /// Appends the text of the program's state() to `out`, if it has that method.
   virtual void add_state(std::string& out, NodeNames names) const = 0;
 };
 
-/// Makes a life's program. Called on a fiber of that life, so the constructor may read and wait.
+/// A factory that creates the program for each incarnation of a node. make() runs on a fiber of
+/// that incarnation, so the program's constructor may read the disk and block.
 class Boot {
  public:
   virtual ~Boot() = default;
   virtual std::unique_ptr<Program> make(Node& node) const = 0;
 };
 
-/// Sends a handler's reply. In node.cpp, to keep this header free of Node.
+/// Sends a handler's reply to an RPC. Defined in node.cpp so that this header does not depend on
+/// Node.
 void answer_call(Node& node, NodeId to, Payload&& reply, CallTag call);
 
 namespace program_detail {
@@ -142,8 +157,9 @@ class BootOf final : public Boot {
 
 }  // namespace program_detail
 
-/// The boot of a node that runs P: world.add_node("n1", sim::runs<Raft>(options)). The arguments
-/// are copied and given to every life.
+/// Returns a Boot that constructs P(node, args...) at every start. The arguments are stored by
+/// value. Example:
+///   world.add_node("n1", sim::runs<Raft>(options));
 template <class P, class... Args>
 std::shared_ptr<const Boot> runs(Args... args) {
   return std::make_shared<program_detail::BootOf<P, Args...>>(std::move(args)...);

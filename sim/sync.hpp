@@ -1,8 +1,8 @@
 #pragma once
-// Mutex, condition and future for the fibers of one node. They make fibers wait for each other; a
-// data race cannot happen (one fiber runs at a time), but an interleaving at a wait can, and that
-// is what a mutex is for. All are members of a program, or live on a fiber's stack, and die with
-// the life.
+// Provides a mutex, a condition variable and a future for the fibers of one node. Data races cannot
+// occur because only one fiber runs at a time, but fibers interleave at blocking calls, and a mutex
+// protects against that. These objects must be members of a program or live on a fiber's stack, so
+// that they are destroyed when the node crashes.
 
 #include <algorithm>
 #include <optional>
@@ -13,18 +13,18 @@
 
 namespace ordeal::sim {
 
-/// Fibers that wait, first come first served. The base of the three below.
+/// A FIFO queue of blocked fibers, used to implement Mutex, Condition and Future.
 class WaitingRoom {
  public:
   explicit WaitingRoom(Node& node) : kernel_(node.kernel()), clock_(node.clock()) {}
 
-  /// Blocks until called.
+  /// Blocks until woken by call_one() or call_all().
   void wait() {
     if (kernel_.is_ending()) return kernel_.refuse_wait();
     waiters_.push_back(kernel_.waiter());
     kernel_.block();
   }
-  /// Blocks until called or for `timeout`; true if called.
+  /// Blocks until woken or until `timeout` passes on the node's clock. Returns true if woken.
   bool wait(Duration timeout) {
     if (kernel_.is_ending()) {
       kernel_.refuse_wait();
@@ -37,11 +37,13 @@ class WaitingRoom {
       kernel_.cancel(deadline);
       return true;
     }
-    // Not among them any more: called at the very instant of the timeout. A call is not lost.
+    // If the fiber is no longer queued, it was woken at the same instant as the timeout. Report
+    // that as a wake-up so that it is not lost.
     return std::erase_if(waiters_,
                          [&](const Waiter& waiter) { return waiter.fiber == self.fiber; }) == 0;
   }
-  /// Lets the first, or all, go on: each in an event of its own at this instant.
+  /// call_one() wakes the longest-waiting fiber, and call_all() wakes all. Each fiber resumes in
+  /// its own event at the current time.
   void call_one() {
     if (waiters_.empty()) return;
     const Waiter first = waiters_.front();
@@ -60,13 +62,15 @@ class WaitingRoom {
   std::vector<Waiter> waiters_;
 };
 
-/// Mutual exclusion over waits. Usable with std::lock_guard and std::unique_lock.
+/// A mutex that can be held across blocking calls. Works with std::lock_guard and std::unique_lock.
 class Mutex {
  public:
   explicit Mutex(Node& node) : room_(node) {}
-  /// Blocks while another fiber holds it. Not recursive.
+  /// Acquires the mutex, blocking while another fiber holds it. The mutex is not recursive.
   void lock() {
-    if (std::exchange(held_, true)) room_.wait();  // unlock() hands it over: no one else slips in
+    // unlock() hands the mutex directly to the first waiter, so no other fiber can take it in
+    // between.
+    if (std::exchange(held_, true)) room_.wait();
   }
   bool try_lock() { return !std::exchange(held_, true); }
   void unlock() {
@@ -82,19 +86,21 @@ class Mutex {
   bool held_ = false;
 };
 
-/// "Something has changed, look again."
+/// A condition variable. It needs no mutex, because fibers are not preempted.
 class Condition {
  public:
   explicit Condition(Node& node) : node_(node), room_(node) {}
-  /// Blocks until holds() is true, looking after every notify.
+  /// Blocks until holds() returns true. The predicate is evaluated on entry and after each
+  /// notification.
   template <class Predicate>
   void wait(Predicate holds) {
     while (!holds()) {
       room_.wait();
-      if (node_.kernel().is_ending()) return;  // a destructor waits: for nothing
+      if (node_.kernel().is_ending()) return;  // Called from a destructor during a crash.
     }
   }
-  /// As wait(), for at most `timeout`; true if it holds.
+  /// Like wait(), but gives up after `timeout` on the node's clock. Returns true if the predicate
+  /// holds.
   template <class Predicate>
   bool wait(Duration timeout, Predicate holds) {
     const Duration began = node_.clock().monotonic();
@@ -114,13 +120,14 @@ class Condition {
   WaitingRoom room_;
 };
 
-/// A value that will come, once.
+/// A value that is set once and that fibers can wait for.
 template <class T>
 class Future {
  public:
   explicit Future(Node& node) : node_(node), room_(node) {}
-  /// Blocks until set. The value stays. Not for destructors: when a life ends there is no value to
-  /// give.
+  /// Blocks until the value is set and returns it, without consuming it. Must not be called from a
+  /// destructor: if the node crashes first, there is no value to return and this throws
+  /// FiberKilled.
   const T& get() {
     while (!value_) {
       room_.wait();
@@ -128,13 +135,14 @@ class Future {
     }
     return *value_;
   }
-  /// Null if it did not come within `timeout`.
+  /// Like get(), but returns null if the value is not set within `timeout`.
   const T* get(Duration timeout) {
     if (!value_) room_.wait(timeout);
     return value_ ? &*value_ : nullptr;
   }
   bool is_set() const { return value_.has_value(); }
-  /// The first value wins; a later one is ignored (a late answer is no error).
+  /// Sets the value and wakes all waiters. Later calls are ignored, so that a late reply is not an
+  /// error.
   void set(T value) {
     if (value_) return;
     value_ = std::move(value);

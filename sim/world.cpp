@@ -18,7 +18,7 @@ World::World(WorldOptions options)
 
 World::~World() { end(); }
 
-void World::end() { kernel_.end(); }  // while the programs that fibers use still stand
+void World::end() { kernel_.end(); }  // Must run while the programs that fibers use still exist.
 
 Node& World::add_node(const std::string& name, std::shared_ptr<const Boot> boot) {
   require(!name.empty() && name.find_first_of("/> \t\n") == std::string::npos,
@@ -56,7 +56,7 @@ void World::start(NodeId id) {
 }
 
 void World::crash(NodeId id, UnsyncedWrites rule) {
-  // A fiber may ask for it too, even for its own end: only the hub can do it.
+  // The caller may be a fiber, even one of this node, but only the hub can kill fibers.
   kernel_.in_hub([this, id, rule] { end_life(id, rule); });
 }
 
@@ -69,7 +69,7 @@ void World::end_life(NodeId id, UnsyncedWrites rule) {
     thaw_clocks(id);
   }
   machine.up = false;
-  kernel_.drop_held(id);  // what waited for it finds nobody at home
+  kernel_.drop_held(id);  // Events held during a pause are lost.
   node(id).end_life(rule);
   tell_machine_watchers(id);
 }
@@ -96,7 +96,7 @@ void World::resume(NodeId id, Waking waking) {
   tell_machine_watchers(id);
 }
 
-// Timers come later by as long as their clock has stood still; what else was held comes due now.
+// Postpones the node's timers by the time its clock was frozen. Other held events fire now.
 void World::shift_by_freeze(NodeId id, Waking waking) {
   const Duration frozen = node(id).clock().frozen_for();
   if (frozen > Duration::zero()) {
@@ -109,12 +109,13 @@ void World::set_drift(NodeId id, std::int64_t ppm) {
   Clock& clock = node(id).clock();
   const std::int64_t before = clock.drift_ppm();
   if (before == ppm) return;
-  if (clock.is_frozen()) shift_by_freeze(id);  // as if it had been frozen only now
+  if (clock.is_frozen()) shift_by_freeze(id);  // Account for the freeze so far, as if it began now.
   const Clock old = clock;
   clock.set_drift(ppm);
   retime_timers(id, [&](Duration remaining) {
     if (remaining <= Duration::zero()) return remaining;
-    // One more, because local_span rounds down: no timer may end early on its own clock.
+    // Add 1 ns because local_span() rounds down, and a timer must never fire early by its own
+    // clock.
     return clock.world_span(old.local_span(remaining) + Duration{1});
   });
   tell_clock_watchers(id);
@@ -151,7 +152,7 @@ void World::receive(NodeId to, NodeId from, Payload&& message, CallTag call) {
   const auto slot = static_cast<std::uint32_t>(call.word & 0xffffffffU);
   if (slot >= calls_.size()) return;
   Call& waiting = calls_[slot];
-  // A late answer, or the second copy of one: the caller has gone on.
+  // Ignore a late or duplicate reply.
   if (call_tag(slot).word != (call.word & ~CallTag::kReplyBit) || waiting.reply) return;
   waiting.reply = std::move(message);
   kernel_.wake_now(waiting.caller, Woken::called);
@@ -194,7 +195,8 @@ void World::tell_machine_watchers(NodeId id) const {
 }
 
 void World::tell_mark_watchers(std::string_view mark, NodeId node) {
-  if (std::ranges::find(marks_, mark) == marks_.end()) marks_.push_back(mark);  // there are few
+  // Linear search; the list is short.
+  if (std::ranges::find(marks_, mark) == marks_.end()) marks_.push_back(mark);
   if (mark_watchers_.empty()) return;
   kernel_.in_hub([this, mark, node] {
     for (const auto& watch : mark_watchers_) watch(mark, node);

@@ -1,8 +1,9 @@
 #pragma once
-// A world: nodes, links, disks and clocks under one virtual time. A run is a pure function of what
-// is put into it: World(options) with the same seed and overrides, the same nodes and the same
-// calls in the same order give the same trace, byte for byte, everywhere. A world is an object: two
-// of them stepped in turn do not notice each other.
+// Defines World, one deterministic simulation: nodes, network, disks and clocks running in a shared
+// virtual time. A run is a pure function of its inputs. The same options (including the seed and
+// overrides), the same nodes and the same sequence of calls produce a byte-identical trace on every
+// machine. Worlds are independent objects, so two of them can be stepped alternately without
+// affecting each other.
 
 #include <boost/unordered/unordered_flat_map.hpp>
 #include <cstdint>
@@ -24,25 +25,28 @@
 
 namespace ordeal::sim {
 
+/// The configuration of a World. See sim/core/decision.hpp for `seed`, `overrides` and `luck`.
 struct WorldOptions {
   std::uint64_t seed = 1;
   Overrides overrides;
   Luck luck = Luck::drawn;
-  std::span<const std::uint8_t> answers;  ///< see Decisions::answer_by()
+  std::span<const std::uint8_t> answers;  ///< See Decisions::answer_by().
   NetworkOptions network;
   DiskOptions disk;
   Limits limits;
-  bool keep_events = false;  ///< keep the trace's events, not only its digest
-  /// Stacks to borrow, so that one seed after another need not map memory anew; else the world's
-  /// own.
+  bool keep_events = false;  ///< Stores the trace's events, not only its digest.
+  /// An optional shared pool of fiber stacks, which saves mapping memory again for each seed. If
+  /// null, the World creates its own pool.
   StackPool* stacks = nullptr;
-  std::size_t stack_size = StackPool::kDefaultSize;  ///< of the world's own
+  std::size_t stack_size = StackPool::kDefaultSize;  ///< In bytes; used only if `stacks` is null.
 };
 
-/// What goes on in a paused node's clocks: a garbage collector's pause lets them run, a virtual
-/// machine's migration may stop them.
+/// Specifies whether a paused node's clocks keep running, as in a garbage collection pause, or
+/// stop, as they may in a virtual machine migration.
 enum class ClocksInPause : std::uint8_t { run, freeze };
 
+/// A simulated cluster. Add nodes with add_node(), start() them, and advance time with run_until()
+/// or run_for(). Not thread-safe.
 class World {
  public:
   explicit World(WorldOptions options);
@@ -50,42 +54,47 @@ class World {
   World& operator=(const World&) = delete;
   ~World();
 
-  // --- building ----------------------------------------------------------------------------------
-  /// Adds a machine, down. Names are unique and free of '/', '>' and blanks. Null boot: a machine
-  /// whose fibers the harness spawns (a client).
+  // Setup
+  /// Adds a node, initially down, that runs the program created by `boot`. If `boot` is null, the
+  /// node has no program and the harness spawns its fibers, as for a client.
+  /// REQUIRES: `name` is unique and non-empty, and contains no '/', '>' or whitespace.
   Node& add_node(const std::string& name, std::shared_ptr<const Boot> boot = nullptr);
   Node& node(NodeId id) { return *nodes_[id.value]; }
   const Node& node(NodeId id) const { return *nodes_[id.value]; }
   std::size_t node_count() const { return nodes_.size(); }
-  /// The node of that name, or null.
+  /// Returns the node named `name`, or null if there is none.
   Node* find(std::string_view name);
-  /// Adds a program that the node can run instead of its own, on the same disk.
+  /// Registers an alternative version of the node's program, which runs on the same disk once
+  /// selected with install().
   void add_version(NodeId id, const std::string& version, std::shared_ptr<const Boot> boot);
-  /// The node runs that version from its next life on. No effect where it has no such version.
-  /// Requires that it is down.
+  /// Makes the node run `version` from its next start on. Does nothing if the node has no such
+  /// version.
+  /// REQUIRES: the node is down.
   void install(NodeId id, const std::string& version);
 
-  // --- running -----------------------------------------------------------------------------------
+  // Running
   Time now() const { return kernel_.now(); }
-  /// One event. False at the end.
+  /// Processes one event. Returns false if no event is pending or the run has stopped or failed.
   bool step() { return kernel_.step(); }
-  /// Up to and including `until`. False if the run broke or was stopped.
+  /// Processes all events up to and including `until`. Returns false if the run stopped or failed.
   bool run_until(Time until) { return kernel_.run_until(until); }
+  /// Equivalent to run_until(now() + span), saturating at kEndOfTime.
   bool run_for(Duration span) {
     return run_until(span < kEndOfTime - now() ? now() + span : kEndOfTime);
   }
+  /// Returns the failure that aborted the run, if any.
   const std::optional<Failure>& failure() const { return kernel_.failure(); }
-  /// Messages that reached a node whose program has no handler for them: of each type, and of each
-  /// node, one.
+  /// A message type that reached a node whose program has no handler for it. unheard() returns one
+  /// entry per node and type.
   struct Unheard {
     NodeId node;
     std::string_view message;
   };
   const std::vector<Unheard>& unheard() const { return unheard_; }
-  /// The marks that any node has reached, in the order in which that happened first.
+  /// Returns the failpoints reached by any node, in the order in which they were first reached.
   const std::vector<std::string_view>& marks() const { return marks_; }
-  /// Ends every life and drops every event: nothing happens any more. For whoever owns what those
-  /// use and is about to destroy it; the world's own end does the same.
+  /// Kills all fibers and discards all events, so that nothing runs afterwards. Call this before
+  /// destroying any object that fibers or events refer to. The destructor also calls it.
   void end();
   Trace& trace() { return kernel_.trace(); }
   const Trace& trace() const { return kernel_.trace(); }
@@ -93,27 +102,29 @@ class World {
   Network& network() { return network_; }
   Decisions& decisions() { return kernel_.decisions(); }
 
-  // --- what befalls nodes (the fault plan's verbs; each may be called at any time)
-  // -----------------
-  /// Begins a life. No effect on a node that is up.
+  // Node lifecycle and fault injection; these may be called at any time
+  /// Starts a new incarnation of the node. Does nothing if the node is up.
   void start(NodeId id);
-  /// Ends the node's life: every fiber of it stops where it stands, memory is gone, unsynced writes
-  /// meet the rule. Nothing of it acts again; its messages under way still arrive. No effect if
-  /// down.
+  /// Crashes the node. Its fibers are killed at their current positions, its program is destroyed,
+  /// and its unsynced writes are handled according to `rule`. Messages it has already sent are
+  /// still delivered. Does nothing if the node is down.
   void crash(NodeId id, UnsyncedWrites rule = UnsyncedWrites::random);
-  /// Freezes the node's fibers; what arrives meanwhile is handled, late, after resume().
+  /// Suspends the node's fibers. Events that come due meanwhile are held until resume(). Does
+  /// nothing if the node is down or already paused.
   void pause(NodeId id, ClocksInPause clocks = ClocksInPause::run);
+  /// Resumes a paused node, which processes its held events in the order given by `waking`.
   void resume(NodeId id, Waking waking = Waking::in_order);
   bool is_up(NodeId node) const { return kernel_.machine(node).up; }
   bool is_paused(NodeId node) const { return kernel_.machine(node).paused; }
-  /// Sets the drift of a node's clocks; timers already running end by the new rate.
+  /// Sets the drift of the node's clocks, in parts per million. Pending timers are rescheduled for
+  /// the new rate.
   void set_drift(NodeId id, std::int64_t ppm);
-  /// Moves a node's wall clock.
+  /// Steps the node's wall clock forwards or backwards by `step`.
   void step_wall(NodeId id, Duration step);
 
-  // --- watching ----------------------------------------------------------------------------------
-  /// Calls `watch` for every fact of type N that any node notes, in the event that notes it.
-  /// Watchers see; they may not act on the world.
+  // Observers
+  /// Calls `watch` synchronously whenever a node emits an event of type N with Node::note(). The
+  /// callback must not modify the world.
   template <Described N>
   void watch(std::function<void(const N&, Node&)> watch) {
     watchers_.push_back(
@@ -121,31 +132,31 @@ class World {
            watch(*static_cast<const N*>(fact), node);
          }});
   }
-  /// Calls `watch` for every fact, with the name of its type.
+  /// Calls `watch` for every event emitted with Node::note(), passing the name of its type.
   void watch_notes(std::function<void(std::string_view type, Node& node)> watch) {
     note_watchers_.push_back(std::move(watch));
   }
-  /// Calls `watch` at every mark that is reached, before the code behind it goes on. It may act on
-  /// the world, crash the very node included: it runs in the hub.
+  /// Calls `watch` whenever a node reaches a failpoint, before the code after it runs. The callback
+  /// runs in the kernel's event loop rather than on a fiber, so it may modify the world and even
+  /// crash that node.
   void watch_marks(std::function<void(std::string_view mark, NodeId node)> watch) {
     mark_watchers_.push_back(std::move(watch));
   }
 
-  /// Calls `watch` when a node takes a role (Node::role() is the new one).
+  /// Calls `watch` whenever a node takes a role. Node::role() then returns the new role.
   void watch_roles(std::function<void(Node&)> watch) { role_watchers_.push_back(std::move(watch)); }
 
-  /// Calls `watch` when a machine has started, crashed, paused or gone on.
+  /// Calls `watch` after a node starts, crashes, pauses or resumes.
   void watch_machines(std::function<void(NodeId)> watch) {
     machine_watchers_.push_back(std::move(watch));
   }
 
-  /// Calls `watch` when a machine's clocks have been set, stopped or let go on.
+  /// Calls `watch` after a node's clocks are adjusted, frozen or thawed.
   void watch_clocks(std::function<void(const Node&)> watch) {
     clock_watchers_.push_back(std::move(watch));
   }
 
-  // --- for this folder
-  // -----------------------------------------------------------------------------
+  // Simulator internals
   void tell_role_watchers(Node& node) const {
     for (const auto& watch : role_watchers_) watch(node);
   }
@@ -154,9 +165,9 @@ class World {
   void tell_mark_watchers(std::string_view mark, NodeId node);
   void tell_unheard(const Node& node, const PayloadType& message);
   const DiskOptions& disk_options() const { return options_.disk; }
-  /// The calls that are waiting for an answer.
+  /// Registers a pending RPC on behalf of the fiber `caller` and returns its slot.
   std::uint32_t open_call(Waiter caller);
-  /// Takes the answer, null if there is none, and closes the call.
+  /// Frees the slot and returns the reply, which is null if none has arrived.
   Payload close_call(std::uint32_t slot);
   CallTag call_tag(std::uint32_t slot) const;
 
@@ -192,7 +203,8 @@ class World {
   std::vector<std::function<void(Node&)>> role_watchers_;
   std::vector<std::function<void(NodeId)>> machine_watchers_;
   std::vector<std::function<void(const Node&)>> clock_watchers_;
-  boost::unordered_flat_map<std::uint64_t, NodeId> ids_;  // by the key of the name; never iterated
+  // Keyed by the hash of the name. Never iterated.
+  boost::unordered_flat_map<std::uint64_t, NodeId> ids_;
   std::map<std::pair<NodeId, std::string>, std::shared_ptr<const Boot>> versions_;
   std::vector<std::unique_ptr<Node>> nodes_;
 };

@@ -1,3 +1,3 @@
-// The one main of every test executable: doctest's own.
+// Provides doctest's default main() for every test executable.
 #define DOCTEST_CONFIG_IMPLEMENT_WITH_MAIN
 #include <doctest/doctest.h>

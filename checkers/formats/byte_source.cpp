@@ -10,7 +10,7 @@ constexpr std::string_view kByteOrderMark = "\xEF\xBB\xBF";
 
 std::uint64_t bytes_left(std::istream& input) {
   const auto here = input.tellg();
-  if (here < 0 || !input.seekg(0, std::ios::end)) {  // a pipe
+  if (here < 0 || !input.seekg(0, std::ios::end)) {  // not seekable, e.g. a pipe
     input.clear();
     return 0;
   }
@@ -21,7 +21,7 @@ std::uint64_t bytes_left(std::istream& input) {
 
 }  // namespace
 
-// A file that fits is read at once; one byte more shows that it ends there.
+// A small file is read in one call. Requesting one extra byte detects the end of the file.
 ByteSource::ByteSource(std::istream& input)
     : input_(input),
       size_hint_(bytes_left(input)),

@@ -8,45 +8,46 @@
 
 namespace ordeal::checkers {
 
-// How many bytes from the beginning of a file tell its format.
+// Number of leading bytes of a file that are used to detect its format.
 inline constexpr std::size_t kBytesThatTell = 4096;
 
-// The bytes of a stream, in a window that moves over them: readers look at memory, never at a
+// Exposes an input stream as a sliding window of bytes, so that parsers scan memory instead of a
 // stream.
 //
-// Promises: a '\0' follows the window, so that a scanner needs one comparison a byte; a byte order
-// mark at the beginning is left out. Memory: 256 KiB, or twice the longest token; no more than the
-// size of a smaller file, if the stream tells it.
+// The window is always followed by '\0', so a scanner needs only one comparison per byte. A leading
+// byte order mark is dropped. The buffer takes 256 KiB or twice the longest token. For a smaller
+// file whose size the stream reports, it takes only the size of the file.
 class ByteSource {
  public:
   explicit ByteSource(std::istream& input);
 
-  // The bytes that are in memory and were not skipped. They stay valid until the next refill.
+  // Returns the buffered bytes that have not been skipped. The view is valid until the next refill.
   std::string_view window() const { return {buffer_.get() + begin_, end_ - begin_}; }
-  // Adds bytes to the window. Returns false if the input has no more.
+  // Reads more bytes into the window. Returns false at the end of the input.
   bool refill();
-  // The next `count` bytes, or fewer if the input ends. Refills the window if necessary.
+  // Returns the next `count` bytes, or fewer if the input ends first. Refills the window as needed.
   std::string_view ahead(std::size_t count) {
     while (end_ - begin_ < count && refill()) continue;
     return window().substr(0, count);
   }
-  // Requires: the window has so many bytes.
+  // Advances past `count` bytes.
+  // REQUIRES: the window holds at least `count` bytes.
   void skip(std::size_t count) {
     begin_ += count;
     offset_ += count;
   }
 
-  // How many bytes were skipped.
+  // Returns the total number of bytes skipped.
   std::uint64_t offset() const { return offset_; }
-  // Whether the window holds all the rest of the input.
+  // Returns true if the window holds all remaining input.
   bool is_whole() const { return !input_; }
-  // The least size of the input, as far as the stream can tell; a hint for reserving.
+  // Returns a lower bound on the input size in bytes (0 if unknown), for reserving memory.
   std::uint64_t size_hint() const { return size_hint_; }
 
  private:
   std::istream& input_;
   std::uint64_t size_hint_;
-  std::size_t capacity_;  // of the buffer, without its last byte
+  std::size_t capacity_;  // buffer size, excluding the terminating '\0'
   std::unique_ptr<char[]> buffer_;
   std::size_t begin_ = 0;
   std::size_t end_ = 0;

@@ -1,4 +1,4 @@
-// The part of EdnScanner that reads lists, sets and maps.
+// Implements the EdnScanner methods that parse lists, sets and maps.
 
 #include <algorithm>
 #include <span>
@@ -11,7 +11,8 @@
 namespace ordeal::checkers {
 namespace {
 
-// Gives a keyword without a namespace this one; :_/a says that it has none.
+// Qualifies a keyword with `name_space` unless it already has a namespace. The form :_/a explicitly
+// has no namespace.
 Value in_namespace(const Forms& forms, Value key, std::string_view name_space) {
   const std::string_view text = forms.text(key);
   if (text.starts_with(":_/")) return forms.pool.string(joined({":", text.substr(3)}));
@@ -19,7 +20,7 @@ Value in_namespace(const Forms& forms, Value key, std::string_view name_space) {
   return forms.pool.string(joined({":", name_space, "/", text.substr(1)}));
 }
 
-// The same value with its lists indexed, down to this depth.
+// Returns `value` with its lists interned, down to `depth` levels.
 Value indexed(ValuePool& pool, Value value, int depth) {
   if (!value.is_list() || depth == 0) return value;
   std::vector<Value> parts;
@@ -29,9 +30,9 @@ Value indexed(ValuePool& pool, Value value, int depth) {
 
 }  // namespace
 
-// Puts integers, which most of a history consists of, onto the stack. Stops before anything else,
-// before an integer with a leading 0, and before one at the end of the window. Returns whether it
-// found any.
+// Fast path for integers, which make up most of a history. Pushes consecutive integers onto the
+// stack, and stops at any other form, at an integer with a leading 0, or at an integer that reaches
+// the end of the window. Returns true if it pushed any.
 bool EdnScanner::take_integers() {
   const char* next = at_;
   for (ShortNumber digits(next); digits.is_plain; digits = ShortNumber(next)) {
@@ -44,8 +45,9 @@ bool EdnScanner::take_integers() {
   return std::exchange(at_, next) != next;
 }
 
-// Puts the usual micro-operation, [:append 5 7], [:r 5 nil] or [:r 5 [1 7]], onto the stack.
-// Returns false, and does nothing, if something else is next or the window lacks its end.
+// Fast path that pushes a common micro-operation, [:append 5 7], [:r 5 nil] or [:r 5 [1 7]], onto
+// the stack. Returns false and consumes nothing if another form is next or the micro-operation
+// extends past the window.
 bool EdnScanner::take_micro_operation() {
   TextCursor head({at_, end_});
   const Value word = head.take("[:append ") ? micro_.append
@@ -81,8 +83,8 @@ bool EdnScanner::take_micro_operation() {
   return is_whole;
 }
 
-// Puts the forms between the next bracket and `close`, which is next then, onto the stack. Returns
-// the position of the first form there.
+// Pushes the forms between the opening bracket and `close` onto the stack, without consuming
+// `close`. Returns the stack index of the first form.
 std::size_t EdnScanner::push_forms(char close, bool has_head, std::string_view kind) {
   const Place opening = here();
   const std::size_t first = stack_.size();
@@ -102,8 +104,8 @@ std::size_t EdnScanner::push_forms(char close, bool has_head, std::string_view k
   return first;
 }
 
-// Sorts the elements of a set, or the pairs of a map by key. The values of one pool have one order,
-// for texts that of their first appearance.
+// Sorts the elements of a set, or the pairs of a map by key, and rejects duplicates. Values of one
+// pool are totally ordered; strings sort by first appearance.
 void EdnScanner::sort_from(std::size_t first, bool is_map, Place opening) {
   const auto key_of = [&](Value value) { return is_map ? pool_.elements_of(value)[0] : value; };
   const auto all = std::span(stack_).subspan(first);
@@ -114,13 +116,14 @@ void EdnScanner::sort_from(std::size_t first, bool is_map, Place opening) {
                  " twice");
 }
 
-// Indexes lists that only looked like micro-operations: the list around them holds something else.
+// Interns lists that were parsed as micro-operations although the enclosing list turned out not to
+// be a transaction.
 void EdnScanner::index_micro_operations(std::size_t first) {
   if (depth_ - value_depth_ != 1 || micro_operations_ == 0) return;
   for (Value& element : std::span(stack_).subspan(first)) element = indexed(pool_, element, 2);
 }
 
-// Reads a list, a vector or a set. A transaction is not indexed, nor are its micro-operations.
+// Parses a list, vector or set. Transactions and their micro-operations are not interned.
 Value EdnScanner::sequence(char close) {
   const Place opening = here();
   const bool is_set = close == '}';

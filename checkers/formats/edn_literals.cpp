@@ -17,7 +17,7 @@ std::optional<Value> integer_of(bool is_negative, std::optional<std::uint64_t> m
   return Value::integer(static_cast<std::int64_t>(is_negative ? 0 - *magnitude : *magnitude));
 }
 
-// Reads 0x1F, 2r101 or 14/4.
+// Parses a number with a radix or a ratio, such as 0x1F, 2r101 or 14/4.
 std::optional<Value> based_or_ratio(bool is_negative, TextCursor word, ValuePool& pool) {
   constexpr std::uint64_t kBaseMax = 36;
   const auto rest_in = [&](std::uint64_t base) {
@@ -37,9 +37,9 @@ std::optional<Value> based_or_ratio(bool is_negative, TextCursor word, ValuePool
                      std::to_string(below / common));
 }
 
-// Reads 1, 1.5, 1. or 1.5e-3, and writes it without needless zeros.
+// Parses a decimal such as 1, 1.5, 1. or 1.5e-3 and returns it without redundant zeros.
 std::optional<std::string> exact_decimal(TextCursor word) {
-  constexpr std::int64_t kZerosMax = 20;  // more are said by an exponent
+  constexpr std::int64_t kZerosMax = 20;  // beyond this, use exponent notation
   std::string digits(word.take_while(is_digit));
   const std::string_view fraction = word.take('.') ? word.take_while(is_digit) : "";
   std::optional<std::int32_t> power = 0;
@@ -59,8 +59,8 @@ std::optional<std::string> exact_decimal(TextCursor word) {
   return digits.insert(digits.size() - behind, 1, '.');
 }
 
-// The shortest text of a floating-point number: a client that wrote 0.10 and read 0.1 read what it
-// had written.
+// Returns the shortest representation of a floating-point number, so that a write of 0.10 matches a
+// read of 0.1.
 std::optional<std::string> shortest_double(std::string_view word) {
   const auto number = number_in<double>(word);
   if (!number) return std::nullopt;
@@ -70,7 +70,7 @@ std::optional<std::string> shortest_double(std::string_view word) {
   return text.find_first_of(".e") == std::string::npos ? text + ".0" : text;
 }
 
-// Takes exactly four hexadecimal digits.
+// Consumes exactly four hexadecimal digits.
 std::optional<std::uint32_t> take_code_unit(TextCursor& text) {
   if (text.rest().size() < 4) return std::nullopt;
   const std::string_view digits = text.rest().substr(0, 4);
@@ -78,7 +78,7 @@ std::optional<std::uint32_t> take_code_unit(TextCursor& text) {
   return number_in<std::uint32_t>(digits, 16);
 }
 
-// Takes what follows \u: a code unit, or a surrogate pair for a code point beyond U+FFFF.
+// Consumes the text after \u: one code unit, or a surrogate pair for a code point above U+FFFF.
 std::optional<std::uint32_t> take_code_point(TextCursor& text) {
   const auto code = take_code_unit(text);
   if (!code || *code < 0xD800 || *code >= 0xE000) return code;
@@ -87,7 +87,7 @@ std::optional<std::uint32_t> take_code_point(TextCursor& text) {
   return 0x10000 + ((*code - 0xD800) << 10) + (second - 0xDC00);
 }
 
-// Takes one to three octal digits.
+// Consumes one to three octal digits.
 std::optional<std::uint32_t> take_octal(TextCursor& text) {
   TextCursor digits(text.rest().substr(0, 3));
   const auto code = digits.take_number<std::uint32_t>(8);
@@ -102,7 +102,7 @@ std::optional<Value> edn_number(std::string_view word, ValuePool& pool) {
   const std::string_view rest = word.substr(is_negative || word.starts_with('+') ? 1 : 0);
   TextCursor cursor(rest);
   const std::string_view digits = cursor.take_while(is_digit);
-  if (digits.empty()) return pool.string(word);  // a symbol: -, +foo
+  if (digits.empty()) return pool.string(word);  // a symbol such as - or +foo
   std::optional<std::string> text(digits);
   if (cursor.at_end() || cursor.rest() == "N") {
     if (digits.size() > 1 && digits[0] == '0') return std::nullopt;

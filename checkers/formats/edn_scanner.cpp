@@ -41,7 +41,8 @@ void EdnScanner::restart(std::string_view text, Place place) {
   column_0_ = -static_cast<std::ptrdiff_t>(place.column);
 }
 
-// Reads more of the input. The bytes from `start` on stay in memory, and `start` moves with them.
+// Reads more input. Keeps the bytes from `start` onward buffered and updates `start` to their new
+// address. Returns false at the end of the input.
 bool EdnScanner::refill(const char*& start) {
   if (bytes_ == nullptr) return false;
   const std::ptrdiff_t read = at_ - start;
@@ -54,7 +55,7 @@ bool EdnScanner::refill(const char*& start) {
   return has_more;
 }
 
-// Whether so many bytes follow; they are in memory then.
+// Ensures that the next `count` bytes are buffered. Returns false if the input ends first.
 bool EdnScanner::has(std::ptrdiff_t count) {
   for (const char* start = at_; end_ - at_ < count;) {
     if (!refill(start)) return false;
@@ -62,7 +63,7 @@ bool EdnScanner::has(std::ptrdiff_t count) {
   return true;
 }
 
-// Moves over one byte, and counts lines and columns.
+// Advances one byte and updates the line and column.
 void EdnScanner::step() {
   if (is(kContinuation, *at_)) ++column_0_;
   if (*at_++ != '\n') return;
@@ -106,7 +107,7 @@ char EdnScanner::skip_tags() {
       ++at_;
       skip_form();
     } else if (at_[1] == '^') {
-      ++at_;  // the old notation of metadata
+      ++at_;  // legacy metadata syntax
     } else if ((letter >= 'a' && letter <= 'z') || letter >= 0x80) {
       token();
     } else {
@@ -155,7 +156,7 @@ std::string_view EdnScanner::token() {
   const char* start = at_;
   std::uint8_t kinds = 0;
   do {
-    const char* next = at_;  // in a register: a char may alias everything, at_ too
+    const char* next = at_;  // local copy stays in a register; a char may alias at_
     for (; is(kInToken, *next); ++next) kinds |= classes_[static_cast<unsigned char>(*next)];
     at_ = next;
   } while (at_ == end_ && refill(start));
@@ -218,14 +219,15 @@ Value EdnScanner::number() {
     at_ = digits.end;
     return Value::integer(is_negative ? -digits.number : digits.number);
   }
-  // Rare: a long number, a fraction, a symbol that begins with a sign, or the end of the window.
+  // Slow path: a long number, a fraction, a symbol that starts with a sign, or a number at the end
+  // of the window.
   const Place start = here();
   const auto other = edn_number(token(), pool_);
   if (!other) start.refuse("a number with a 0 before it: to Clojure it would be octal");
   return *other;
 }
 
-// A raw string, which is a regular expression, keeps its backslashes.
+// Parses a string. A raw string (a regular expression) keeps its backslashes.
 Value EdnScanner::string(bool is_raw) {
   const Place opening = here();
   const char* start = at_++;
@@ -247,7 +249,8 @@ Value EdnScanner::string(bool is_raw) {
   return pool_.string(*text);
 }
 
-// Any character at all may follow the backslash; it may be the first of a name.
+// Parses a character literal. Any character may follow the backslash, alone or as the start of a
+// name.
 Value EdnScanner::character() {
   const Place backslash = here();
   ++at_;
@@ -263,7 +266,8 @@ Value EdnScanner::character() {
       "\\o with up to three");
 }
 
-// The head of a micro-operation loses its colon; other keywords at the head of a list are values.
+// Parses a symbol or keyword. The head of a micro-operation loses its colon. Other keywords at the
+// head of a list are ordinary values.
 Value EdnScanner::word(bool is_head) {
   constexpr std::string_view kHeads[] = {":r",     ":w",    ":append", ":read",
                                          ":write", ":send", ":poll"};
@@ -275,8 +279,8 @@ Value EdnScanner::word(bool is_head) {
   return pool_.string(text.substr(is_operation ? 1 : 0));
 }
 
-// Reads a set #{}, a regular expression #"", a variable #'name, ##NaN, or #:ns{:a 1}, which is
-// {:ns/a 1}.
+// Parses a set #{}, a regular expression #"", a var #'name, ##NaN, or a namespaced map (#:ns{:a 1}
+// means {:ns/a 1}).
 Value EdnScanner::hash_form() {
   const Place start = here();
   const char kind = at_[1];
@@ -298,8 +302,9 @@ Value EdnScanner::hash_form() {
   return map(std::string_view(text).substr(2));
 }
 
-// Reads #<Object java.lang.Object@5b2>, as old Clojure printed what has no notation. Its end is not
-// marked: in a line of a log it is the next >, or the end of the line.
+// Parses #<Object java.lang.Object@5b2>, which old Clojure versions printed for objects with no
+// readable form. The end is ambiguous; within a log line it is taken to be the next > or the end of
+// the line.
 Value EdnScanner::printed_object() {
   if (bytes_ != nullptr) here().refuse("what was printed as #<...> cannot be read back");
   const std::string_view text(at_, std::find(at_, end_ - 1, '>') + 1);

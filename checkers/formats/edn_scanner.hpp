@@ -9,32 +9,38 @@
 
 namespace ordeal::checkers {
 
-// JSON is read as EDN in which null is nil, and a colon is a blank. The cell of a table may hold
-// either, so there null is nil and a colon begins a keyword.
+// The syntax to scan. JSON is parsed as EDN in which null means nil and a colon is whitespace. A
+// table cell may hold either syntax, so in `kCell` null means nil and a colon starts a keyword.
 enum class Notation : std::uint8_t { kEdn, kJson, kCell };
 
-// Reads EDN, the notation of Clojure, in which Jepsen and its kin write histories, as a stream. It
-// throws a ReadError where the input is not what a function asks for.
+// A streaming parser for EDN, the Clojure data notation in which Jepsen and related tools write
+// histories. Its methods throw ReadError on unexpected input.
 //
 //   scanner.expect('{', "an event");
 //   while (scanner.goes_on('}')) {
 //     if (scanner.name("a member") == "time") time = scanner.field(); else scanner.value();
 //   }
 //
-// Forms become Values. A list, vector or set is a list (the elements of a set sorted), a map is a
-// list of [key value] pairs sorted by key. A keyword is a string with its colon, but the head of a
-// micro-operation is a word: [[:append 9 2]] is [["append" 9 2]]. Symbols and booleans are strings
-// as written, characters (\a, \newline) what they stand for; for numbers see edn_number(). Tags
-// (#inst), metadata and forms after #_ are skipped. A set or map with an element or key twice is an
-// error. Depth: at most 64.
+// Forms are converted to Values:
+// - A list, vector or set becomes a list (sorted, for a set). A map becomes a list of [key value]
+//   pairs sorted by key. Duplicate set elements or map keys are errors.
+// - A keyword becomes a string that includes the colon, except at the head of a micro-operation:
+//   [[:append 9 2]] becomes [["append" 9 2]].
+// - Symbols and booleans become strings as written. Characters (\a, \newline) are decoded. For
+//   numbers, see edn_number().
+// - Tags (#inst), metadata and forms after #_ are skipped.
+//
+// Nesting is limited to 64 levels.
 class EdnScanner {
  public:
-  // Without `bytes` the scanner reads the texts that restart() is given.
+  // If `bytes` is null, the scanner parses the text passed to restart().
   EdnScanner(ByteSource* bytes, ValuePool& pool, Notation notation);
-  // Requires: a '\0' follows the text, and the text lives while it is scanned.
+  // Starts scanning `text`, which begins at position `place` of the input.
+  // REQUIRES: `text` is followed by '\0' and stays alive while it is scanned.
   void restart(std::string_view text, Place place);
 
-  // Skips blanks, commas, comments and forms after #_. Returns the next byte; '\0' at the end.
+  // Skips whitespace, commas, comments and forms after #_. Returns the next byte, or '\0' at the
+  // end of the input.
   char peek() {
     const char* next = at_;
     while (is(kBlank, *next)) ++next;
@@ -42,45 +48,51 @@ class EdnScanner {
     return is(kMayBeSkipped, *next) ? skip_more() : *next;
   }
   bool at_end() { return peek() == '\0' && at_ == end_; }
-  // The place of the next form.
+  // Returns the position of the next form.
   Place place() {
     peek();
     return here();
   }
-  // Skips tags (#jepsen.history.Op) and metadata, too. Returns the next byte.
+  // Like peek(), but also skips tags (#jepsen.history.Op) and metadata.
   char skip_tags();
 
-  // Takes the opening bracket of `what`.
+  // Consumes the opening `bracket`. `what` names the expected form in the error message.
   void expect(char bracket, std::string_view what);
-  // Takes the closing bracket and returns false, if that bracket is next. If `what` names the list,
-  // refuses the end of the input.
+  // If `close` is next, consumes it and returns false; otherwise returns true. If `what` is not
+  // empty, the end of the input is an error, and `what` names the list in the message.
   bool goes_on(char close, std::string_view what = {});
-  // The records of a history follow each other, or stand in one list. open_records() takes the
-  // opening bracket of that list, if there is one; has_record() needs its result.
+  // The records of a history appear either at top level or inside one enclosing list.
+  // open_records() consumes the list's opening bracket and returns the matching closing bracket, or
+  // '\0' if there is no list. Pass that result to has_record(), which returns true if another
+  // record follows.
   char open_records();
   bool has_record(char close);
-  // Refuses anything behind the history.
+  // Throws if any input follows the history.
   void expect_end();
 
-  // Takes the keyword with this name, if it is next. Requires: the name is ASCII.
+  // Consumes the keyword `name` and returns true if it is next.
+  // REQUIRES: `name` is ASCII.
   bool take_keyword(std::string_view name);
-  // Reads a keyword, or a string, without its colon. The name is valid until the next call.
+  // Read a keyword and return it without the colon; name() also accepts a string. The result is
+  // valid until the next call.
   std::string_view keyword(std::string_view what);
   std::string_view name(std::string_view what);
-  // Reads any form.
+  // Parses the next form, of any type.
   Value value();
+  // Parses the next form and returns it with its position.
   Field field() {
     const Place start = place();
     return {true, value(), start};
   }
-  // Whether the latest value() was a list of nothing but micro-operations.
+  // Returns true if the last value() was a list consisting only of micro-operations.
   bool is_transaction() const { return is_transaction_; }
 
-  // Refuses the next form, or the end of the input, because `what` should come.
+  // Throws a ReadError saying that `what` was expected instead of the next form or the end of the
+  // input.
   [[noreturn]] void refuse_next(std::string_view what);
 
  private:
-  // Classes of bytes, as bits. A continuation is a byte of UTF-8 that begins no code point.
+  // Byte classes, as bit flags. `kContinuation` is a UTF-8 continuation byte.
   enum ByteClass : std::uint8_t {
     kContinuation = 1,
     kBeyondAscii = 2,
@@ -124,17 +136,18 @@ class EdnScanner {
   MicroOperations micro_;
   Notation notation_;
   const std::uint8_t* classes_;
-  const char* begin_ = nullptr;  // of what is in memory
+  const char* begin_ = nullptr;  // start of the buffered input
   const char* at_ = nullptr;
   const char* end_ = nullptr;
   std::uint64_t line_ = 1;
-  std::ptrdiff_t column_0_ = -1;  // from begin_, as if each code point of the line were one byte
+  // offset of column 0 from begin_, counting each code point as one byte
+  std::ptrdiff_t column_0_ = -1;
   std::size_t depth_ = 0;
-  std::size_t value_depth_ = 0;       // of the value that is read
-  std::size_t micro_operations_ = 0;  // right inside that value
+  std::size_t value_depth_ = 0;  // depth at which value() started
+  std::size_t micro_operations_ = 0;  // count directly inside that value
   bool is_transaction_ = false;
-  bool has_appends_ = false;  // so that reads return versions of lists
-  std::vector<Value> stack_;  // elements of the lists that are open
+  bool has_appends_ = false;  // if so, reads return list versions
+  std::vector<Value> stack_;  // elements of the currently open lists
 };
 
 }  // namespace ordeal::checkers

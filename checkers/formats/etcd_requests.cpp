@@ -1,6 +1,7 @@
-// Splits a request to etcd by key: what is linearizable as a whole is so for each key. Leaves out
-// what says nothing of the latest state: reads of an older revision, refused requests, and
-// conditions. A key with a lease may be gone at any time after it was put.
+// Splits an etcd request into one operation per key. This is sound because a linearizable history
+// is also linearizable for each key. Parts that do not constrain the latest state are dropped:
+// reads at an older revision, rejected requests, and transaction conditions. A key with a lease may
+// disappear at any time after the put.
 
 #include "checkers/formats/operation_lines.hpp"
 
@@ -10,7 +11,7 @@ namespace {
 bool is_number_but_0(Value value) { return value.is_integer() && value.as_integer() != 0; }
 
 struct EtcdRequest : Forms {
-  // The value nil is deleted, or nothing is there.
+  // Adds one single-key operation. A nil `value` means that the key is deleted or absent.
   void add(std::string_view function, Value key, Value value, bool may_have_happened) const {
     ToldOperation& operation = operations.begin(whole.place);
     for (const Told told : {Told::kClient, Told::kCall, Told::kReturn}) {
@@ -24,7 +25,7 @@ struct EtcdRequest : Forms {
     operations.end();
   }
 
-  // The recorder keeps only a hash of a long value.
+  // Returns the value of `entry`. The recorder stores only a hash of a long value.
   Value value_in(Value entry) const {
     const Value hash = member(member(entry, "Value"), "Hash");
     if (is_number_but_0(hash)) return pool.string("hash " + pool.text(hash));

@@ -6,13 +6,13 @@
 
 namespace ordeal::checkers {
 
-// An event of a history: an operation begins, or is over.
+// The invocation or completion of an operation.
 struct HistoryEvent {
   OperationId operation = 0;
   bool is_completion = false;
 };
 
-// All events of the history in their order, to be written one by one.
+// Returns all events of `history` in order, for writers that output one event at a time.
 std::vector<HistoryEvent> events_in_order(const History& history);
 
 }  // namespace ordeal::checkers

@@ -14,15 +14,15 @@
 namespace ordeal::checkers {
 namespace {
 
-// What an operation read of one key, or tried to write there.
+// A read of one key, or an attempted write to it.
 struct Touch {
   std::uint32_t key = 0;
   Value value;
   bool writes = false;
 };
 
-// Searches in one pass, in the order of invocations: a write that a read can have observed began
-// before the read was over.
+// Finds initial values in one pass in invocation order. A read can only observe a write that was
+// invoked before the read completed.
 class InitialSearch {
  public:
   InitialSearch(History& history, FirstReads reads)
@@ -45,17 +45,17 @@ class InitialSearch {
 
  private:
   struct Key {
-    EventNumber written_by = kNever;  // when the first write was over
-    bool was_empty = false;           // some read found nothing
+    EventNumber written_by = kNever;  // completion of the first successful write
+    bool was_empty = false;  // a read returned nil
   };
-  using Place = std::pair<std::uint32_t, Value>;  // a value of a key
+  using Place = std::pair<std::uint32_t, Value>;  // (key, value)
 
   std::span<const Value> elements(Value value) const {
     return value.is_list() ? history_.values().elements_of(value) : std::span<const Value>();
   }
 
-  // Calls visit(Touch) for all certain reads and for all values that somebody tried to write. False
-  // if the operation is not one of registers.
+  // Calls visit(Touch) for each successful read and each attempted write. Returns false if the
+  // operation is not a register operation.
   template <class Visit>
   bool each_touch(const Operation& operation, const Visit& visit) {
     const bool is_ok = operation.is_ok();
@@ -98,7 +98,7 @@ class InitialSearch {
     }
     const auto seen = seen_.empty() ? seen_.end() : seen_.find({touch.key, touch.value});
     const bool may_be_initial_too = may_be_rewritten_ || touch.value == Value::integer(0);
-    // Transactions write no value twice, so this write is the source of the read.
+    // Transactions write unique values, so this write must be the source of the read.
     const bool is_its_source = !may_be_initial_too || operation.function == Function::kTxn ||
                                (seen != seen_.end() && operation.invoke_event < seen->second);
     if (seen != seen_.end() && is_its_source) seen_.erase(seen);
@@ -114,7 +114,8 @@ class InitialSearch {
     if (!is_new) seen->second = std::min(seen->second, end);
   }
 
-  // Sets the initial value of each key for which reads showed exactly one.
+  // Sets the initial value of each key that has exactly one candidate. Returns the number of keys
+  // set.
   std::size_t settle() {
     std::size_t count = 0;
     for (auto seen = seen_.begin(); seen != seen_.end();) {
@@ -123,7 +124,7 @@ class InitialSearch {
       const auto next = std::find_if(seen, seen_.end(),
                                      [&](const auto& other) { return other.first.first != key; });
       if (std::next(seen) == next && !known_[key].was_empty) {
-        const bool is_named = key < keys_.size();  // by transactions
+        const bool is_named = key < keys_.size();  // key of a transaction
         history_.set_initial_value(is_named ? keys_.value_of(key) : history_.key_value(KeyId{key}),
                                    value);
         ++count;
@@ -136,16 +137,17 @@ class InitialSearch {
   History& history_;
   bool sees_later_;
   bool may_be_rewritten_;  // a later write may store the initial value again
-  ValueIndex keys_;        // of transactions
+  ValueIndex keys_;  // keys used in transactions
   std::vector<Key> known_;
-  std::map<Place, EventNumber> seen_;  // values read before any try to write them, and by when
-  std::set<Place> tried_;  // values tried while a key may have been in its initial state
+  // values read before any attempt to write them, with the earliest completion of such a read
+  std::map<Place, EventNumber> seen_;
+  std::set<Place> tried_;  // attempted writes while the key may still have had its initial value
 };
 
 // Returns the number before the operation, if its result shows it; nil if that exceeds 64 bits.
 std::optional<Value> number_before(const Operation& operation) {
   if (operation.function == Function::kRead) return operation.output;
-  if (operation.function == Function::kAdd) return std::nullopt;  // a set's answer is no number
+  if (operation.function == Function::kAdd) return std::nullopt;  // a set's result is not a count
   const auto after = Counter::number_after(operation);
   if (!after) return std::nullopt;
   const WideInteger before = *after - Counter::delta_of(operation);
@@ -155,8 +157,8 @@ std::optional<Value> number_before(const Operation& operation) {
 
 std::size_t find_beginnings_of_counters(History& history) {
   struct Key {
-    EventNumber added_from = kNever;  // when the first add began
-    EventNumber next_from = kNever;   // and the second
+    EventNumber added_from = kNever;  // invocation of the first add
+    EventNumber next_from = kNever;  // invocation of the second add
     std::optional<Value> number;
     bool is_unclear = false;
   };

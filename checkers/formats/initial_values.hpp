@@ -6,7 +6,7 @@
 
 namespace ordeal::checkers {
 
-// The reads that may show the initial value of a register.
+// Selects the reads that may reveal a register's initial value.
 enum class FirstReads : std::uint8_t {
   kBeforeAnyWrite,  // reads that began before any write of their key completed
   kNeverWritten,    // the same, but only of 0, the usual default, or a value that is never written

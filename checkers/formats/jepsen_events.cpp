@@ -18,7 +18,7 @@ void refuse_unless_empty(Place place, const std::string& problem) {
   if (!problem.empty()) place.refuse(problem);
 }
 
-// Makes {:from a :to b :amount n} the list [a b n]; anything else stays what it is.
+// Converts {:from a :to b :amount n} to the list [a b n]. Returns other values unchanged.
 Value as_transfer(const Forms& forms, Value value) {
   constexpr std::array<std::string_view, 3> kNames = {":from", ":to", ":amount"};
   std::array<Value, 3> found;
@@ -31,7 +31,7 @@ Value as_transfer(const Forms& forms, Value value) {
   return forms.parts(value).size() == kNames.size() ? forms.pool.list(found) : value;
 }
 
-// Adds [rebalanced keys...] to the sends and polls. The log is a list of {:keys [k ...] ...}.
+// Appends [rebalanced keys...] to the sends and polls. `log` is a list of {:keys [k ...] ...}.
 Value with_rebalancing(const Forms& forms, Value output, Value log) {
   std::vector<Value> moved = {forms.pool.string("rebalanced")};
   for (const Value row : forms.parts(log)) {
@@ -130,8 +130,8 @@ void JepsenEvents::add(JepsenEvent& event) {
   if (!is_invocation) complete(event, time_ns);
 }
 
-// Jepsen stamps an operation before it writes it down, so neighbours may be swapped by
-// microseconds: its index is right, and its checkers go by that.
+// Jepsen timestamps an event before logging it, so the times of adjacent events may be inverted by
+// microseconds. The index is authoritative, and Jepsen's checkers use it.
 void JepsenEvents::settle_order() {
   if (!builder.times_go_back()) return;
   const bool is_by_index = latest_index_ && !builder.is_one_by_one();
@@ -151,8 +151,8 @@ void JepsenEvents::check_index(const Field& index) {
   latest_index_ = index.value.as_integer();
 }
 
-// The process that this process of the file has become. If we gave its name to another process, it
-// gets a new name, too.
+// Returns the current name of a process in the file. If its name was already generated for another
+// process, it is renamed too.
 Value JepsenEvents::latest_name(Value process) {
   const auto renamed = renamed_.find(process);
   if (renamed != renamed_.end()) return renamed->second.name;
@@ -162,7 +162,7 @@ Value JepsenEvents::latest_name(Value process) {
   return process;
 }
 
-// Gives the process a name that no process has yet, neither from us nor from the file.
+// Assigns the process a name that collides with neither a generated name nor a name in the file.
 Value JepsenEvents::new_name(Value process_in_file) {
   Renamed& renamed = renamed_[process_in_file];
   do {
@@ -173,8 +173,8 @@ Value JepsenEvents::new_name(Value process_in_file) {
   return renamed.name;
 }
 
-// A nemesis tells what it did by events of type info that complete nothing. Processes with other
-// keywords are clients, as in Knossos' own tests: to leave them out would hide what they did.
+// A nemesis reports its actions as info events with no invocation. Other processes named by
+// keywords are clients, as in Knossos' own tests, and dropping them would hide their operations.
 bool JepsenEvents::is_of_nemesis(const JepsenEvent& event) {
   const Value process = event.process.value;
   const std::string_view name = micro_.text(process);
@@ -184,8 +184,8 @@ bool JepsenEvents::is_of_nemesis(const JepsenEvent& event) {
          !builder.is_retired(process);
 }
 
-// The time of an event is never earlier than the one before it in its process: a process does one
-// thing after the other, whatever its clock says.
+// Returns the event's time, clamped so that it never precedes the previous event of the same
+// process. A process is sequential regardless of its clock.
 std::int64_t JepsenEvents::time_of(const JepsenEvent& event) {
   const std::int64_t told = times.nanoseconds(event.time.value, event.time.unit).value_or(-1);
   const std::int64_t before = builder.latest_time_of(event.process.value);
@@ -226,7 +226,8 @@ void JepsenEvents::settle_function(JepsenEvent& event) {
       "[:append key value]");
 }
 
-// A written pair may be a key and a value, or a value. Reads show which.
+// Infers from one event whether values are [key value] tuples. A written pair is ambiguous, but a
+// read is not.
 JepsenEvents::Keying JepsenEvents::keying_shown_by(const JepsenEvent& event) const {
   if (event.key.present) return Keying::kNone;
   if (event.type != EventType::kInvoke) return Keying::kUndecided;

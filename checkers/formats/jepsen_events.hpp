@@ -14,12 +14,12 @@
 
 namespace ordeal::checkers {
 
-// The first three are the values of Completion.
+// Jepsen's :type. The first three values match those of Completion.
 enum class EventType : std::uint8_t { kOk, kFail, kInfo, kInvoke };
-// Knows "invoke", "ok", "fail" and "info".
+// Parses "invoke", "ok", "fail" or "info". Returns nullopt for any other name.
 std::optional<EventType> event_type_of(std::string_view name);
 
-// One event in Jepsen's words, whichever notation it was written in.
+// One Jepsen history event, independent of the syntax it was read from.
 struct JepsenEvent {
   Place place;
   EventType type = EventType::kInvoke;
@@ -27,57 +27,67 @@ struct JepsenEvent {
   std::optional<Function> function;
   Place function_place;
   Field index, time, process, key, value, error, rebalance_log;
-  bool is_refused = false;      // a cas that failed because the value was another one
-  bool is_final = false;        // Maelstrom's final reads, which have to observe everything
-  bool is_transaction = false;  // the value is one; JepsenEvents finds out if this is unset
-  bool is_of_logs = false;      // a transaction of sends and polls
+  bool is_refused = false;  // a cas failed because the value differed
+  bool is_final = false;  // a Maelstrom final read, which must observe everything
+  bool is_transaction = false;  // the value is a transaction; if unset, JepsenEvents detects it
+  bool is_of_logs = false;  // a transaction of Kafka-style sends and polls
 
-  // Reads the type, which is a keyword or a string.
+  // Parses the event type, given as a keyword or a string.
   void read_type(EdnScanner& scanner);
+  // Returns true for fail and info completions.
   bool is_in_vain() const { return type == EventType::kFail || type == EventType::kInfo; }
 };
 
-// Why a completion cannot have this function, key or echo of the input; empty if it can.
+// Check that a completion's function, key or echoed input matches the pending invocation `open`.
+// Each returns an error message, or an empty string on success.
 std::string other_function(const HistoryBuilder& builder, const Operation& open, Function function);
 std::string other_key(HistoryBuilder& builder, const Operation& open, Value key);
 std::string other_echo(HistoryBuilder& builder, const Operation& open, Value echo);
 
-// Turns events with Jepsen's conventions into a History, and refuses those that do not fit:
-// - Events of the nemesis are left out: those of :nemesis and "nemesis", and whatever a process
-//   that is called by another keyword or by -1 only informs of, having invoked nothing.
-// - A value [key value] of jepsen.independent is split. The first operation that shows it decides
-//   for all: a read or a dequeue is invoked with [key nil] or with nil, a cas with [key [from to]].
-//   A written value may be a pair itself, and has to wait for that.
-// - A list of micro-operations is a txn, whatever its :f. Its reads hold nil when invoked, and
-//   always have three elements; a completion must match its invocation.
-// - A txn of [:send key value] and [:poll] (of logs, as in Jepsen's kafka workload) stays what it
-//   is. Its completion has the same sends and polls, and their results are kept however it ended.
-//   The keys of a :rebalance-log follow them as [rebalanced keys...].
-// - A transfer {:from a :to b :amount n} is the list [a b n].
-// - A process that goes on after an operation in doubt, which may still take effect, becomes
-//   another process: its name gets a stroke, and a number after three strokes. No other process of
-//   the file has that name, before or after.
-// - Events are in the order of their times, if all have one, and those of one moment as in the
-//   file. But an :index that rises is believed, unless the file tells one whole operation after the
-//   other and their times overlap, as recorders do that write an operation when it ends.
-// - Times of one process that go back a little, as clocks do, are evened out; without an index more
-//   than 0.1 s is an error.
-// - A cas that was answered with false has met another value.
-// - A file of completions alone has no real-time order: processes are sessions.
+// Builds a History from events that follow Jepsen's conventions, and throws ReadError on events
+// that do not:
+// - Nemesis events are dropped. These are the events of process :nemesis or "nemesis", and info
+//   events with no invocation from a process named by another keyword or by -1.
+// - The [key value] tuples of jepsen.independent are split. The first unambiguous operation decides
+//   for the entire history: a read or dequeue is invoked with [key nil] or with nil, and a cas with
+//   [key [from to]]. A write is ambiguous, because the written value may itself be a pair.
+// - A list of micro-operations is a txn regardless of its :f. Its reads always have three elements
+//   and hold nil in the invocation. The completion must match the invocation.
+// - A txn of [:send key value] and [:poll], as in Jepsen's kafka workload, is kept unchanged. Its
+//   completion has the same sends and polls, whose results are kept whatever the outcome. The keys
+//   of a :rebalance-log are appended as [rebalanced keys...].
+// - A transfer {:from a :to b :amount n} becomes the list [a b n].
+// - A process that continues after an indeterminate operation, which may still take effect, becomes
+//   a new process. Its name gains a prime, or a number after three primes, and never collides with
+//   another process name anywhere in the file.
+// - If all events have times, they are sorted by time, with ties in file order. An increasing
+//   :index takes precedence, unless the file lists complete operations one after another with
+//   overlapping times, as from a recorder that logs each operation on completion.
+// - Small backward clock steps within a process are clamped. Without an :index, a step of more than
+//   0.1 s is an error.
+// - A cas that returned false observed a different value.
+// - A file that contains only completions has no real-time order, and each process is a session.
 class JepsenEvents {
  public:
   JepsenEvents() { builder.expect_any_order(); }
 
-  // The function that a file calls so, in any of the usual spellings.
+  // Returns the function for `name`, accepting all common spellings.
   Function function_called(std::string_view name);
+  // Adds the next event of the file. May modify `event`.
   void add(JepsenEvent& event);
-  // Decides on the order of events. Call it once, after the last add().
+  // Determines the final order of events. Call once, after the last add().
   void settle_order();
-  // The semantics of Jepsen's own checkers. A failed operation says nothing more, unless every
-  // failed cas was answered; a failed add to a set or a queue may have happened; no balance is
-  // negative; a queue may give twice; all that was sent to a log is polled in the end; initial
-  // values are unknown. Knossos also ignores reads of nil. We do not: recorded databases that had
-  // lost everything were valid by that.
+  // Returns the semantics of Jepsen's own checkers:
+  // - A failed operation carries no further information, unless every failed cas was reported as a
+  //   value mismatch.
+  // - A failed add to a set or queue may have taken effect.
+  // - Balances must not be negative.
+  // - A queue may deliver duplicates.
+  // - Every message sent to a log must eventually be polled.
+  // - Initial values are unknown.
+  //
+  // Knossos also ignores reads of nil. We do not, because that rule accepted recorded histories of
+  // databases that had lost all their data.
   Semantics semantics() const;
 
   HistoryBuilder builder;
@@ -106,18 +116,18 @@ class JepsenEvents {
   ValuePool& pool_ = builder.values();
   MicroOperations micro_{pool_};
   Function transfer_ = builder.function("transfer");
-  std::map<std::string, Function, std::less<>> functions_;  // by their names in the file
+  std::map<std::string, Function, std::less<>> functions_;  // keyed by name in the file
   Keying keying_ = Keying::kUndecided;
-  std::uint64_t decided_at_ = 0;  // the line of the event that decided the keying
+  std::uint64_t decided_at_ = 0;  // line of the event that determined keying_
   std::optional<bool> has_processes_;
   std::optional<bool> has_invocations_;
   std::optional<std::int64_t> latest_index_;
   bool all_have_times_ = true;
-  bool has_refused_cas_ = false;      // a cas was answered with false
+  bool has_refused_cas_ = false;  // a cas returned false
   bool has_failed_cas_ = false;       // a cas failed for an unknown reason
-  std::map<Value, Renamed> renamed_;  // processes that went on after an operation in doubt
-  std::map<Value, Value> origins_;    // by the names that we gave: the name in the file
-  std::set<Value> named_in_file_;     // texts that are processes in the file, and are kept
+  std::map<Value, Renamed> renamed_;  // processes that continued after an info
+  std::map<Value, Value> origins_;  // generated name -> name in the file
+  std::set<Value> named_in_file_;  // string process names kept from the file
 };
 
 }  // namespace ordeal::checkers

@@ -1,4 +1,5 @@
-// A control character follows the line, and no token holds one: so no scan runs past the end.
+// The line is always followed by a control character, which no token contains, so scans need no
+// bounds check.
 
 #include "checkers/formats/json_line.hpp"
 
@@ -12,10 +13,12 @@
 namespace ordeal::checkers {
 namespace {
 
-// As deep as what readers of EDN accept: 64, where a map is pairs in a list, in an event.
+// Matches the EDN reader's limit of 64 levels: each EDN map becomes two levels (a list of pairs),
+// and the value is nested in an event.
 constexpr int kJsonDepthMax = 136;
 
-// Notes what the member holds instead of a Value. No member is given for values that are skipped.
+// Records that the member holds a type that Value cannot represent. `member` is null for skipped
+// values.
 Value unfit(JsonLine::Member* member, std::string_view instead) {
   if (member != nullptr && member->instead.empty()) member->instead = instead;
   return Value::nil();
@@ -39,7 +42,8 @@ inline bool JsonLine::take(char c) {
   return true;
 }
 
-// Takes the comma before any element but the first, or else the closing bracket.
+// Consumes the comma before each element after the first and returns true, or consumes the closing
+// bracket and returns false.
 inline bool JsonLine::goes_on(char close, bool is_first) {
   if (is_first) return !take(close);
   if (take(',')) return true;
@@ -47,7 +51,7 @@ inline bool JsonLine::goes_on(char close, bool is_first) {
   return false;
 }
 
-// The text is valid until the next call.
+// Parses a string. The result is valid until the next call.
 std::string_view JsonLine::string() {
   if (!take('"')) refuse_syntax();
   const char* start = at_;
@@ -83,8 +87,8 @@ void JsonLine::parse() {
   if (at_ != end_) refuse_syntax();
 }
 
-// Most members come in the order of the names, so the expected name is compared before it is read.
-// Returns the position of the name.
+// Parses one member and returns the index of its name in `names_`. Members usually appear in that
+// order, so the `expected` name is tried first without parsing the string.
 inline std::size_t JsonLine::read_member(std::size_t expected) {
   std::size_t known = expected < names_.size() ? expected : 0;
   std::string_view name = names_[known];
@@ -151,7 +155,7 @@ Value JsonLine::nested(Member* member, int depth) {
   return list;
 }
 
-// Reads a number that is negative, long, or no integer.
+// Slow path for negative, long or non-integer numbers.
 Value JsonLine::rare_number(Member* member) {
   const char* start = at_;
   const auto take_digits = [&] {

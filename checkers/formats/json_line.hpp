@@ -9,32 +9,35 @@
 
 namespace ordeal::checkers {
 
-// Takes apart a line that is one JSON object, and refuses any other line. EdnScanner reads the JSON
-// of other recorders and is lenient; this is for our own files, where a lost comma means damage.
+// A strict parser for a line that holds exactly one JSON object. It is used for Ordeal's own files,
+// where a missing comma indicates corruption. JSON from other recorders is read by the lenient
+// EdnScanner.
 class JsonLine {
  public:
   struct Member {
-    std::string_view text;  // as it is written; empty if the member is absent
+    std::string_view text;  // source text; empty if the member is absent
     Value value;
-    std::string_view instead;  // "a boolean", "an object", ...: it holds what no Value can hold
+    std::string_view instead;  // set if no Value can represent it: "a boolean", "an object", ...
   };
-  // A member whose name is unknown, or was given before.
+  // An unknown or duplicate member.
   struct Extra {
     std::string name;
-    std::size_t at = 0;  // the byte of the line where its value begins
+    std::size_t at = 0;  // byte offset of its value in the line
   };
 
-  // Keeps the members with these names. If the member "f" is "txn", the lists of a later "value"
-  // are not indexed; see ValuePool::unindexed_list().
+  // Extracts the members listed in `names`. If member "f" is "txn", the lists in a subsequent
+  // "value" are not interned; see ValuePool::unindexed_list().
   JsonLine(const LineScanner& line, ValuePool& pool, std::span<const std::string_view> names)
       : line_(line), pool_(pool), names_(names), members_(names.size()) {}
 
-  // Reads the current line. The members are valid as long as the line is.
+  // Parses the current line, or throws ReadError. The members are valid as long as the line is.
   void parse();
+  // Returns the member at index `name` of the constructor's `names`.
   const Member& operator[](std::size_t name) const { return members_[name]; }
   const std::vector<Extra>& extras() const { return extras_; }
 
-  // Refuses the value of a member, or the line if the member is absent.
+  // Throws a ReadError located at the member's value, or at the start of the line if the member is
+  // absent.
   template <class... Texts>
   [[noreturn]] void refuse(std::size_t name, const Texts&... texts) const {
     const std::string_view text = members_[name].text;
@@ -63,8 +66,8 @@ class JsonLine {
   const char* at_ = nullptr;
   const char* end_ = nullptr;
   bool is_transaction_ = false;
-  int indexed_from_ = 0;      // the least depth of the lists that are indexed
-  std::vector<Value> stack_;  // elements of the lists that are open
+  int indexed_from_ = 0;  // minimum depth of interned lists
+  std::vector<Value> stack_;  // elements of the currently open lists
   std::string decoded_;
 };
 

@@ -9,63 +9,67 @@
 
 namespace ordeal::checkers {
 
-// The last value of a file that does not end with a newline: a longer value may have been cut off.
+// The last value in a file that lacks a final newline. It may be a truncated longer value.
 struct LastWord {
   Place place;
-  Value key;  // in a transaction
+  Value key;  // the value's key, in a transaction
   Value value;
-  std::string_view other = {};  // a word that may stand there instead of a value
+  std::string_view other = {};  // a token allowed there instead of a value
 };
 
-//   The last line is `write x 1`, and elsewhere x is 12: perhaps this was 12, too.
+// Detects a possibly truncated last value. For example, if the last line is `write x 1` and x is 12
+// elsewhere, the value may have been 12.
 //
-// Refuses the history if some value in it (of that key, in transactions) is longer than the last
-// word and begins with it. Looks at every value once, and only if there is a last word.
+// Throws ReadError if `last` is a proper prefix of another value in the history (for transactions,
+// a value of the same key). Scans the history once, and does nothing if `last` is empty.
 void refuse_if_cut(const History& history, const std::optional<LastWord>& last);
 
-// A cursor over one line of an input after the other, for formats of lines:
+// A cursor that reads the input line by line, for line-oriented formats:
 //
 //   while (lines.next_line()) {
 //     lines.expect(lines.take("put "), "expected put");
 //     ...
 //
-// A carriage return before the newline is no part of a line. Promises: one of the two, or a '\0',
-// follows the line in memory. Memory: that of the window, which holds the longest line.
+// A carriage return before the newline is not part of the line. In memory, the line is always
+// followed by '\r', '\n' or '\0'. The only buffer is the ByteSource window, which grows to hold the
+// longest line.
 class LineScanner : public TextCursor {
  public:
   explicit LineScanner(ByteSource& bytes) : bytes_(bytes) {}
 
-  // Moves to the beginning of the next line, and makes the texts of this one invalid. Returns false
+  // Moves to the start of the next line and invalidates views into the current line. Returns false
   // at the end of the input.
   bool next_line();
-  // Whether the line is the last one and has no newline: it may have been cut off.
+  // Returns true if this is the last line and it has no newline, so it may be truncated.
   bool is_unterminated() const { return is_unterminated_; }
-  // The place of this byte of the line.
+  // Returns the line and column of the given byte offset in the current line.
   Place place(std::size_t byte) const;
 
-  // Refuses the input at this byte of the line, and says so if the line may have been cut off.
+  // Throws a ReadError at the given byte offset in the line. The message notes if the line may be
+  // truncated.
   template <class... Texts>
   [[noreturn]] void refuse_at(std::size_t byte, const Texts&... texts) const {
     place(byte).refuse(texts..., is_unterminated_ ? kPerhapsCut : "");
   }
-  // Refuses the input at the cursor unless `holds`.
+  // Throws a ReadError at the cursor unless `holds` is true.
   template <class... Texts>
   void expect(bool holds, const Texts&... texts) const {
     if (!holds) refuse_at(at(), texts...);
   }
   void expect_utf8() const;
-  // Refuses a line that goes on with anything but blanks.
+  // Throws unless the rest of the line is blank.
   void expect_end() const;
-  // Refuses a last line without a newline, for formats in which any line may have been longer.
+  // Throws if the line lacks a final newline. For formats in which a truncated line could still
+  // parse.
   void expect_newline() const;
-  // As take_number<std::int64_t>(), but faster.
+  // A faster equivalent of take_number<std::int64_t>().
   std::optional<std::int64_t> take_integer() {
     const ShortNumber digits(text().data() + at());
     if (!digits.is_plain) return take_number<std::int64_t>();
     move_to(static_cast<std::size_t>(digits.end - text().data()));
     return digits.number;
   }
-  // Takes an integer. `what` names it in the error: "the key".
+  // Consumes an integer or throws. `what` names it in the error message, e.g. "the key".
   Value integer(std::string_view what);
 
  private:

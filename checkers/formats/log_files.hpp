@@ -9,21 +9,22 @@
 
 namespace ordeal::checkers {
 
-// One history in several files, one for each session or client.
+// Reads a history that is split across several files, one per session or client.
 //
-// Use: add() each file, then finish(), once. After an error nothing more may be called.
+// Call add() for each file, then finish() once. Make no further calls after an error.
 class LogFiles {
  public:
-  // The files of the format "cobra", "viper" or "operations".
+  // Returns a reader for the format "cobra", "viper" or "operations".
   static std::unique_ptr<LogFiles> of_format(std::string_view format);
   virtual ~LogFiles() = default;
 
-  // Adds the file of the session that people know by this name, such as "T3"; the name may be
-  // empty.
+  // Reads the file of one session. `session` is its display name, such as "T3", and may be empty.
+  // Returns the error, or nullopt on success.
   std::optional<ReadError> add(ByteSource& bytes, std::string_view session);
+  // Builds the history. Errors are reported in HistoryFile::error.
   HistoryFile finish();
 
-  // The same for readers, which let a ReadError pass.
+  // Variants of add() and finish() that throw ReadError, for use by format readers.
   virtual void read(ByteSource& bytes, std::string_view session) = 0;
   virtual HistoryFile make_history() = 0;
 

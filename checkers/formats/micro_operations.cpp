@@ -7,7 +7,7 @@
 namespace ordeal::checkers {
 namespace {
 
-// Whether the value is a list that is not empty, and the words of each element fit.
+// Returns true if `value` is a non-empty list and `fits` accepts the elements of each entry.
 template <class Fits>
 bool is_list_of(const Forms& forms, Value value, Fits fits) {
   const auto parts = forms.parts(value);
@@ -15,7 +15,8 @@ bool is_list_of(const Forms& forms, Value value, Fits fits) {
          std::ranges::all_of(parts, [&](Value part) { return fits(forms.parts(part)); });
 }
 
-// The word r, w or append, however the micro-operation spells it; nil if this is none.
+// Returns the canonical head (r, w or append) of a micro-operation in any spelling, or nil if
+// `words` is not a micro-operation.
 Value usual_head(const MicroOperations& micro, std::span<const Value> words) {
   const std::string_view word = words.size() == 2 || words.size() == 3 ? micro.word(words[0]) : "";
   if (word == "r" || word == "read") return micro.read;

@@ -7,33 +7,37 @@
 
 namespace ordeal::checkers {
 
-// Recognises, makes and compares the micro-operations of transactions: [r key], [r key result],
-// [w key value], [append key value]. Their lists are not indexed: see ValuePool::unindexed_list().
+// Recognizes, builds and compares Elle-style micro-operations: [r key], [r key result], [w key
+// value] and [append key value]. Their lists are not interned; see ValuePool::unindexed_list().
 struct MicroOperations : Forms {
   explicit MicroOperations(ValuePool& values) : Forms{values} {}
 
+  // Returns true if `words` are the elements of one micro-operation.
   bool is_one(std::span<const Value> words) const {
     return (words.size() == 2 || words.size() == 3) &&
            (words[0] == read || words[0] == write || words[0] == append);
   }
-  // Whether the value is a list of micro-operations, at least one.
+  // Returns true if `value` is a non-empty list of micro-operations.
   bool is_transaction(Value value) const;
+  // Builds [r key value] or [w key value].
   Value read_or_write(bool is_read, Value key, Value value) const;
 
-  // Rewrites two other notations of a transaction, and returns any other value as it is. Knossos'
-  // multi-register spells read and write out. In [key [micro-operations]] of jepsen.independent,
-  // the keys become pairs of the outer key and their own.
+  // Normalizes two alternative transaction notations and returns any other value unchanged.
+  // Knossos' multi-register spells out `read` and `write`. In jepsen.independent's [key
+  // [micro-operations]], each inner key becomes the pair [outer inner].
   Value in_usual_notation(Value value) const;
-  // The transaction with three words in each micro-operation; the reads of a request hold nil.
+  // Returns the transaction with every micro-operation padded to three elements. If `is_request`,
+  // all reads hold nil.
   Value filled_in(Value transaction, bool is_request) const;
-  // Whether a transaction that was invoked with `asked` can have completed with `done`: they are
-  // the same, but for what reads returned.
+  // Returns true if `done` is a valid completion of the invoked transaction `asked`, that is, they
+  // are equal apart from read results.
   bool are_same(Value asked, Value done) const;
 
-  // Whether the value is a list of [send key value], [send key [offset value]], [poll] and
+  // Returns true if `value` is a list of [send key value], [send key [offset value]], [poll] and
   // [poll messages].
   bool are_of_logs(Value value) const;
-  // Whether both are such lists, and the same but for what polls returned and the offsets of sends.
+  // Returns true if both are lists of sends and polls, and are equal apart from poll results and
+  // send offsets.
   bool are_same_of_logs(Value asked, Value done) const;
 
   const Value read = pool.string("r");

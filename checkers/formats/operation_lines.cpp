@@ -8,9 +8,10 @@
 namespace ordeal::checkers {
 namespace {
 
-constexpr std::int64_t kNeverReturned = std::numeric_limits<std::int64_t>::max();  // to Porcupine
+// as in Porcupine
+constexpr std::int64_t kNeverReturned = std::numeric_limits<std::int64_t>::max();
 
-// The unit of a time since 1970, if that is between 2001 and 2100.
+// Infers the unit of a Unix timestamp, assuming a date between 2001 and 2100.
 TimeUnit unit_since_1970(std::int64_t time) {
   const auto is_in = [&](std::int64_t factor) {
     return time >= 1'000'000'000 * factor && time <= 4'102'444'800 * factor;
@@ -22,8 +23,9 @@ TimeUnit unit_since_1970(std::int64_t time) {
 
 }  // namespace
 
-// A duration in another unit is of use only if that of the times is known. Whole seconds,
-// milliseconds and microseconds since 1970 are told by their size; the first operation decides.
+// Returns a time field in nanoseconds. A duration with an explicit unit is only usable if the unit
+// of the timestamps is known. Integer Unix times in seconds, milliseconds or microseconds are
+// recognized by magnitude, and the first operation fixes the unit.
 OperationLines::Time OperationLines::read_time(Told told) {
   auto [present, value, place, unit] = operation_.member(told);
   if (value.is_nil()) return std::nullopt;
@@ -49,17 +51,18 @@ OperationLines::Times OperationLines::read_times() {
   };
   if (duration && times.call && !times.end) times.end = shifted(*times.call, 1);
   if (duration && times.end && !times.call) times.call = shifted(*times.end, -1);
-  // A single time may be that of the call or of the return: so assume that the operation began one
-  // duration before it and was over one duration after it.
+  // A single timestamp could be the call or the return, so widen the interval by the duration on
+  // both sides.
   if (const Time moment = duration && !times.call ? read_time(Told::kTime) : std::nullopt) {
     times = {std::max<std::int64_t>(shifted(*moment, -1), 0), shifted(*moment, 1)};
   }
-  // Go writes 0 for a missing time.
+  // Go writes 0 for an unset time.
   if ((times.end == 0 && times.call > 0) || times.end == kNeverReturned) times.end.reset();
   return times;
 }
 
-// An operation that has no return, and did not fail, is in doubt.
+// Validates and returns the operation's times. An operation that has no return time and did not
+// fail becomes indeterminate (info).
 OperationLines::Times OperationLines::settle_times(Completion& completion) {
   Times times = read_times();
   const Place place = operation_.place;
@@ -82,7 +85,7 @@ OperationLines::Times OperationLines::settle_times(Completion& completion) {
     place.refuse("the operation is ok, but has no time of its return, such as \"return\":13.1");
   }
   if (completion == Completion::kFail && !operation_.is_refused) {
-    times.end = times.call;  // any time will do: it never happened
+    times.end = times.call;  // arbitrary, since it had no effect
   } else {
     completion = Completion::kInfo;
   }
@@ -139,8 +142,8 @@ void OperationLines::add_whole() {
   const auto id = static_cast<OperationId>(builder_.operation_count());
   add_event(EventType::kInvoke);
   add_event(static_cast<EventType>(completion));
-  if (builder_.operation_count() == id) return;  // it was the nemesis'
-  // Without times the lines are in order, those of each client at least.
+  if (builder_.operation_count() == id) return;  // a nemesis operation
+  // Without times, assume that the lines are in order, at least for each client.
   if (!times.call) times = {std::int64_t{2} * id, std::int64_t{2} * id + 1};
   if (is_time_cut_ && times.end) times.end = builder_.latest_time_or(*times.end);
   builder_.set_latest_times(*times.call, times.end);

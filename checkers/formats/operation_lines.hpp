@@ -9,18 +9,19 @@
 
 namespace ordeal::checkers {
 
-// Builds a history from whole operations, one after the other in any order, or from their calls and
-// returns. It makes events of them, so that operations mean what Jepsen's mean.
+// Builds a history from complete operations in any order, or from separate call and return records.
+// Records are converted to Jepsen events, so they follow Jepsen's conventions.
 //
-// Use: begin(), ToldOperation::tell() and end() for each operation; then finish().
+// For each record, call begin(), ToldOperation::tell() and end(). Then call finish().
 class OperationLines {
  public:
   ValuePool& values() { return builder_.values(); }
-  // From now on, operations that name no client are of this one.
+  // Sets the default client for subsequent operations that name none.
   void set_client(Value client) { client_ = client; }
 
   ToldOperation& begin(Place place);
-  // The file may have been cut off within this operation's last time, its return or its duration.
+  // Notes that the file may be truncated within this operation's last time field (its return time
+  // or duration).
   void expect_cut_time() { is_time_cut_ = true; }
   void end();
   HistoryFile finish();
@@ -42,22 +43,22 @@ class OperationLines {
   ToldOperation operation_{builder_.values()};
   Value client_ = Value::integer(0);
   bool is_time_cut_ = false;
-  std::optional<TimeUnit> unit_of_whole_;  // of times that are whole numbers, once one was read
-  std::optional<bool> has_halves_;         // each line is a call or a return
+  std::optional<TimeUnit> unit_of_whole_;  // unit of integer times, set by the first one
+  std::optional<bool> has_halves_;  // each line is a call or a return
   std::optional<bool> has_times_;
   bool has_outcomes_ = false;
-  std::vector<OperationId> untold_;  // returned, without saying how they ended
+  std::vector<OperationId> untold_;  // operations that returned with no stated outcome
 };
 
-// Reads operations that are rows of a table. Returns its last word, if that may have been cut off.
+// Reads a table with one operation per row. Returns the last value if it may be truncated.
 std::optional<LastWord> read_operation_table(ByteSource& bytes, OperationLines& operations);
 bool looks_like_operation_table(std::string_view beginning);
 
-// Whether this is a request as etcd's robustness tests write it, in the files operations.json of
-// their clients: {"Type":"txn","Txn":{"OperationsOnSuccess":[...]},...}. A response is
+// Returns true if `request` has the form that etcd's robustness tests write to each client's
+// operations.json: {"Type":"txn","Txn":{"OperationsOnSuccess":[...]},...}. A response looks like
 // {"Revision":5,"Txn":{...},...}.
 bool is_etcd_request(const Forms& forms, Value request);
-// Adds an operation for each key of the request, with the client and the times of `whole`.
+// Adds one operation per key of the request, using the client and times of `whole`.
 void add_etcd_request(OperationLines& operations, ToldOperation whole, Value request,
                       Value response);
 

@@ -1,10 +1,11 @@
-// Runs of concurrent objects as LiMo and PolyLin read them: calls and returns of threads,
+// Reads histories of concurrent objects in the format used by LiMo and PolyLin, which lists the
+// calls and returns of threads in order:
 //   # @object atomic-queue
 //   [1] call enq(7)
 //   [2] call deq
 //   [1] return
 //   [2] return empty
-// in their order; `#` begins a comment, of which one names the object.
+// `#` starts a comment. The `@object` comment names the type of the object.
 
 #include <algorithm>
 
@@ -15,7 +16,7 @@
 namespace ordeal::checkers {
 namespace {
 
-// The methods that put a value into an object, and those that take one.
+// An object type, with the names of its insert and remove methods.
 struct CalledObject {
   std::string_view name, puts, takes;
   Function put, take;
@@ -40,7 +41,7 @@ class CallReturnReader {
   }
 
  private:
-  // Takes the next word, and notes where it begins.
+  // Consumes the next token and records where it starts.
   std::string_view word(bool skips_blanks = true) {
     if (skips_blanks) line_.skip_blanks();
     word_start_ = line_.at();
@@ -83,7 +84,7 @@ class CallReturnReader {
     if (problem) line_.refuse_at(start, problem->message);
   }
 
-  // The argument is `(7)`, ` 7`, `()` or nothing.
+  // Parses a call. The argument is written as `(7)`, ` 7`, `()` or omitted.
   std::optional<HistoryProblem> read_call(Value thread) {
     const std::string_view method = renamed_function(word());
     const bool puts = is_one_of(object_->puts, method);

@@ -1,16 +1,16 @@
-// What a client of Cobra logs, a file for each session. Numbers have 64 bits, the greatest byte
-// first:
+// Reads Cobra client logs, one file per session. Numbers are 64-bit big-endian:
 //
-//   S | transaction                                        it begins
-//   W | write | key | value                                it writes; keys and values are hashes
-//   R | transaction | write | key | value                  it reads what that one wrote
-//   C | transaction                                        it commits
-//   A | transaction                                        it aborts
+//   S | transaction                           start
+//   W | write | key | value                   write; keys and values are hashes
+//   R | transaction | write | key | value     read of that transaction's write
+//   C | transaction                           commit
+//   A | transaction                           abort
 //
-// No two writes have one number, so that number is the value here; where clients gave none, all
-// have the same, and the value is what was written. Some logs have a timestamp of 64 bits behind S,
-// C and A, and nothing in a log says so: its first 4 KiB are tried without and with. Clocks of
-// clients differ, so that the times tell nothing. Memory: the history, and 16 bytes a transaction.
+// Write ids are unique, so the id serves as the value. If the clients assigned no ids, all writes
+// share one id and the written value is used instead. Some logs have a 64-bit timestamp after S, C
+// and A, with no marker to say so, and both layouts are tried on the first 4 KiB. The timestamps
+// are ignored because client clocks are not synchronized. Uses 16 bytes per transaction in addition
+// to the history.
 
 #include <algorithm>
 #include <array>
@@ -25,7 +25,7 @@
 namespace ordeal::checkers {
 namespace {
 
-// The number with this index behind the letter of a record.
+// Returns the `index`-th number after the record's type letter.
 std::int64_t number_of(std::string_view record, std::size_t index) {
   std::uint64_t number = 0;
   for (const char c : record.substr(1 + 8 * index, 8))
@@ -33,7 +33,7 @@ std::int64_t number_of(std::string_view record, std::size_t index) {
   return static_cast<std::int64_t>(number);
 }
 
-// Follows the records of a log, which has timestamps or has none.
+// Tracks the record sequence of a log under one layout, with or without timestamps.
 struct CobraLayout {
   enum Fit : std::uint8_t { kFits, kCut, kWrongLetter, kWrongTransaction };
 
@@ -41,7 +41,8 @@ struct CobraLayout {
     if (letter == 'S' || letter == 'C' || letter == 'A') return has_times ? 17 : 9;
     return letter == 'W' ? 25 : letter == 'R' ? 33 : 0;
   }
-  // Moves over the record that these bytes begin with, if it fits. Requires: not empty.
+  // Advances past the record at the start of `bytes` if it is valid.
+  // REQUIRES: `bytes` is not empty.
   Fit take(std::string_view bytes) {
     const char letter = bytes[0];
     if (size_of(letter) == 0 || (letter == 'S') == is_open) return kWrongLetter;
@@ -53,7 +54,7 @@ struct CobraLayout {
     end += size_of(letter);
     return kFits;
   }
-  // Moves over all records that fit. Returns whether nothing contradicts the layout.
+  // Advances past all valid records. Returns true if nothing contradicts the layout.
   bool take_all(std::string_view beginning) {
     Fit fit = kFits;
     while (end < beginning.size() && fit == kFits) fit = take(beginning.substr(end));
@@ -61,8 +62,8 @@ struct CobraLayout {
   }
 
   bool has_times = false;
-  std::size_t end = 0;           // of the records so far
-  std::int64_t transaction = 0;  // the latest
+  std::size_t end = 0;  // offset after the last record
+  std::int64_t transaction = 0;  // most recently started
   bool is_open = false;
 };
 
@@ -104,14 +105,15 @@ class CobraLogs : public LogFiles {
   }
 
  private:
-  using TransactionId = std::pair<std::int64_t, std::size_t>;  // with its session
+  using TransactionId = std::pair<std::int64_t, std::size_t>;  // (id, session index)
   static constexpr std::size_t kRecordMax = 33;                // bytes
-  // The initial state, as the writer of a value that Cobra's clients did not make, and of none.
+  // Ids of the initial state: `kInitial` is the writer of a value that no Cobra client wrote, and
+  // `kNothing` the writer of an absent value.
   static constexpr std::int64_t kInitial = 0xbebeebee;
   static constexpr std::int64_t kNothing = 0xdeadbeef;
-  // The number of all writes that were given none.
+  // The id shared by all writes that were not assigned one.
   static constexpr std::int64_t kUnnumbered = 0xabddefee;
-  // Marks that Cobra's verifier leaves in the database when it wants to forget old transactions.
+  // Markers that Cobra's verifier writes to the database to garbage-collect old transactions.
   static constexpr std::int64_t kMarkTrue = 0x23332333;
   static constexpr std::int64_t kMarkFalse = 0x66666666;
 
@@ -150,7 +152,7 @@ class CobraLogs : public LogFiles {
                  layout_text()});
   }
 
-  // Every error names the layout that was taken, since that may be what is wrong.
+  // Every error names the detected layout, since a wrong guess may be the cause.
   std::string_view layout_text() const {
     return layout_.has_times ? " (read as a log with timestamps; without them it fits less)"
                              : " (read as a log without timestamps)";
@@ -164,7 +166,7 @@ class CobraLogs : public LogFiles {
 
 }  // namespace
 
-// Bytes that are no text, and two whole records, are no coincidence.
+// Non-text bytes together with two complete records are unlikely to occur by chance.
 bool looks_like_cobra(std::string_view beginning) {
   const auto is_text = [](char c) { return (c >= '\t' && c <= '\r') || (c >= ' ' && c <= '~'); };
   for (CobraLayout layout : {CobraLayout{false}, CobraLayout{true}}) {

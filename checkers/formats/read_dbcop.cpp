@@ -1,12 +1,12 @@
-// Histories as dbcop of 2019 wrote them, and as PolySI and AWDIT read them: history.bincode,
-// numbers of 64 bits with the least byte first. Five of them that the run was made with, three
-// texts (what it was, when it began, when it ended), then the sessions: how many there are, and of
-// each how many transactions, and of each how many events:
+// Reads history.bincode, the binary format that dbcop wrote in 2019 and that PolySI and AWDIT read.
+// Numbers are 64-bit little-endian. The file holds five run parameters, three strings (description,
+// start time, end time), and the sessions. Sessions, their transactions and their events are each
+// preceded by a count. An event is:
 //
 //   is a write (0 or 1) | variable | value | succeeded (0 or 1)
 //
-// and behind its events whether the transaction succeeded. Every variable holds 0 at first. Nothing
-// says when anything happened.
+// A transaction's events are followed by a flag that says whether it succeeded. Every variable is
+// initially 0. The format has no timing information.
 
 #include <algorithm>
 #include <string>
@@ -49,7 +49,7 @@ class DbcopReader {
   }
 
  private:
-  // A number that says how many things follow, at this byte of the file.
+  // An element count, and the byte offset at which it appears in the file.
   struct Count {
     std::uint64_t told, left;
     const char* things;
@@ -65,10 +65,11 @@ class DbcopReader {
     if (is_write) transactions_.add_failed_write(variable, value);
   }
 
-  // It takes no memory to believe a count: a stream does not tell how much is left, and the end of
-  // the file comes soon enough.
+  // Reads an element count. Nothing is allocated for it, so it need not be checked against the
+  // remaining size, which a stream may not report. A wrong count soon runs into the end of the
+  // file.
   void begin_count(const char* things, const char* whole) {
-    constexpr std::uint64_t kCountMax = std::uint64_t{1} << 56;  // more bytes than any file has
+    constexpr std::uint64_t kCountMax = std::uint64_t{1} << 56;  // larger than any file
     const std::uint64_t start = bytes_.offset();
     if (bytes_.ahead(8).size() < 8) refuse_cut(joined({"the number of ", things, " of ", whole}));
     const std::uint64_t count = little_endian(take(8, whole));
@@ -79,7 +80,7 @@ class DbcopReader {
     counts_.push_back({count, count, things, start});
   }
 
-  // Whether another thing of the latest count follows.
+  // Returns true if the innermost sequence has another element.
   bool goes_on() {
     if (counts_.back().left-- > 0) return true;
     counts_.pop_back();
@@ -99,7 +100,7 @@ class DbcopReader {
     return taken;
   }
 
-  // A file that ends early was cut off, or one of the counts is not what was written.
+  // Reports a premature end of file: either the file is truncated or one of the counts is corrupt.
   [[noreturn]] void refuse_cut(std::string_view whole) const {
     std::string suspects;
     for (const Count& count : counts_) {
@@ -113,12 +114,13 @@ class DbcopReader {
 
   ByteSource& bytes_;
   RegisterTransactions transactions_;
-  std::vector<Count> counts_;  // that are not reached yet, the outermost first
+  std::vector<Count> counts_;  // open sequences, outermost first
 };
 
 }  // namespace
 
-// The time of the start tells: 2024-05-01T10:00:00Z, behind a text of any length.
+// Recognizes the format by the start time (such as 2024-05-01T10:00:00Z), which follows a
+// description of any length.
 bool looks_like_dbcop(std::string_view beginning) {
   std::string_view text;
   beginning.remove_prefix(std::min(kParameterBytes, beginning.size()));

@@ -1,7 +1,8 @@
-// Histories as dbcop writes them today: JSON, sessions of transactions of events. An event is
-// {"Write": {"variable": 0, "version": 1}} or shorter ["w", 0, 1], a read has Read, or "r", and
-// null where nothing was there yet. The sessions are the whole file, or its "data" beside the
-// parameters of the run. Every variable holds 0 at first, unless somebody writes 0 to it.
+// Reads dbcop's current JSON format: a list of sessions, each a list of transactions with events. A
+// write is {"Write": {"variable": 0, "version": 1}} or ["w", 0, 1]. A read uses Read or "r", with a
+// null version if the variable was not yet written. The sessions are either the top-level value or
+// the "data" member next to the run parameters. Every variable is initially 0, unless a transaction
+// writes 0 to it.
 
 #include <algorithm>
 #include <array>
@@ -41,8 +42,8 @@ class DbcopJsonReader {
     return forms_.text(json_.value());
   }
 
-  // Calls read(is_first_name) for the members with these one or two names, and skips others.
-  // Returns whether it found all of them.
+  // Parses an object. Calls read(is_first_name) for each member listed in `names` (one or two
+  // names) and skips the others. Returns true if all listed members were present.
   template <class Read>
   bool read_object(std::string_view what, std::initializer_list<std::string_view> names,
                    Read read) {
@@ -131,7 +132,8 @@ class DbcopJsonReader {
     return event;
   }
 
-  // Both parts may be whole numbers without a sign. Beyond 63 bits a number is a text of digits.
+  // Parses an event's variable or version. Both may be unsigned integers. A number that needs more
+  // than 63 bits is stored as a string of digits.
   void read_part(Event& event, bool is_variable) {
     const Place place = json_.place();
     const bool is_number = is_digit(json_.peek());

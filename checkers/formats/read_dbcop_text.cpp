@@ -1,7 +1,7 @@
-// Histories as dbcop has people write them: a line for some transactions of a session, such as
-// `[x:=1 y==0] [z==?]!`: x was written, y read, z read while nothing was there, and ! means that it
-// came to nothing. `---` goes to the next session, // begins a comment. Every variable holds 0 at
-// first, unless somebody writes 0 to it.
+// Reads dbcop's text format for hand-written histories. Each line holds one or more transactions of
+// a session. In `[x:=1 y==0] [z==?]!`, the first transaction writes x and reads y, the second reads
+// z as unwritten, and `!` marks it as aborted. `---` starts the next session and `//` starts a
+// comment. Every variable is initially 0, unless a transaction writes 0 to it.
 
 #include "checkers/formats/line_scanner.hpp"
 #include "checkers/formats/register_transactions.hpp"
@@ -15,7 +15,7 @@ bool is_of_variable(char c) {
          static_cast<unsigned char>(c) >= 0x80;
 }
 
-// Skips blanks, and returns whether only a comment, or nothing, is left.
+// Skips blanks and returns true if the rest of the line is empty or a comment.
 bool says_nothing(TextCursor& line) {
   line.skip_blanks();
   return line.at_end() || line.take("//");
@@ -60,7 +60,7 @@ HistoryFile read_dbcop_text(ByteSource& bytes) {
   RegisterTransactions transactions(bytes.size_hint());
   for (std::int64_t session = 0; line.next_line();) {
     if (says_nothing(line)) continue;
-    line.expect_newline();  // a ! may have followed
+    line.expect_newline();  // a trailing ! may have been truncated
     if (is_separator(line)) {
       ++session;
       continue;

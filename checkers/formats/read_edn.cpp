@@ -1,8 +1,8 @@
-// Histories in EDN, as Jepsen, Knossos, Elle and Maelstrom write them: maps with :type :process :f
-// :value and perhaps :index :time :key :error, one after the other or in one vector or list, with
-// or without the tag of a record; the same as JSON; and Porcupine's key-value logs, which are the
-// same with get, put and append under a :key. A whole test, a map, has such a :history.
-// jepsen_events.hpp says what the events mean.
+// Reads EDN histories as written by Jepsen, Knossos, Elle and Maelstrom. Events are maps with
+// :type, :process, :f and :value, and optionally :index, :time, :key and :error. They appear at top
+// level or in one vector or list, with or without a record tag, or under :history in a Jepsen test
+// map. Also reads the JSON equivalent, and Porcupine's key-value logs, which use get, put and
+// append with a :key. See jepsen_events.hpp for the meaning of events.
 
 #include <algorithm>
 #include <array>
@@ -16,7 +16,8 @@ namespace {
 
 constexpr std::uint64_t kShortestOperationBytes = 64;  // two events
 
-// kOtherTime is a time under a name of other recorders: :timestamp, "ts", "time_ms".
+// `kOtherTime` is a time field under a name used by other recorders, such as :timestamp, "ts" or
+// "time_ms".
 enum class MemberKind : std::uint8_t {
   kField,
   kType,
@@ -69,7 +70,7 @@ class EdnReader {
     JepsenEvent event;
     Field other_time;
     bool has_type = false;
-    bool is_test = false;  // what looked like an event is a map that holds a :history
+    bool is_test = false;  // this map is a test with a :history, not an event
   };
   struct UsualMember {
     std::string name;
@@ -97,7 +98,8 @@ class EdnReader {
     events_.add(event);
   }
 
-  // Most events have the members of the event before, in that order, so those are tried first.
+  // Parses a member name. Most events have the same members in the same order as the previous
+  // event, so `usual` is tried first.
   EventMember read_name(UsualMember& usual) {
     if (!usual.member.name.empty() && scanner_.take_keyword(usual.member.name)) return usual.member;
     const std::string_view name = scanner_.name("a member of the event such as :type");
@@ -155,8 +157,8 @@ class EdnReader {
   JepsenEvents events_;
   Forms forms_{events_.builder.values()};
   EdnScanner scanner_;
-  bool is_first_ = true;              // no event was read yet
-  std::array<UsualMember, 8> usual_;  // the members of the event before, by position
+  bool is_first_ = true;  // no event has been read yet
+  std::array<UsualMember, 8> usual_;  // members of the previous event, by position
 };
 
 }  // namespace

@@ -10,7 +10,7 @@
 namespace ordeal::checkers {
 namespace {
 
-// The text from its first byte that is neither blank nor part of a comment of EDN.
+// Returns `text` without leading whitespace and EDN comments.
 std::string_view without_comments(std::string_view text) {
   while (true) {
     text.remove_prefix(std::min(text.find_first_not_of(" \t\r\n,"), text.size()));
@@ -24,7 +24,8 @@ bool looks_like_jsonl(std::string_view beginning) {
   return text.starts_with('{') && contains(text.substr(0, text.find('\n')), "\"format\"");
 }
 
-// Whether the text begins with a tagged form, #_ or metadata; a # before a blank is a comment.
+// Returns true if `text` starts with a tagged form, #_ or metadata. A # followed by a space is a
+// comment.
 bool begins_tagged_form(std::string_view text) {
   if (text.starts_with("^{") || text.starts_with("^:")) return true;
   return text.size() > 1 && text[0] == '#' &&
@@ -40,7 +41,8 @@ bool looks_like_edn(std::string_view beginning) {
   return text.starts_with(':');
 }
 
-// Elle's command line takes such files: {"type": "invoke", "f": "txn", ...}, in an array or not.
+// Detects the JSON accepted by Elle's command line: {"type": "invoke", "f": "txn", ...}, optionally
+// in an array.
 bool looks_like_jepsen_json(std::string_view beginning) {
   std::string_view text = without_comments(beginning);
   if (text.starts_with('[')) text = without_comments(text.substr(1));
@@ -56,13 +58,13 @@ bool looks_like_porcupine(std::string_view beginning) {
          (contains(beginning, ":f :get") || contains(beginning, ":f :put"));
 }
 
-// Histories of Jepsen and Elle number their events; Knossos' own and those of its time do not.
+// Jepsen and Elle histories have an :index. Those of Knossos and of early Jepsen do not.
 bool looks_like_jepsen_edn(std::string_view beginning) {
   return looks_like_edn(beginning) && (contains(beginning, ":index ") ||
                                        contains(beginning, ":txn") || contains(beginning, "[:r "));
 }
 
-// history.txt, perhaps copied from a screen: its tabs are blanks then.
+// Detects history.txt, even if copying it from a terminal turned tabs into spaces.
 bool begins_with_event(std::string_view text) {
   text = without_comments(text);
   const std::string_view process = text.substr(0, text.find_first_of(" \t\n"));
@@ -89,7 +91,8 @@ bool looks_like_polysi(std::string_view beginning) {
   return beginning.starts_with("r(") || beginning.starts_with("w(");
 }
 
-// Files that often contain a history, by their first bytes, and what to do about them.
+// Magic numbers of containers and encodings that often hold a history, each with advice for the
+// user.
 constexpr std::string_view kUtf16 =
     "the file is UTF-16, not UTF-8: iconv -f UTF-16 -t UTF-8 FILE | sim check -";
 constexpr std::pair<std::string_view, std::string_view> kContainers[] = {
@@ -102,7 +105,7 @@ constexpr std::pair<std::string_view, std::string_view> kContainers[] = {
     {"\xFF\xFE", kUtf16},
     {"\xFE\xFF", kUtf16}};
 
-// In the order in which they are tried: the formats that are easiest to tell come first.
+// Formats are tried in this order, the most distinctive first.
 constexpr std::array kFormats = {
     HistoryFormat{"jsonl",
                   "our own JSON lines: {\"format\":\"sim-history\",...}, then one event a line",
@@ -147,10 +150,11 @@ constexpr std::array kFormats = {
 
 constexpr std::string_view kAwditsOwn = "test";
 
-// The row with this name; without a name, the first row that recognises the input.
+// Returns the format called `name` or, if `name` is empty, the first format that recognizes the
+// input. Throws if there is none.
 const HistoryFormat& format_of(const ByteSource& bytes, std::string_view name) {
   const std::string_view beginning = without_comments(bytes.window()).substr(0, kBytesThatTell);
-  // A binary file of dbcop may look like any text.
+  // The first bytes of a binary dbcop file can resemble any text format.
   if (name.empty() && looks_like_dbcop(bytes.window())) name = "dbcop";
   if (name != "dbcop") {
     if (beginning.empty() && bytes.is_whole()) Place{}.refuse("the file is empty");
@@ -158,7 +162,8 @@ const HistoryFormat& format_of(const ByteSource& bytes, std::string_view name) {
       if (bytes.window().starts_with(first_bytes)) Place{}.refuse(advice);
     }
   }
-  // AWDIT calls `plume` what Plume and PolySI write, and `test` our plume.
+  // AWDIT's `plume` is the text written by Plume and PolySI (our `polysi`), and its `test` is our
+  // `plume`.
   if (name == "plume" && looks_like_polysi(beginning)) name = "polysi";
   if (name == kAwditsOwn) name = "plume";
   std::string names;

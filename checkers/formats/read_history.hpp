@@ -15,59 +15,64 @@
 
 namespace ordeal::checkers {
 
-// Where and why a history cannot be read. Lines and columns count from 1; columns count code
-// points, as editors do. Line 0 means the input as a whole, or a byte of one that is no text.
+// A parse error and its location. Lines and columns are 1-based, and columns count code points, as
+// editors do. Line 0 means that the error concerns the entire input, or a byte offset in a binary
+// input.
 struct ReadError {
   std::uint64_t line = 0;
   std::uint64_t column = 0;
   std::string message;
-  std::optional<std::uint64_t> byte = {};  // counts from 0
+  std::optional<std::uint64_t> byte = {};  // 0-based offset
 
   bool has_place() const { return line > 0 || byte.has_value(); }
-  // "12:34: message", "byte 56: message"
+  // Formats the error as "12:34: message" or "byte 56: message".
   std::string text() const;
 };
 
-// A fault that was injected meanwhile, in the words of whoever did it: "kill -STOP 71". It serves
-// people; no verdict rests on it.
+// A fault injected during the recording, as described by the nemesis, e.g. "kill -STOP 71". It
+// appears in reports only and never affects a verdict.
 struct FaultNote {
-  EventNumber before = 0;  // the first event after it
+  EventNumber before = 0;  // the first event after the fault
   std::int64_t time_ns = 0;
   std::string text;
-  bool heals = false;  // it ended an earlier fault
+  bool heals = false;  // true if it heals an earlier fault
 };
 
-// Either a history or the first error, never both: nothing is judged after a malformed line.
+// The result of reading a history file: either a history or the first error, never both. A file
+// with a malformed line is not checked at all.
 struct HistoryFile {
   std::optional<History> history;
-  ReadError error;     // meaningful when there is no history
-  std::string format;  // which reader read it
-  // How the projects that use this format understand fail, a nil read and so on; users override it.
+  ReadError error;  // set if `history` is empty
+  std::string format;  // name of the format used
+  // The conventions of the projects that use this format (meaning of fail, nil reads and so on).
+  // Users may override them.
   Semantics semantics;
-  std::string header;                  // the first line as written, for formats that have one
-  std::vector<FaultNote> faults = {};  // in their order, of formats that tell them
+  std::string header;  // verbatim header line, if the format has one
+  std::vector<FaultNote> faults = {};  // in order, if the format records faults
 };
 
-// A format that can be read. The table is in read_history.cpp; a new format is one row.
+// Describes a supported input format. To add one, add an entry to the table in read_history.cpp.
 struct HistoryFormat {
   std::string_view name;
   std::string_view about;
-  // Whether a file with this beginning is (very likely) of the format.
+  // Returns true if a file with this prefix is very likely in this format.
   bool (*looks_like)(std::string_view beginning);
-  HistoryFile (*read)(ByteSource& bytes);  // for read_history() alone: it may throw
+  HistoryFile (*read)(ByteSource& bytes);  // may throw; use through read_history()
 };
 
 std::span<const HistoryFormat> history_formats();
-// Whether read_history() accepts this name. `test` is AWDIT's name for `plume`, and accepted too.
+// Returns true if read_history() accepts `name`. This includes `test`, AWDIT's name for `plume`.
 bool is_history_format(std::string_view name);
 
-// Reads a whole history. Without a format name it takes the first row that recognises the
-// beginning; an unknown name or beginning is an error that lists the formats. `plume` also accepts
-// the text of `polysi`, which Plume and AWDIT call so. Never throws on bad input (std::bad_alloc
-// apart). Memory: the history, and a window of 256 KiB, or the longest line or token.
+// Reads a complete history. If `format` is empty, uses the first format that recognizes the start
+// of the input. An unknown name or unrecognized input yields an error that lists the formats.
+// `plume` also accepts `polysi` text, which Plume and AWDIT call by that name.
+//
+// Bad input is reported in HistoryFile::error; only std::bad_alloc may be thrown. Besides the
+// history, memory use is a window of 256 KiB, or of the longest line or token.
 HistoryFile read_history(std::istream& input, std::string_view format = {});
 
-// The rows of the table, one function per format. They throw the ReadError of bad input.
+// One reader per format. Each throws ReadError on bad input.
 HistoryFile read_jsonl(ByteSource& bytes);
 HistoryFile read_jepsen_edn(ByteSource& bytes);
 HistoryFile read_jepsen_json(ByteSource& bytes);
@@ -86,7 +91,7 @@ HistoryFile read_polylin(ByteSource& bytes);
 HistoryFile read_lanes(ByteSource& bytes);
 HistoryFile read_schedule(ByteSource& bytes);
 
-// How they are recognised where a few words do not tell.
+// Detectors for the formats that a few keywords cannot identify.
 bool looks_like_dbcop(std::string_view beginning);
 bool looks_like_dbcop_json(std::string_view beginning);
 bool looks_like_dbcop_text(std::string_view beginning);

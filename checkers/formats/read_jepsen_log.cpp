@@ -45,8 +45,9 @@ bool skip_stamp(TextCursor& line) {
   return line.skip_blanks();
 }
 
-// Moves to "3\t:invoke", and returns whether the line has that. A line that is an event as far as
-// its process and then goes wrong is an error, not passed over.
+// Moves the cursor to the start of the event ("3\t:invoke") and returns true if the line has one. A
+// line that is well formed up to the process but malformed after it causes an error later, rather
+// than being skipped.
 bool find_logged_event(TextCursor& line) {
   if (const std::size_t end = end_of_logger(line.text()); end != std::string_view::npos) {
     line.move_to(end);
@@ -62,7 +63,7 @@ bool find_logged_event(TextCursor& line) {
   return true;
 }
 
-// Reads the process, the type, the function, and perhaps a value and an error.
+// Parses the process, type and function, and the optional value and error.
 JepsenEvent read_logged_event(EdnScanner& scanner, JepsenEvents& events) {
   JepsenEvent event;
   event.process = scanner.field();
@@ -76,7 +77,8 @@ JepsenEvent read_logged_event(EdnScanner& scanner, JepsenEvents& events) {
   return event;
 }
 
-// A last line without a newline needs a value, which may still be the beginning of a longer one.
+// Handles a last line without a newline. It must have a value, which is returned if it could be a
+// prefix of a longer one.
 std::optional<LastWord> last_word_of(const JepsenEvent& event, std::string_view line) {
   if (!event.value.present) {
     event.function_place.refuse(
@@ -114,10 +116,10 @@ HistoryFile read_jepsen_log(ByteSource& bytes) {
     if (lines.is_unterminated()) last_word = last_word_of(event, text);
     events.add(event);
   }
-  // Most lines of a log are passed over; if all were, this was none of Jepsen's.
+  // Most lines of a log are skipped. If all were, the file is not a Jepsen log.
   if (!is_log) Place{}.refuse("no line of the file is an operation of a history");
-  // Porcupine reads Jepsen's first logs, of etcd, so: "compare failed" means that the value was
-  // another one, and a missing key is read as nil.
+  // Jepsen's early etcd logs are interpreted as Porcupine does: "compare failed" means that the
+  // value differed, and a missing key reads as nil.
   HistoryFile file =
       file_of(events.builder.finish(), is_of_etcd ? Semantics() : events.semantics());
   if (is_of_etcd) file.semantics.failed_cas = FailedCas::kValueDiffered;

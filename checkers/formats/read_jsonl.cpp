@@ -1,14 +1,16 @@
-// Our own JSON lines (UX section 6). The first line says what it is:
+// Reads Ordeal's native JSON Lines format (UX section 6). The first line is a header:
 //   {"format":"sim-history","version":1,"operations":1204}
-// and every other line is one event, in order:
-//   {"index":7,"time":12004000000,"process":1,"type":"invoke","f":"cas","key":"x","value":[3,7]}
-// An invoke with "final":true is a read that the workload makes when all is healed and at rest.
-// What was done to the system meanwhile is no event of the history, and has no index:
+// Each following line is one event, in order (wrapped here):
+//   {"index":7,"time":12004000000,"process":1,"type":"invoke","f":"cas","key":"x",
+//    "value":[3,7]}
+// An invocation with "final":true is a final read, issued after all faults have healed and the
+// system is quiescent. Nemesis actions are not history events and have no index:
 //   {"time":12004000000,"process":"nemesis","type":"info","f":"fault","value":"kill 71"}
 //   {"time":15004000000,"process":"nemesis","type":"info","f":"heal","value":"start n1"}
-// The header may say "partial":true (a selection: indices may jump), "real_time":false (the order
-// of events of different processes says nothing) and how many operations follow, which is how a
-// file cut off between two lines is noticed. Unknown members are skipped, unless they are misspelt.
+// Optional header members are "partial":true (a subhistory, whose indices may have gaps),
+// "real_time":false (events of different processes are unordered), and the number of operations,
+// which detects truncation at a line boundary. Unknown members are ignored unless they look like a
+// misspelling of a known one.
 
 #include <algorithm>
 #include <string>
@@ -22,7 +24,8 @@
 namespace ordeal::checkers {
 namespace {
 
-// Whether one letter is wrong, missing or too many, or two neighbours are swapped.
+// Returns true if the strings differ by one substitution, insertion, deletion or adjacent
+// transposition.
 bool is_one_slip_away(std::string_view a, std::string_view b) {
   if (a.size() > b.size()) std::swap(a, b);
   if (a.size() < 4 || b.size() - a.size() > 1 || a == b) return false;
@@ -37,7 +40,7 @@ class JsonlReader {
 
   HistoryFile read() {
     if (lines_.next_line()) read_header();
-    std::optional<Place> empty_line;  // empty lines may end a file, but not part it
+    std::optional<Place> empty_line;  // empty lines are allowed only at the end
     while (lines_.next_line()) {
       if (lines_.at_end()) empty_line = lines_.place(0);
       if (lines_.at_end()) continue;
@@ -85,7 +88,7 @@ class JsonlReader {
                        R"(the first line must be the header {"format":"sim-history","version":1})");
     }
     if (header[kFormat].text.empty()) lines_.refuse_at(0, "the header has no \"format\"");
-    // The whole file is to blame: nothing in it is damaged, it is just no history.
+    // Report no position: the file is not corrupt, it is just not a history.
     if (header[kFormat].value != pool.string("sim-history"))
       Place{}.refuse("the format is ", header[kFormat].text, ", not \"sim-history\"");
     const JsonLine::Member& version = header[kVersion];
@@ -102,7 +105,7 @@ class JsonlReader {
     if (header[kOperations].text.empty()) return;
     promised_ = number_in<std::uint64_t>(header[kOperations].text);
     if (!promised_) header.refuse(kOperations, "\"operations\" must be a count");
-    // A header may promise anything, so the size of the file limits it, if that is known.
+    // The header's count is untrusted, so cap it by the file size if that is known.
     builder_.reserve(size_hint_ == 0 ? *promised_
                                      : std::min(*promised_, size_hint_ / kShortestEventBytes));
   }
@@ -117,7 +120,7 @@ class JsonlReader {
   }
 
   bool has(Name name) const { return !event_[name].text.empty(); }
-  // The value of a member; nil if the member is absent.
+  // Returns the value of a member, or nil if it is absent.
   Value value_of(Name name) const {
     if (!event_[name].instead.empty())
       event_.refuse(name, "\"", kNames[name], "\" cannot be ", event_[name].instead);
@@ -132,7 +135,8 @@ class JsonlReader {
       event_.refuse(name, "\"", kNames[name], "\" must be an integer");
     return event_[name].value.as_integer();
   }
-  // The text is in the builder's pool already, so the builder does not move it.
+  // Returns a string member. It is already in the builder's pool, so interning it again does not
+  // invalidate the view.
   std::string_view text_of(Name name) const {
     const auto& [text, value, instead] = event_[name];
     if (value.is_string()) return pool_.text_of(value);
@@ -150,7 +154,8 @@ class JsonlReader {
     }
   }
 
-  // The index tells lost, doubled and swapped lines apart from what the events themselves say.
+  // Validates the event's index, which detects missing, duplicated and reordered lines
+  // independently of their contents.
   void skip_to(std::int64_t index) {
     const std::int64_t expected = builder_.next_event();
     const std::string_view told = event_[kIndex].text;
@@ -224,7 +229,7 @@ class JsonlReader {
     refuse_if(builder_.complete(conclusion));
   }
 
-  // A completion may repeat what was asked for, as those of Jepsen's clients do.
+  // Returns the operation's output. A completion may echo the input, as Jepsen's clients do.
   Value output_of(const Operation& open, bool is_ok) {
     const Value value = value_of(kValue);
     if (open.function == Function::kWrite || open.function == Function::kCas) {
@@ -251,7 +256,7 @@ class JsonlReader {
   JsonLine event_{lines_, pool_, kNames};
   HistoryFile file_;
   bool is_partial_ = false;
-  std::optional<std::uint64_t> promised_;  // operations
+  std::optional<std::uint64_t> promised_;  // operation count from the header
 };
 
 }  // namespace

@@ -1,10 +1,11 @@
-// Small histories as people write them on a board, a lane for each process: `wx1 rx3 | wx3 rx1`.
-// `w` writes and `r` reads, then come the register and the value, and every register holds 0 at
-// first. Brackets make a transaction, `[wx1 ry0]`; then whatever stands alone is one, too. A line
-// ends a lane as `|` does. What stands before a `;` was over before what follows began:
+// Reads a whiteboard notation for small histories, with one lane per process: `wx1 rx3 | wx3 rx1`.
+// A step is `w` (write) or `r` (read), a register and a value. Every register is initially 0.
+// Brackets form a transaction, `[wx1 ry0]`, and if any are present, each bare step is a transaction
+// too. A newline ends a lane as `|` does. Everything before a `;` completes before anything after
+// it is invoked:
 //   wx1 ; rx0
-// Lanes beside each other know no time, unless each of them holds one operation: then all of them
-// run at once.
+// Parallel lanes have no real-time order, unless each holds a single operation, in which case all
+// are concurrent.
 
 #include <algorithm>
 #include <tuple>
@@ -16,7 +17,8 @@
 namespace ordeal::checkers {
 namespace {
 
-// Takes the r or w and the register of a step, and returns the register; empty if there is none.
+// Consumes a step's r or w and its register name. Returns the name, or an empty string if there is
+// no step.
 std::string_view take_register(TextCursor& text) {
   if (!text.take('r') && !text.take('w')) return {};
   return text.take_while([](char c) { return c >= 'a' && c <= 'z'; });
@@ -32,7 +34,8 @@ class LanesReader {
       line_.expect_newline();
       end_lane();
     }
-    // Between two `;` all first operations of the lanes run at once, then all second ones.
+    // Between two `;`, the first operations of all lanes run concurrently, then the second ones,
+    // and so on.
     std::ranges::sort(events_, {}, [](const Event& event) {
       return std::tuple(event.moment, event.turn, event.is_end, event.lane);
     });
@@ -50,7 +53,7 @@ class LanesReader {
   }
 
  private:
-  // The beginning or the end of an operation, which is the turn-th of its lane.
+  // The invocation or completion of an operation. `turn` is the operation's index in its lane.
   struct Event {
     std::size_t moment, turn;
     bool is_end;
@@ -120,7 +123,7 @@ class LanesReader {
   HistoryBuilder builder_;
   MicroOperations micro_{builder_.values()};
   std::vector<Event> events_;
-  std::vector<bool> is_crowded_ = {false};  // by moment between two `;`: it has several lanes
+  std::vector<bool> is_crowded_ = {false};  // per `;`-separated phase: has several lanes
   std::int64_t lane_ = 0;
   std::size_t turn_ = 0;
   bool are_transactions_ = false;
@@ -128,7 +131,7 @@ class LanesReader {
 
 }  // namespace
 
-// No other format begins with a whole step.
+// No other format starts with a complete step.
 bool looks_like_lanes(std::string_view beginning) {
   TextCursor text(beginning);
   text.take('[');

@@ -1,7 +1,7 @@
-// Operations as rows of a table, whose header names the columns:
+// Reads a table with one operation per row and a header that names the columns:
 //   client,call,return,op,key,input,output,outcome
 //   1,12.5,13.1,write,x,3,,ok
-// Cells are parted by commas, semicolons or tabs, and may stand in quotes.
+// Cells are separated by commas, semicolons or tabs, and may be quoted.
 
 #include <algorithm>
 #include <string>
@@ -14,7 +14,7 @@ namespace {
 
 struct Cell {
   std::string text;
-  std::size_t start = 0;  // byte of the line
+  std::size_t start = 0;  // byte offset in the line
   bool is_quoted = false;
 };
 
@@ -49,11 +49,11 @@ struct TableHeader {
 
   char separator = ',';
   std::vector<ToldName> columns;
-  std::size_t known = 0;  // columns
+  std::size_t known = 0;  // number of recognized columns
   bool tells_function = false;
 };
 
-// A cell holds nothing, a list as JSON has it, a whole number or a text.
+// Parses a cell as nil, a JSON list, an integer or a string.
 Value value_of(const Cell& cell, Place place, EdnScanner& scanner, const Forms& forms) {
   if (is_one_of(" None null nil NULL ", cell.text) || (cell.text.empty() && !cell.is_quoted))
     return Value::nil();
@@ -66,8 +66,8 @@ Value value_of(const Cell& cell, Place place, EdnScanner& scanner, const Forms& 
 
 }  // namespace
 
-// A table has three columns that we know, of which one says what was done, and nothing in its
-// header begins a form of EDN.
+// The header must have at least three recognized columns, including the function, and no character
+// that starts an EDN form.
 bool looks_like_operation_table(std::string_view beginning) {
   TextCursor text(beginning);
   text.take_while([](char c) { return c == '\r' || c == '\n'; });
@@ -101,7 +101,7 @@ std::optional<LastWord> read_operation_table(ByteSource& bytes, OperationLines& 
       operation.tell(header->columns[i], value_of(cells[i], place, scanner, {operations.values()}),
                      place);
     }
-    // The last cell of an unterminated line may be half of a time, or half of a value.
+    // The last cell of an unterminated line may be a truncated time or value.
     const Told last = line.is_unterminated() ? header->columns.back().told : Told::kNothing;
     if (last == Told::kReturn || last == Told::kDuration) operations.expect_cut_time();
     if ((last == Told::kInput || last == Told::kOutput || last == Told::kValue) &&

@@ -1,5 +1,5 @@
-// Operations of any recorder, in one file or in one for each client. They are rows of a table, or
-// objects of JSON, one after the other or all in one list, on a line each or not:
+// Reads operations from arbitrary recorders, in one file or one file per client. Operations are
+// table rows or JSON objects. Objects appear at top level or in one list, with any line breaks:
 //   {"client":1,"call":12.5,"return":13.1,"op":"write","key":"x","input":3,"outcome":"ok"}
 
 #include <algorithm>
@@ -13,7 +13,8 @@
 namespace ordeal::checkers {
 namespace {
 
-// {"operations":[...]}, perhaps beside what else is known of a run.
+// Returns true if a member with this name holds the operations, as in {"operations":[...]},
+// possibly next to other run metadata.
 bool holds_operations(std::string_view name) {
   return is_one_of(" operations history ops ", plain_name(name));
 }
@@ -47,8 +48,8 @@ class OperationFiles : public LogFiles {
 
   void read_object(EdnScanner& json) {
     ToldOperation& operation = operations_.begin(json.place());
-    Value request, response;  // of etcd
-    bool is_around = false;   // what looked like an operation is an object that holds them all
+    Value request, response;  // etcd only
+    bool is_around = false;  // this object wraps the list of operations
     names_.clear();
     for (json.expect('{', "an operation"); json.goes_on('}');) {
       if (json.peek() != '"') json.expect('"', "the name of a member");
@@ -77,15 +78,16 @@ class OperationFiles : public LogFiles {
 
   OperationLines operations_;
   Forms forms_{operations_.values()};
-  std::vector<Value> names_;            // of the object's members so far
-  std::map<Value, ToldName> meanings_;  // of all names
+  std::vector<Value> names_;  // member names seen in this object
+  std::map<Value, ToldName> meanings_;  // cache of told_by()
   std::optional<LastWord> last_word_;
 };
 
-// The members of the object that the text begins with: the name, and the text from the value on.
+// Returns the members of the object at the start of the text, each as its name and a cursor at its
+// value.
 std::vector<std::pair<std::string_view, TextCursor>> members_in(std::string_view object) {
   std::vector<std::pair<std::string_view, TextCursor>> members;
-  std::string_view latest;  // string
+  std::string_view latest;  // most recent string
   int depth = 0;
   for (std::size_t at = 0; at < object.size() && (at == 0 || depth > 0); ++at) {
     const char c = object[at];
@@ -99,7 +101,7 @@ std::vector<std::pair<std::string_view, TextCursor>> members_in(std::string_view
   return members;
 }
 
-// Events in the words of Jepsen are left to its reader.
+// Returns false for Jepsen-style events, which the Jepsen reader handles.
 bool looks_like_operation_objects(std::string_view beginning) {
   const std::size_t start = beginning.find_first_not_of(" \t\r\n,[");
   if (start == std::string_view::npos || beginning[start] != '{') return false;

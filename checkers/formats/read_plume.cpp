@@ -1,6 +1,7 @@
-// Histories for weak isolation levels in the text that AWDIT calls `test`: a line for each read or
-// write, `r KEY VALUE` or `w KEY VALUE`, `-----` between transactions and `=====` between sessions.
-// Nothing says when anything happened: a session is a process, sessions have no real-time order.
+// Reads the text format for weak isolation histories that AWDIT calls `test`. Each line is a read
+// or write, `r KEY VALUE` or `w KEY VALUE`, with `-----` between transactions and `=====` between
+// sessions. There are no timestamps. Each session is a process, and there is no real-time order
+// between sessions.
 
 #include "checkers/formats/line_scanner.hpp"
 #include "checkers/formats/register_transactions.hpp"

@@ -1,9 +1,10 @@
-// Runs of concurrent objects as PolyLin reads them, an operation a line with the times of its call
-// and its return. A removal that found nothing has -1. No line names a client:
+// Reads histories of concurrent objects in PolyLin's format: one operation per line, with its call
+// and return times but no client. A removal from an empty object has the value -1.
 //   # queue
 //   enq 1 495500 878870
 //   deq -1 663507 2411943
-// and as its successor Fptlin does, which says it first: 0 495500 878870 ENQ 1.
+// Also reads the format of its successor Fptlin, which starts with the client: 0 495500 878870 ENQ
+// 1.
 
 #include <span>
 

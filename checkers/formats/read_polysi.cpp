@@ -1,7 +1,7 @@
-// Histories of transactions as PolySI and Plume write them in text: a line for each read or write,
-// `r(KEY,VALUE,SESSION,TXN)`. A session has one transaction after the other; the lines of several
-// sessions may be mixed. What is of transaction -1 came to nothing. Every key holds 0 at first.
-// Nothing says when anything happened.
+// Reads the text format of PolySI and Plume, with one read or write per line:
+// `r(KEY,VALUE,SESSION,TXN)`. The transactions of a session are sequential, but lines of different
+// sessions may interleave. Transaction -1 marks aborted operations. Every key is initially 0. There
+// are no timestamps.
 
 #include <map>
 #include <vector>
@@ -13,12 +13,12 @@ namespace ordeal::checkers {
 namespace {
 
 struct PolysiSession {
-  ValueIndex begun;          // its transactions; the last one is open
-  std::vector<Value> parts;  // of the open transaction
+  ValueIndex begun;  // the session's transactions; the last is open
+  std::vector<Value> parts;  // micro-operations of the open transaction
 };
 
-// Takes a number and the character behind it. Keys and values may be hashes of 64 bits without a
-// sign, which `hashes` names.
+// Consumes a number and the delimiter `close`. If `hashes` is not null, also accepts an unsigned
+// 64-bit hash, as used for keys and values.
 Value take_argument(LineScanner& line, std::string_view what, std::string_view close,
                     RegisterTransactions* hashes) {
   const auto number = line.take_integer();

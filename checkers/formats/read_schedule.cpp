@@ -1,8 +1,8 @@
-// Schedules as books and papers write them (Berenson and others 1995, "A critique of ANSI SQL
-// isolation levels"): r1[x=50] w1[x=10] r2[x=10] c2 a1. Transaction 1 reads 50 from x and writes 10
-// to it, 2 reads that and commits, and 1 aborts. A transaction lasts from its first step to its
-// last one; one that has no end may have committed. What was read before anybody wrote it was there
-// at first.
+// Reads schedules in textbook notation (Berenson et al. 1995, "A critique of ANSI SQL isolation
+// levels"): r1[x=50] w1[x=10] r2[x=10] c2 a1. Here transaction 1 reads 50 from x and writes 10,
+// transaction 2 reads 10 and commits, and transaction 1 aborts. A transaction spans from its first
+// step to its last. A transaction with no commit or abort is indeterminate. A value read before it
+// was written is the initial value.
 
 #include <map>
 #include <vector>
@@ -13,16 +13,16 @@
 namespace ordeal::checkers {
 namespace {
 
-// The beginning of a transaction, or its end.
+// The start or end of a transaction.
 struct ScheduleEvent {
   Value transaction;
-  std::vector<Value> steps = {};  // all of them, which the beginning has to know already
+  std::vector<Value> steps = {};  // all steps, since the invocation needs them
   std::optional<Completion> end = {};
 };
 
 std::vector<ScheduleEvent> read_schedule_events(LineScanner& line, const MicroOperations& micro) {
   std::vector<ScheduleEvent> events;
-  std::map<Value, std::size_t> open;  // by transaction: its beginning among the events
+  std::map<Value, std::size_t> open;  // transaction -> index of its start event
   while (line.next_line()) {
     line.expect_utf8();
     for (line.skip_blanks(); !line.at_end(); line.skip_blanks()) {

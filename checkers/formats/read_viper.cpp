@@ -28,8 +28,9 @@
 namespace ordeal::checkers {
 namespace {
 
-// An operation as a list: its least and greatest size, and the positions of READ and SUCCEEDED (0:
-// it has none). As an object it has so many of kViperMembers.
+// The shape of an operation. In list form it has `size_min` to `size_max` elements, with READ and
+// SUCCEEDED at the given indices (0 if absent). In object form it has `members` of the names in
+// kViperMembers.
 struct ViperForm {
   std::string_view name;
   std::size_t size_min, size_max, read, succeeded, members;
@@ -39,7 +40,7 @@ constexpr ViperForm kViperForms[] = {{"r", 3, 4, 0, 0, 3},
                                      {"i", 6, 8, 3, 5, 5},
                                      {"d", 6, 8, 3, 5, 5},
                                      {"range", 5, 6, 3, 4, 5}};
-// The parts of an operation, and beside them those of a range.
+// Member names of an operation in object form: {point operation, range scan}.
 constexpr std::string_view kViperMembers[5][2] = {{"opType", "opType"},
                                                   {"key", "key1"},
                                                   {"value", "key2"},
@@ -79,8 +80,8 @@ class ViperLogs : public LogFiles {
 
  private:
   enum class Kind : std::uint8_t { kRead, kWrite, kFailedWrite, kRange, kCommit };
-  // A range has its first and last key in `key` and `value`; the next `found` steps are its rows. A
-  // commit has its session in `key`.
+  // For a range, `key` and `value` hold the first and last key, and the next `found` steps are its
+  // rows. For a commit, `key` holds the session.
   struct Step {
     Kind kind;
     Value key, value;
@@ -94,7 +95,7 @@ class ViperLogs : public LogFiles {
     for (scanner.expect('{', "a transaction"); scanner.goes_on('}');) {
       const Place place = scanner.place();
       std::string_view name = scanner.name("the name of a member of the transaction");
-      if (name.ends_with(':')) name.remove_suffix(1);  // :value: [...], as one version wrote it
+      if (name.ends_with(':')) name.remove_suffix(1);  // one version wrote `:value: [...]`
       if (name == "value") {
         if (std::exchange(has_value, true)) place.refuse("the value is given twice");
         for (scanner.expect('[', "the operations"); scanner.goes_on(']', "the operations");)
@@ -117,7 +118,7 @@ class ViperLogs : public LogFiles {
         ":val value}");
   }
 
-  // Returns nullopt unless the list or the object has the form of an operation.
+  // Returns the parts of an operation in list or object form, or nullopt if it is malformed.
   std::optional<Parts> parts_of(std::span<const Value> all) const {
     if (all.empty()) return std::nullopt;
     const bool is_object = all[0].is_list();
@@ -141,7 +142,7 @@ class ViperLogs : public LogFiles {
   }
 
   static bool is_scalar(Value value) { return value.is_integer() || value.is_string(); }
-  // JSON that was written by hand has the word "nil".
+  // Hand-written JSON uses the string "nil".
   bool is_nil(Value value) const { return value.is_nil() || forms_.word(value) == "nil"; }
 
   void add(Kind kind, Value key, Value value) {
@@ -150,7 +151,7 @@ class ViperLogs : public LogFiles {
     if (kind != Kind::kRead) written_keys_.insert(key);
   }
 
-  // This function and the next return false if a part does not fit.
+  // add_steps() and add_range() return false if a part is malformed.
   bool add_steps(const Parts& parts) {
     const auto& [name, key, value, read, outcome] = parts;
     const std::string_view succeeded = forms_.word(outcome);
@@ -181,8 +182,9 @@ class ViperLogs : public LogFiles {
     return true;
   }
 
-  // The keys of a range that were written at some time, and that it did not find. Other steps miss
-  // no keys. Requires: the step is in steps_.
+  // Returns the keys within the range that are written somewhere in the history but that the scan
+  // did not return. Empty for other kinds of steps.
+  // REQUIRES: `range` is an element of steps_.
   std::vector<Value> missing_in(const Step& range) const {
     if (range.kind != Kind::kRange) return {};
     ValueIndex found;

@@ -12,19 +12,21 @@
 
 namespace ordeal::checkers {
 
-// What all readers share. A reader refuses its input by throwing the ReadError of the first thing
-// that is wrong. read_history() and LogFiles catch it, so it never leaves this folder.
+// Utilities shared by all history readers. A reader rejects its input by throwing a ReadError for
+// the first problem. read_history() and LogFiles catch the error, so it never escapes this
+// directory.
 
-// The texts, one behind the other.
+// Returns the concatenation of `texts`.
 std::string joined(std::initializer_list<std::string_view> texts);
+// Throws a ReadError at a byte offset in a binary input.
 [[noreturn]] void refuse_byte(std::uint64_t byte, std::initializer_list<std::string_view> message);
 
-// A place in a text, counted as ReadError counts. Place{} is the input as a whole.
+// A position in a text input, counted as in ReadError. Place{} denotes the entire input.
 struct Place {
   std::uint64_t line = 0;
   std::uint64_t column = 0;
 
-  // Refuses the input at this place; the message is these texts, one behind the other.
+  // Throws a ReadError at this position. The message is the concatenation of `texts`.
   template <class... Texts>
   [[noreturn]] void refuse(const Texts&... texts) const {
     refuse_with({texts...});
@@ -32,34 +34,34 @@ struct Place {
   [[noreturn]] void refuse_with(std::initializer_list<std::string_view> message) const;
 };
 
-// A field of a record, as the file has it.
+// A field of an input record, with its position in the file.
 struct Field {
   bool present = false;
   Value value = {};
   Place place = {};
-  TimeUnit unit = TimeUnit::kUntold;  // of a time, if the field's name tells it
+  TimeUnit unit = TimeUnit::kUntold;  // for a time whose field name gives a unit
 };
 
 HistoryFile file_of(History history, const Semantics& semantics = {});
 
-// Looks into values of which a reader cannot know that they have the expected form. Texts are valid
-// until the pool gets a new string.
+// Accessors for parsed values whose type is not yet validated. Returned views are valid until a new
+// string is added to the pool.
 struct Forms {
   ValuePool& pool;
 
-  // The elements of a list; any other value has none.
+  // Returns the elements of a list, or an empty span for any other value.
   std::span<const Value> parts(Value value) const {
     return value.is_list() ? pool.elements_of(value) : std::span<const Value>();
   }
   bool is_pair(Value value) const { return parts(value).size() == 2; }
-  // The text of a string; any other value has the empty text.
+  // Returns the text of a string, or an empty string for any other value.
   std::string_view text(Value value) const { return value.is_string() ? pool.text_of(value) : ""; }
-  // The same without the colon of a keyword.
+  // Like text(), but strips the leading colon of a keyword.
   std::string_view word(Value value) const;
-  // The value under this name, a keyword or a string, in a map, which is a list of pairs; nil if
-  // there is none.
+  // Looks up `name`, as a keyword or a string, in a map (a list of pairs). Returns nil if it is
+  // absent.
   Value member(Value map, std::string_view name) const;
-  // The integer that the whole text is, or else the text as a string.
+  // Returns `text` as an integer if all of it parses as one, and otherwise as a string.
   Value integer_or_string(std::string_view text) const;
 };
 

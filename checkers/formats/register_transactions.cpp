@@ -27,8 +27,9 @@ void RegisterTransactions::end(Value session, bool commits) {
   add_whole(session, false, done_);
 }
 
-// The input of a transaction follows from its output, so it needs no list of its own. The builder
-// refuses nothing here: there are no times, and no operation stays open or in doubt.
+// The input of a transaction can be derived from its output, so both share one list. The builder
+// cannot reject these events, because there are no times and no operation stays pending or
+// indeterminate.
 void RegisterTransactions::add_whole(Value session, bool commits, std::vector<Value>& parts) {
   if (parts.empty()) return;
   const Value done = values().unindexed_list(parts);

@@ -8,37 +8,37 @@
 
 namespace ordeal::checkers {
 
-// Builds a history of transactions on registers, for formats that only tell what each session did,
-// one thing after the other. The history has no real-time order.
+// Builds a history of read-write register transactions for formats that record only the order
+// within each session. The history has no real-time order.
 class RegisterTransactions {
  public:
-  // The size of the input tells how much memory to reserve.
+  // `bytes` is the input size, used to reserve memory.
   explicit RegisterTransactions(std::uint64_t bytes = 0);
 
   ValuePool& values() { return micro_.pool; }
-  // An unsigned number. One that is too large for an integer, mostly a hash, is named by its
-  // digits.
+  // Converts an unsigned number to a Value. A number too large for int64, typically a hash, becomes
+  // a string of digits.
   Value number(std::uint64_t number);
-  // A session with this name; session 0 if the name is empty.
+  // Returns the session called `name`, or session 0 if the name is empty.
   Value session_called(std::string_view name);
 
-  // Adds a read or a write to the open transaction. The value nil is the initial one.
+  // Adds a read or write to the open transaction. A nil value denotes the initial value.
   void add(bool is_read, Value key, Value value) { done_.push_back(part(is_read, key, value)); }
-  // Adds a write that failed, even if the transaction does not. It counts as the write of another
-  // transaction that failed, so a read of it is an aborted read.
+  // Adds a write that failed even if its transaction commits. It is attributed to a separate failed
+  // transaction, so reading it is an aborted read (G1a).
   void add_failed_write(Value key, Value value) { failed_.push_back(part(false, key, value)); }
-  // Ends the open transaction, if it did anything. Unless it commits, its writes have failed, and
-  // its reads do not count.
+  // Ends the open transaction, unless it is empty. If `commits` is false, its writes have failed
+  // and its reads are ignored.
   void end(Value session, bool commits = true);
 
-  // For formats that mix the transactions of sessions: makes a read or a write; adds a whole
-  // transaction, and empties `parts`.
+  // For formats that interleave sessions: part() builds a read or write, and add_whole() adds a
+  // complete transaction and clears `parts`.
   Value part(bool is_read, Value key, Value value) {
     return micro_.read_or_write(is_read, key, value);
   }
   void add_whole(Value session, bool commits, std::vector<Value>& parts);
 
-  // `initial` is what every register holds at first.
+  // Returns the history. `initial` is the initial value of every register.
   HistoryFile finish(Value initial = Value::nil());
 
  private:

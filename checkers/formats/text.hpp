@@ -9,7 +9,7 @@
 
 namespace ordeal::checkers {
 
-// What readers of text need again and again. Nothing here depends on the locale.
+// Locale-independent helpers for parsing text.
 
 constexpr bool is_digit(char c) { return c >= '0' && c <= '9'; }
 constexpr bool is_blank(char c) { return c == ' ' || c == '\t'; }
@@ -19,8 +19,8 @@ constexpr bool contains(std::string_view text, std::string_view part) {
   return text.find(part) != std::string_view::npos;
 }
 
-// The digits at the beginning of a text, read fast: most of a history consists of such numbers.
-// Requires: something that is no digit follows them in memory.
+// Fast parser for the digits at the start of a text. Most of a history consists of such numbers.
+// REQUIRES: the digits are followed in memory by a non-digit.
 struct ShortNumber {
   explicit ShortNumber(const char* first) : end(first) {
     std::uint64_t sum = 0;
@@ -30,12 +30,12 @@ struct ShortNumber {
   }
 
   const char* end;
-  std::int64_t number;  // if it is plain
-  bool is_plain;        // it has 1 to 18 digits, which always fit, and no leading 0
+  std::int64_t number;  // valid only if is_plain
+  bool is_plain;  // 1 to 18 digits (cannot overflow) and no leading 0
 };
 
-// Moves over a text from left to right. A take...() that does not find what it asks for does not
-// move.
+// A left-to-right cursor over a string. A take...() method that finds no match leaves the cursor
+// unchanged.
 class TextCursor {
  public:
   explicit TextCursor(std::string_view text = {}) : text_(text) {}
@@ -44,16 +44,16 @@ class TextCursor {
   std::string_view rest() const { return {text_.data() + at_, text_.size() - at_}; }
   std::size_t at() const { return at_; }
   bool at_end() const { return at_ == text_.size(); }
-  // The next byte; '\0' at the end.
+  // Returns the next byte, or '\0' at the end.
   char peek() const { return at_end() ? '\0' : text_[at_]; }
-  // Requires: at <= text().size().
+  // REQUIRES: at <= text().size().
   void move_to(std::size_t at) { at_ = at; }
 
   bool take(char c) { return !at_end() && text_[at_] == c && !advance(1).empty(); }
   bool take(std::string_view word) {
     return rest().starts_with(word) && !advance(word.size()).empty();
   }
-  // Takes the bytes before the first of `stops`, or all the rest.
+  // Consumes and returns the bytes up to the first byte in `stops`, or up to the end.
   std::string_view take_until(std::string_view stops) {
     return advance(std::min(text_.find_first_of(stops, at_), text_.size()) - at_);
   }
@@ -63,16 +63,17 @@ class TextCursor {
     while (end != text_.size() && fits(text_[end])) ++end;
     return advance(end - at_);
   }
-  // Takes any number of this byte. Returns whether there was one.
+  // Consumes a run of `c`. Returns true if the run was not empty.
   bool take_all(char c) {
     return !take_while([c](char next) { return next == c; }).empty();
   }
-  // Skips spaces and tabs. Returns whether there were any.
+  // Skips spaces and tabs. Returns true if there were any.
   bool skip_blanks() {
     return !take_while([](char c) { return is_blank(c); }).empty();
   }
 
-  // Takes a number as std::from_chars() reads it, if it fits the type.
+  // Consumes a number with std::from_chars(). Returns nullopt if there is none or it does not fit
+  // the type.
   template <class Number, class... Radix>
   std::optional<Number> take_number(Radix... radix) {
     Number number{};
@@ -94,7 +95,7 @@ class TextCursor {
   std::size_t at_ = 0;
 };
 
-// The number that the whole text is.
+// Parses all of `text` as a number. Returns nullopt on failure.
 template <class Number, class... Radix>
 std::optional<Number> number_in(std::string_view text, Radix... radix) {
   TextCursor cursor(text);

@@ -8,7 +8,8 @@
 namespace ordeal::checkers {
 namespace {
 
-// How many arguments a function that people write down has, besides a key.
+// Returns the number of arguments of a known function, excluding the key, or nullopt for an unknown
+// function.
 std::optional<std::size_t> arguments_of(std::string_view function) {
   if (is_one_of(" read dequeue pop acquire release ", function)) return 0;
   if (function == "cas") return 2;
@@ -17,7 +18,8 @@ std::optional<std::size_t> arguments_of(std::string_view function) {
   return is_one_of(kOfOne, function) ? std::optional<std::size_t>(1) : std::nullopt;
 }
 
-// Our name for a function that is called SET, Put, compareAndSwap or ReadRequest elsewhere.
+// Returns the canonical name for a function spelled, for example, SET, Put, compareAndSwap or
+// ReadRequest.
 std::string our_name_for(std::string_view written) {
   written = renamed_function(written);
   const std::string plain = plain_name(written);
@@ -26,7 +28,7 @@ std::string our_name_for(std::string_view written) {
   return std::string(arguments_of(usual) ? usual : written);
 }
 
-// What a status of HTTP says about the outcome.
+// Maps an HTTP status code to an outcome.
 Completion completion_by_status(std::int64_t status) {
   constexpr std::int64_t kTimeout = 408;
   if (status >= 200 && status < 300) return Completion::kOk;
@@ -34,7 +36,7 @@ Completion completion_by_status(std::int64_t status) {
   return is_refusal ? Completion::kFail : Completion::kInfo;
 }
 
-// The words here and below are spelled as by plain_name().
+// The word lists here and below are normalized as by plain_name().
 std::optional<Completion> completion_by_word(std::string_view word) {
   constexpr std::string_view kOk =
       " ok okay true success succeeded successful done completed committed ";
@@ -75,8 +77,8 @@ void ToldOperation::tell(ToldName name, Value value, Place at, bool is_object) {
   if (!has(name.told)) set(name.told) = {true, value, at, name.unit};
 }
 
-// Adds the members of a request or of an answer, such as {"op":"put","key":"x","value":3}. Returns
-// false if none of them is known: then the object is a value itself.
+// Adds the members of a request or response, such as {"op":"put","key":"x","value":3}. Returns
+// false if none is recognized, in which case the object is itself a value.
 bool ToldOperation::tell_members(Value object, Side side, Place at) {
   bool is_known = false;
   for (const Value entry : forms_.parts(object)) {
@@ -87,7 +89,7 @@ bool ToldOperation::tell_members(Value object, Side side, Place at) {
       tell_request(pair[0], pair[1], at);
       return true;
     }
-    // Go's ok says whether there was anything, Rust's Ok is what there was.
+    // Go's `ok` says whether a value was found, whereas Rust's `Ok` wraps the value.
     if (side == Side::kOutput && name.told == Told::kOutcome) {
       name.told = is_one_of(" true false ", word_of(pair[1])) ? Told::kFound : Told::kOutput;
     }
@@ -97,7 +99,7 @@ bool ToldOperation::tell_members(Value object, Side side, Place at) {
   return is_known;
 }
 
-// Adds a request as Rust writes it: {"Write":{"key":"x","value":3}}, {"Write":["x",3]},
+// Adds a request serialized as a Rust enum: {"Write":{"key":"x","value":3}}, {"Write":["x",3]} or
 // {"Write":3}.
 void ToldOperation::tell_request(Value name, Value arguments, Place at) {
   const auto is_known = [&](Value part) {
@@ -122,8 +124,8 @@ void ToldOperation::settle() {
   settle_output();
 }
 
-// `type` tells which half of an operation this is, how it ended, or what it did. The outcome may
-// also stand where others say that it ended: {"event":"ok"}.
+// The `type` member may give the phase (call or return), the outcome or the function. The phase
+// member may also hold the outcome, as in {"event":"ok"}.
 void ToldOperation::settle_type() {
   phase.reset();
   for (const Told told : {Told::kPhase, Told::kType}) {
@@ -139,7 +141,7 @@ void ToldOperation::settle_type() {
   if (has(Told::kCall) && has_end) phase.reset();
 }
 
-// Porcupine's example of a key-value store, and what was made after it, number what they do.
+// Porcupine's key-value example, and recorders derived from it, identify functions by number.
 void ToldOperation::settle_function() {
   constexpr std::string_view kNumbered[] = {"read", "write", "append"};
   const Field& told = member(Told::kFunction);
@@ -156,7 +158,8 @@ void ToldOperation::settle_function() {
   }
 }
 
-// Reads arguments such as ["x", 3] of a write and ["x"] of a read, if no other member is the key.
+// Interprets positional arguments, such as ["x", 3] for a write or ["x"] for a read. The first is
+// the key unless another member gives it.
 void ToldOperation::settle_arguments() {
   const Field& told = member(Told::kArguments);
   if (!told.present) return;
@@ -200,7 +203,8 @@ void ToldOperation::settle_completion() {
   const Field& told = member(Told::kOutcome);
   const std::string word = word_of(has(Told::kOutcome) ? told.value : member(Told::kError).value);
   if (is_one_of(" notfound keynotfound errnokey nosuchkey keyerror missing errversion ", word)) {
-    // A read with this answer found nothing; anything else was refused and did nothing.
+    // For a read, this response means that the key is absent. Any other operation was rejected and
+    // had no effect.
     completion = function == "read" ? Completion::kOk : Completion::kFail;
     set(Told::kFound) = {true, forms_.pool.string("false"), place};
   } else if (has(Told::kOutcome)) {
@@ -229,7 +233,7 @@ void ToldOperation::settle_output() {
   if (is_denied && is_one_of(" cas acquire write ", function)) completion = Completion::kFail;
   if (function == "write" || function == "cas" || (function == "read" && is_absent))
     output = Value::nil();
-  // The result has a member of its own, so it is no echo of the input.
+  // The result is in a separate member, so it is not an echo of the input.
   const bool counts = function == "increment" || function == "decrement";
   if (!phase && counts && output.is_integer()) function += "-and-get";
 }

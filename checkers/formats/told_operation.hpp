@@ -11,30 +11,32 @@ namespace ordeal::checkers {
 
 enum class Phase : std::uint8_t { kCall, kReturn };
 
-// One operation as its recorder tells it, member by member; docs/reference/operations.md says how
-// members are understood.
+// Interprets one operation from an arbitrary recorder, member by member.
+// docs/reference/operations.md describes how members are interpreted.
 //
-// Use: begin(), tell() for each member, settle(); the public fields then hold the operation.
+// Call begin(), then tell() for each member, then settle(). The public fields then describe the
+// operation.
 class ToldOperation {
  public:
   explicit ToldOperation(ValuePool& pool) : forms_{pool} {}
 
   void begin(Place start);
-  // Adds a member. If its value is an object (a list of pairs), adds the members of that which are
-  // known instead.
+  // Adds a member. If its value is an object (a list of pairs), adds that object's recognized
+  // members instead.
   void tell(ToldName name, Value value, Place at, bool is_object = false);
+  // Computes the public fields from the members. Throws ReadError if the operation is malformed.
   void settle();
 
-  // A member that is not told is nil, and has the place of the operation.
+  // Returns a member. An absent member is nil and has the position of the operation.
   const Field& member(Told told) const { return members_[static_cast<std::size_t>(told)]; }
   bool has(Told told) const { return !member(told).value.is_nil(); }
 
   Place place;
-  std::optional<Phase> phase;            // if the line is only a call or a return
-  std::string function;                  // as our models call it; empty if a return does not say
+  std::optional<Phase> phase;  // set if the line is only a call or a return
+  std::string function;  // canonical name; empty if a return omits it
   Value input, output;                   // the input of a cas is [from to]
-  std::optional<Completion> completion;  // if the line says how it ended
-  bool is_refused = false;  // it is a cas that failed because the value was another one
+  std::optional<Completion> completion;  // set if the line states the outcome
+  bool is_refused = false;  // a cas that failed because the value differed
 
  private:
   Field& set(Told told) { return members_[static_cast<std::size_t>(told)]; }
@@ -50,7 +52,7 @@ class ToldOperation {
 
   Forms forms_;
   std::array<Field, static_cast<std::size_t>(Told::kNothing)> members_{};
-  bool has_keys_ = false;  // some operation had a key
+  bool has_keys_ = false;  // an operation with a key has been seen
 };
 
 }  // namespace ordeal::checkers

@@ -8,7 +8,7 @@ namespace {
 
 std::uint8_t byte_of(char c) { return static_cast<std::uint8_t>(c); }
 
-// The size of a code point that begins with this byte; 0 if none does.
+// Returns the length of the sequence that starts with `lead`, or 0 if it is not a valid lead byte.
 std::size_t size_by_lead(std::uint8_t lead) {
   if (lead < 0xC2) return lead < 0x80 ? 1 : 0;
   return lead < 0xE0 ? 2 : lead < 0xF0 ? 3 : lead < 0xF5 ? 4 : 0;
@@ -18,7 +18,8 @@ std::size_t size_by_lead(std::uint8_t lead) {
 
 std::size_t broken_code_point_size(std::string_view text) {
   const std::uint8_t lead = byte_of(text[0]);
-  // The second byte shows what is written too long, is a surrogate or lies beyond all planes.
+  // The range of the second byte excludes overlong forms, surrogates and code points above
+  // U+10FFFF.
   std::uint8_t low = lead == 0xE0 ? 0xA0 : lead == 0xF0 ? 0x90 : 0x80;
   std::uint8_t high = lead == 0xED ? 0x9F : lead == 0xF4 ? 0x8F : 0xBF;
   std::size_t size = 1;

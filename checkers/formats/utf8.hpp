@@ -7,25 +7,31 @@
 
 namespace ordeal::checkers {
 
-// A History holds text only. Other bytes could not be written down again, as JSON or on a page, and
-// two values that look alike would be taken for one. So readers refuse them.
+// UTF-8 helpers. A History holds only valid UTF-8, so readers reject other bytes. They could not be
+// written back as JSON or in a report, and two distinct values could look identical.
 
-// Whether this is valid UTF-8: no surrogates, no overlong forms, nothing beyond U+10FFFF.
+// Returns true if `text` is valid UTF-8, with no surrogates, overlong forms or code points above
+// U+10FFFF.
 bool is_utf8(std::string_view text);
 
-// The size of the first code point in bytes; 0 if the text begins with none. Requires: not empty.
+// Returns the size in bytes of the first code point, or 0 if it is invalid.
+// REQUIRES: `text` is not empty.
 std::size_t code_point_size(std::string_view text);
-// How many bytes one U+FFFD replaces where the text begins with no code point (the "maximal
-// subpart" of Unicode, section 3.9). Requires: not empty.
+// Returns the number of bytes that one U+FFFD replaces when `text` starts with an invalid sequence
+// (the "maximal subpart" of the Unicode Standard, section 3.9).
+// REQUIRES: `text` is not empty.
 std::size_t broken_code_point_size(std::string_view text);
 
-// The number of code points that begin in the text, which columns count; defined for any bytes.
+// Returns the number of code points that start in `text`, for computing columns. Accepts invalid
+// UTF-8.
 std::uint64_t code_points_of(std::string_view text);
 
-// Requires: `code` is at most 0x10FFFF.
+// Appends the UTF-8 encoding of `code`.
+// REQUIRES: code <= 0x10FFFF.
 void append_utf8(std::string& text, std::uint32_t code);
 
-// The beginning of any bytes as an error shows it: in quotes, with ? for what is not plain ASCII.
+// excerpt_of() quotes up to kExcerptBytes leading bytes for an error message, replacing anything
+// but printable ASCII with '?'.
 inline constexpr std::size_t kExcerptBytes = 12;
 std::string excerpt_of(std::string_view bytes);
 

@@ -41,7 +41,7 @@ void add_event_line(std::string& out, const History& history, const Operation& o
   if (is_completion && operation.error != TextId::kNone) {
     add_json_text(out += ",\"error\":", history.text(operation.error));
   }
-  // The node is told with the answer; if there is no answer, with the request.
+  // The node is written with the completion, or with the invocation if the operation is pending.
   if ((is_completion || operation.is_pending()) && operation.served_by != TextId::kNone) {
     add_json_text(out += ",\"node\":", history.text(operation.served_by));
   }

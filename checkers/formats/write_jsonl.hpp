@@ -7,14 +7,14 @@
 
 namespace ordeal::checkers {
 
-// Writes our JSON lines (see read_jsonl.cpp). Promises: reading them back gives an equal history,
-// and equal histories give equal bytes.
+// Writes `history` in Ordeal's JSON Lines format (see read_jsonl.cpp). Reading the output back
+// yields an equal history, and equal histories produce identical bytes.
 //
-// `more_header`: further members for the header line, without braces, such as
-// `"scenario":"raft-partition","seed":17`; or nothing.
+// `more_header` optionally holds extra header members without braces, such as
+// `"scenario":"raft-partition","seed":17`.
 void write_jsonl(const History& history, std::ostream& output, const std::string& more_header = {});
 
-// Adds the value as JSON: null, 7, "a", [1,"b"].
+// Appends `value` to `out` as JSON: null, 7, "a" or [1,"b"].
 void add_json_value(std::string& out, const ValuePool& pool, Value value);
 
 }  // namespace ordeal::checkers

@@ -19,10 +19,10 @@ class Tarjan {
  private:
   struct Frame {
     NodeId node;
-    std::uint32_t next;  // arrow
+    std::uint32_t next;  // index of the next outgoing edge
     std::uint32_t index;
   };
-  static constexpr std::uint32_t kDone = kNoNode;  // low_ of a node whose component is complete
+  static constexpr std::uint32_t kDone = kNoNode;  // low_ of a node in a finished component
 
   void visit(NodeId root) {
     enter(root);
@@ -69,7 +69,7 @@ class Tarjan {
   const Digraph& graph_;
   EdgeKinds kinds_;
   Components& result_;
-  std::vector<std::uint32_t> low_;  // 0: not yet seen
+  std::vector<std::uint32_t> low_;  // 0: not yet visited
   std::vector<Frame> frames_;
   std::vector<NodeId> stack_;
   std::uint32_t index_ = 0;

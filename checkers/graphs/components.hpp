@@ -8,29 +8,32 @@
 
 namespace ordeal::checkers {
 
-// Strongly connected components over edges of some kinds (Tarjan 1972, without recursion). Edges
-// between components lead from higher to lower numbers.
-//   a -> b -> a, b -> c: component 0 is {c}, component 1 is {a, b}.
-// Time: linear. Memory: 16 bytes per node while it runs, 4 after.
+// The strongly connected components of a graph, restricted to the given edge kinds (Tarjan 1972,
+// iterative). Edges between components go from higher to lower component numbers. For example, with
+// a -> b -> a and b -> c, component 0 is {c} and component 1 is {a, b}.
+//
+// Takes linear time. Uses 16 bytes per node during construction and 4 afterwards.
 struct Components {
   std::vector<std::uint32_t> of;  // component number, by node
   std::uint32_t count = 0;
 
   Components(const Digraph& graph, EdgeKinds kinds);
 
-  // All nodes, highest component first: a topological order if there is no cycle.
+  // Returns all nodes by descending component number. This is a topological order if the graph is
+  // acyclic.
   std::vector<NodeId> in_order() const;
 };
 
-// Returns each component of several nodes as a graph, ordered by smallest node. Keeps the edges of
-// all kinds inside a component, whatever kinds it was found by.
+// Returns each component with more than one node as a subgraph, ordered by smallest node. A
+// subgraph keeps its internal edges of all kinds, regardless of the kinds used to compute
+// `components`.
 std::vector<Subgraph> nontrivial_components(const Digraph& graph, const Components& components);
 
-// The same for components over edges of all kinds; empty if the graph is acyclic.
+// Returns the nontrivial components over edges of all kinds. Empty if the graph is acyclic.
 std::vector<Subgraph> cyclic_parts(const Digraph& graph);
 
-// Sorts the nodes so that every edge of these kinds leads forward (Kahn 1962). A node comes as soon
-// as it can, otherwise the smaller number first. Returns nothing if the edges form a cycle.
+// Returns a topological order over the edges of `kinds` (Kahn 1962), or nullopt if they form a
+// cycle. A node is placed as soon as it becomes ready; otherwise lower-numbered nodes come first.
 std::optional<std::vector<NodeId>> topological_order(const Digraph& graph,
                                                      EdgeKinds kinds = kAllEdges);
 

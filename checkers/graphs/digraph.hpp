@@ -11,18 +11,18 @@ namespace ordeal::checkers {
 
 inline constexpr std::uint32_t kNoNode = std::numeric_limits<std::uint32_t>::max();
 
-// Why one transaction, the source of an edge, comes before another, its target.
+// The kind of dependency that orders the source transaction of an edge before its target.
 enum class EdgeKind : std::uint8_t {
-  kWw,        // the source wrote the version that the target replaced
-  kWr,        // the source wrote the version that the target read
-  kRw,        // anti-dependency: the source read the version that the target replaced
-  kProcess,   // the source precedes the target in their process
+  kWw,  // write dependency: the target overwrote the source's version
+  kWr,  // read dependency: the target read the source's version
+  kRw,  // anti-dependency: the target overwrote the version that the source read
+  kProcess,  // the source precedes the target in the same process
   kRealtime,  // the source completed before the target was invoked
-  kGate,      // leads to an auxiliary node on the way of anti-dependencies; it only saves edges
-  kChain,     // the same on the way of other edges: see with_long_steps()
+  kGate,  // enters an auxiliary node on an anti-dependency path, to save edges
+  kChain,  // likewise on paths of other kinds; see with_long_steps()
 };
 
-using EdgeKinds = std::uint8_t;  // a set, one bit per kind
+using EdgeKinds = std::uint8_t;  // a bit set of EdgeKind
 constexpr EdgeKinds bit(EdgeKind kind) {
   return static_cast<EdgeKinds>(1U << static_cast<unsigned>(kind));
 }
@@ -31,7 +31,7 @@ inline constexpr EdgeKinds kAllEdges = 0xff;
 
 using NodeId = std::uint32_t;
 
-// Target and kind of an edge, packed into one word.
+// The target and kind of an edge, packed into 32 bits.
 class Arrow {
  public:
   constexpr Arrow() = default;
@@ -49,21 +49,22 @@ struct Edge {
   Arrow arrow;
 };
 
-// A directed graph. Bound: 2^29 nodes. Memory: 4 bytes an edge and a node.
+// An immutable directed graph with at most 2^29 nodes. Uses 4 bytes per edge and per node.
 class Digraph {
  public:
   Digraph() = default;
-  // Keeps the order of the edges that leave one node.
+  // Preserves the order of each node's outgoing edges.
   Digraph(std::uint32_t node_count, std::span<const Edge> edges)
       : arrows_(node_count, [&](const auto& add) {
           for (const Edge& edge : edges) add(edge.from, edge.arrow);
         }) {}
 
   std::uint32_t size() const { return arrows_.row_count(); }
+  // Returns the outgoing edges of `node`.
   std::span<const Arrow> from(NodeId node) const { return arrows_[node]; }
   std::size_t edge_count() const { return arrows_.all().size(); }
 
-  // The edges of these kinds, to make another graph of.
+  // Returns the edges of the given kinds, for building another graph.
   std::vector<Edge> edges(EdgeKinds kinds) const {
     std::vector<Edge> some;
     for (NodeId node = 0; node < size(); ++node) {
@@ -78,7 +79,7 @@ class Digraph {
   FlatRows<Arrow> arrows_;
 };
 
-// A part of a graph with renumbered nodes; `original` holds the old numbers.
+// A subgraph with renumbered nodes. `original` maps each node to its number in the parent graph.
 struct Subgraph {
   Digraph graph;
   std::vector<NodeId> original;

@@ -39,7 +39,7 @@ std::vector<GrowingClosure::Step> GrowingClosure::way(NodeId from, NodeId to,
   constexpr std::uint32_t kFar = ~std::uint32_t{0};
   constexpr std::uint32_t kCostOfTaken = 16;
   std::vector<std::uint32_t> costs(links_.size(), kFar);
-  std::vector<Step> last(links_.size());  // by node: the last step of the path to it
+  std::vector<Step> last(links_.size());  // per node: last step of the best path to it
   using Open = std::pair<std::uint32_t, NodeId>;
   std::priority_queue<Open, std::vector<Open>, std::greater<>> open;
   costs[from] = 0;

@@ -8,26 +8,29 @@
 
 namespace ordeal::checkers {
 
-// The transitive closure of an acyclic graph that grows edge by edge. Each edge rests on an
-// assumption: the n-th, or none (0).
-//   a -> b is known, assumption 1 adds b -> c: a reaches c, which rests on assumption 1.
-// Memory: one bit per pair of nodes.
+// The incremental transitive closure of an acyclic graph. Each edge records the number of the
+// assumption that it depends on, or 0 for none. For example, if a -> b is known and assumption 1
+// adds b -> c, then a reaches c under assumption 1. Uses one bit per pair of nodes.
 class GrowingClosure {
  public:
-  // Requires: the graph is acyclic. Its edges rest on no assumption.
+  // Starts from the edges of `graph`, which depend on no assumption.
+  // REQUIRES: `graph` is acyclic.
   explicit GrowingClosure(const Digraph& graph);
 
+  // Returns true if `to` is reachable from `from`. Every node reaches itself.
   bool leads(NodeId from, NodeId to) const { return (row(from)[to / 64] >> (to % 64) & 1) != 0; }
-  // Adds an edge unless its target is reachable already. Requires: `arrow.to()` does not reach
-  // `from`. Time: O(n^2 / 64) for n nodes.
+  // Adds an edge that depends on assumption `rests_on`, unless its target is already reachable.
+  // Takes O(n^2 / 64) time for n nodes.
+  // REQUIRES: `arrow.to()` does not reach `from`.
   void add(NodeId from, Arrow arrow, std::uint32_t rests_on);
 
   struct Step {
     PathStep edge;
     std::uint32_t rests_on = 0;
   };
-  // A path over edges that rest on assumptions before `end`: as few assumptions as possible, then
-  // as few edges. Requires: there is one.
+  // Returns a path that uses only assumptions numbered below `end`. Prefers paths with few
+  // assumptions, and then with few edges.
+  // REQUIRES: such a path exists.
   std::vector<Step> way(NodeId from, NodeId to, std::uint32_t end) const;
 
  private:
@@ -38,9 +41,9 @@ class GrowingClosure {
   const std::uint64_t* row(NodeId node) const { return leads_.data() + node * width_; }
   void join(NodeId from, NodeId to);
 
-  std::size_t width_;                     // of a row
-  std::vector<std::uint64_t> leads_;      // by node: a row of bits, what it reaches, itself too
-  std::vector<std::vector<Link>> links_;  // by node
+  std::size_t width_;  // words per row
+  std::vector<std::uint64_t> leads_;  // per node: bit set of reachable nodes, including itself
+  std::vector<std::vector<Link>> links_;  // outgoing edges per node
 };
 
 }  // namespace ordeal::checkers

@@ -7,11 +7,11 @@ namespace ordeal::checkers {
 
 NodeId add_order_edges(const History& history, const std::vector<bool>& happened,
                        std::vector<Edge>& edges) {
-  using Running = std::pair<EventNumber, OperationId>;  // with the event of its completion
+  using Running = std::pair<EventNumber, OperationId>;  // (completion event, operation)
   std::priority_queue<Running, std::vector<Running>, std::greater<>> running;
   std::vector<OperationId> latest(history.process_count(), kNoNode);
   auto node_count = static_cast<NodeId>(history.operations().size());
-  NodeId moment = kNoNode;  // the latest
+  NodeId moment = kNoNode;  // the most recent auxiliary node
   for (OperationId id = 0; id < history.operations().size(); ++id) {
     if (!happened[id]) continue;
     const Operation& operation = history.operation(id);

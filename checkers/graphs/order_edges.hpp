@@ -7,12 +7,14 @@
 
 namespace ordeal::checkers {
 
-//   a and b are over, then c and d begin: a -> m, b -> m, m -> c, m -> d, for a moment m.
+// Appends process-order edges (kProcess, from each operation to the next of its process) and
+// real-time edges (kRealtime) to `edges`. Operations not marked in `happened` get no edges. Returns
+// the total number of nodes.
 //
-// Adds process order (kProcess, from each operation to the next one of its process) and real-time
-// order (kRealtime). The latter goes through a chain of auxiliary nodes behind the operations,
-// which stand for moments: 3 edges an operation instead of a quadratic number. Operations that did
-// not happen get no edges. Returns the number of nodes.
+// Real-time edges pass through a chain of auxiliary nodes that represent points in time and are
+// numbered after the operations. This takes 3 edges per operation instead of a quadratic number.
+// For example, if a and b complete before c and d are invoked, the edges are a -> m, b -> m, m -> c
+// and m -> d for an auxiliary node m.
 NodeId add_order_edges(const History& history, const std::vector<bool>& happened,
                        std::vector<Edge>& edges);
 

@@ -40,9 +40,10 @@ OrderSolver::Statement OrderSolver::choice(NodeId first, NodeId second) {
   return add_variable(first, second, false);
 }
 
-// The line. ---------------------------------------------------------------------------------------
+// Incremental topological order
 
-// Searches the line up to `to`. If there is no path, forward_ holds all that `from` reaches there.
+// Returns true if `from` reaches `to`, searching only positions up to that of `to`. If not,
+// forward_ holds all nodes that `from` reaches in that range.
 bool OrderSolver::leads_to(NodeId from, NodeId to) {
   ++search_;
   forward_.assign(1, from);
@@ -61,7 +62,8 @@ bool OrderSolver::leads_to(NodeId from, NodeId to) {
   return false;
 }
 
-// The clause that forbids this edge together with the path that leads_to() found back to `from`.
+// Returns the clause that forbids the cycle formed by this edge and the path back to `from` that
+// leads_to() just found.
 OrderSolver::Requirement OrderSolver::without_cycle(NodeId from, NodeId to,
                                                     Statement because) const {
   Requirement requirement;
@@ -90,8 +92,9 @@ bool OrderSolver::add_edge(NodeId from, NodeId to, Statement because) {
   return true;
 }
 
-// Puts `first` and its predecessors before `second` and its successors, in the places that they
-// share. Requires: leads_to(second, first) was just false.
+// Moves `first` and its predecessors ahead of `second` and its successors, reusing the positions
+// that these nodes occupy.
+// REQUIRES: leads_to(second, first) has just returned false.
 void OrderSolver::move_behind(NodeId first, NodeId second) {
   ++search_;
   backward_.assign(1, first);
@@ -120,7 +123,7 @@ void OrderSolver::move_behind(NodeId first, NodeId second) {
   }
 }
 
-// Propagation. ------------------------------------------------------------------------------------
+// Propagation
 
 std::uint32_t OrderSolver::keep(Requirement requirement) {
   bytes_ += sizeof(Requirement) + 4 * (requirement.some.size() + requirement.learned_from.size() +
@@ -159,8 +162,9 @@ bool OrderSolver::follow(Statement statement) {
   return follow_requirements(negation(statement));
 }
 
-// Unit propagation. Each clause watches its first two statements. If one becomes false, another
-// that may hold takes its place; without another, the second must hold.
+// Unit propagation with two watched literals, which are the first two of each clause. When a
+// watched literal becomes false, a non-false literal replaces it. If there is none, the other
+// watched literal must be true.
 bool OrderSolver::follow_requirements(Statement untrue) {
   std::vector<std::uint32_t>& watching = watched_by_[untrue];
   std::size_t kept = 0;
@@ -209,10 +213,11 @@ void OrderSolver::undo_to(std::uint32_t level) {
   level_begins_.resize(level);
 }
 
-// Learning. ---------------------------------------------------------------------------------------
+// Clause learning
 
-// After a conflict, learns a clause with a single statement of the last level (the first unique
-// implication point), undoes decisions, and propagates that statement.
+// Resolves conflicts. Learns a clause with a single literal at the last decision level (the first
+// unique implication point), backjumps, and propagates that literal. Returns false if the
+// constraints are unsatisfiable.
 bool OrderSolver::settle(bool is_consistent) {
   while (!is_consistent) {
     std::uint32_t last = 0;
@@ -236,7 +241,8 @@ bool OrderSolver::settle(bool is_consistent) {
   return true;
 }
 
-// The implied statement comes first, then the one with the highest level.
+// Returns the learned clause with the asserting literal first, followed by the literal with the
+// highest level.
 OrderSolver::Requirement OrderSolver::learn() {
   Requirement learned;
   learned.some.push_back(0);
@@ -268,9 +274,9 @@ OrderSolver::Requirement OrderSolver::learn() {
   return learned;
 }
 
-// Public functions. -------------------------------------------------------------------------------
+// Public methods
 
-// Most known edges agree with the line; only the others change it.
+// Most known edges agree with the initial order. Only the others are inserted incrementally.
 bool OrderSolver::begin() {
   const auto turned = std::stable_partition(known_.begin(), known_.end(), [&](const auto& edge) {
     return place_[edge.first] < place_[edge.second];
@@ -306,7 +312,7 @@ bool OrderSolver::add(Requirement requirement) {
     broken_ = keep(std::move(requirement));
     return settle(false);
   }
-  const auto rank = [&](Statement statement) {  // those that may hold, then by level
+  const auto rank = [&](Statement statement) {  // non-false literals first, then by level
     return value(statement) >= 0 ? level() + 1 + std::uint32_t(value(statement))
                                  : variables_[statement >> 1].level;
   };

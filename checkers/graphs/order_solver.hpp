@@ -12,14 +12,15 @@
 
 namespace ordeal::checkers {
 
-// Finds a total order of nodes, the *line*, that satisfies known edges and clauses such as "a comes
-// before b, or c comes before d"; or proves that there is none.
-//   Line a c b, known a -> b, required "b before a, or b before c": the answer is a b c.
+// A CDCL solver for ordering constraints. It finds a total order of nodes (`line`) that satisfies
+// known edges and clauses such as "a before b, or c before d", or proves that none exists. For
+// example, given the order a c b, the known edge a -> b and the clause "b before a, or b before c",
+// the result is a b c.
 //
-// It changes the line as little as each edge needs (Pearce and Kelly 2007, "A dynamic topological
-// sort algorithm for directed acyclic graphs") and learns a clause from each conflict
-// (Marques-Silva and Sakallah 1999, "GRASP"). So a caller need not state all clauses: it looks at
-// the line, requires what the line violates, and looks again.
+// The order is updated incrementally for each edge (Pearce and Kelly 2007, "A dynamic topological
+// sort algorithm for directed acyclic graphs"), and a clause is learned from each conflict
+// (Marques-Silva and Sakallah 1999, "GRASP"). Clauses can therefore be added lazily: the caller
+// inspects the current order, adds the clauses that it violates, and repeats.
 //
 //   OrderSolver solver(line);
 //   solver.know(a, e);
@@ -28,32 +29,39 @@ namespace ordeal::checkers {
 //   if (solver.place(a) > solver.place(b) && ...) solver.suppose(solver.before(a, b));
 class OrderSolver {
  public:
-  // A literal: something that is true or false, or its negation.
+  // A literal: a Boolean variable or its negation.
   using Statement = std::uint32_t;
   static constexpr Statement negation(Statement statement) { return statement ^ 1U; }
 
+  // `line` is the initial order of all nodes.
   explicit OrderSolver(std::span<const NodeId> line);
 
-  // That `first` comes before `second`. The negation is before(second, first).
+  // Returns the literal "`first` precedes `second`". Its negation is before(second, first).
   Statement before(NodeId first, NodeId second);
-  // A new variable, whose meaning its clauses define. It concerns these two nodes.
+  // Returns a fresh variable that is defined only by the clauses it appears in. The two nodes are
+  // associated with it for core().
   Statement choice(NodeId first, NodeId second);
 
-  // All know() calls precede begin(). From begin() on, false means that no line is possible.
+  // Adds a known edge. All calls to know() must precede begin(). begin(), require() and suppose()
+  // return false if the constraints are unsatisfiable.
   void know(NodeId from, NodeId to) { known_.emplace_back(from, to); }
   bool begin();
-  // Adds a clause: one of `some` holds. It is justified by `known` and the nodes of its statements.
+  // Adds the clause that at least one literal in `some` holds. The nodes in `known` and those of
+  // its literals justify the clause in core().
   bool require(std::vector<Statement> some, std::vector<NodeId> known = {});
-  // Decides that this holds until a conflict refutes it. If it would close a cycle, adds the clause
-  // that forbids this cycle instead.
+  // Makes `statement` a decision, which holds until a conflict refutes it. If it would close a
+  // cycle, adds the clause that forbids that cycle instead.
   bool suppose(Statement statement);
 
   bool is_contradictory() const { return is_contradictory_; }
   bool holds(Statement statement) const { return value(statement) > 0; }
+  // Returns true if the literal is unassigned.
   bool is_open(Statement statement) const { return value(statement) == 0; }
-  // How many places apart the two nodes of an order are, if in the wrong order; else negative.
+  // For an ordering literal that the current order violates, returns the distance between its two
+  // nodes. Otherwise returns a negative number.
   std::int64_t detour(Statement statement) const;
-  // The current line. It keeps all known edges and all statements that hold.
+  // Returns the position of `node` in the current order, which respects all known edges and all
+  // true literals.
   std::uint32_t place(NodeId node) const { return place_[node]; }
   const std::vector<NodeId>& line() const { return line_; }
   // Returns the first place of the line that changed since the previous call; the size of the line
@@ -61,7 +69,8 @@ class OrderSolver {
   std::uint32_t take_first_changed_place() {
     return std::exchange(first_changed_place_, static_cast<std::uint32_t>(line_.size()));
   }
-  // The edges that leave a node, each with the statement that implies it, or kKnown.
+  // each_after() visits the outgoing edges of a node. Each edge carries the literal that implies
+  // it, or kKnown.
   static constexpr Statement kKnown = ~Statement{0};
   struct Neighbour {
     NodeId node;
@@ -73,25 +82,26 @@ class OrderSolver {
     for (const Neighbour& next : after_[node]) visit(next);
   }
 
-  // The nodes that the contradiction rests on, ascending; empty if there is none.
+  // Returns the nodes of the unsatisfiable core in ascending order. Empty if no contradiction was
+  // found.
   std::vector<NodeId> core() const;
-  // Nodes and clauses visited so far.
+  // Returns the number of nodes and clauses visited so far.
   std::uint64_t steps() const { return steps_; }
   std::uint64_t bytes() const { return bytes_; }
 
  private:
   struct Variable {
-    std::int8_t value = 0;  // 1: true, -1: false, 0: open
+    std::int8_t value = 0;  // 1: true, -1: false, 0: unassigned
     bool is_order = false;
     std::uint32_t level = 0;   // the decision level
-    std::uint32_t reason = 0;  // the clause that implied it; kKnown: a decision
+    std::uint32_t reason = 0;  // the implying clause, or kKnown for a decision
     NodeId first = 0;
     NodeId second = 0;
   };
   struct Requirement {
     std::vector<Statement> some;
-    std::vector<std::uint32_t> learned_from;  // other clauses
-    std::vector<NodeId> known;                // ends of the known edges that it rests on
+    std::vector<std::uint32_t> learned_from;  // clauses that it was resolved from
+    std::vector<NodeId> known;  // endpoints of the known edges that it depends on
   };
 
   int value(Statement statement) const {
@@ -117,17 +127,17 @@ class OrderSolver {
   Requirement learn();
   void undo_to(std::uint32_t level);
 
-  // The line, and the edges that it keeps.
+  // The current order and the edges that it respects.
   std::vector<NodeId> line_;
   std::vector<std::uint32_t> place_;
   std::uint32_t first_changed_place_ = 0;
   std::vector<std::pair<NodeId, NodeId>> known_;  // until begin()
-  FlatRows<NodeId> known_after_;                  // the known edges that agree with the first line
+  FlatRows<NodeId> known_after_;  // known edges consistent with the initial order
   FlatRows<NodeId> known_before_;
-  std::vector<std::vector<Neighbour>> after_;  // the other edges
+  std::vector<std::vector<Neighbour>> after_;  // all other edges
   std::vector<std::vector<Neighbour>> before_;
-  std::vector<std::pair<NodeId, NodeId>> edges_;  // in after_, oldest first, to undo them
-  std::vector<std::uint32_t> visited_;            // by node: the latest search that did
+  std::vector<std::pair<NodeId, NodeId>> edges_;  // edges in after_, oldest first, for undo
+  std::vector<std::uint32_t> visited_;  // per node: the last search to visit it
   std::uint32_t search_ = 0;
   std::vector<Neighbour> came_from_;  // by node
   std::vector<NodeId> forward_;
@@ -135,14 +145,14 @@ class OrderSolver {
   std::vector<std::uint32_t> places_;
 
   std::vector<Variable> variables_;
-  std::unordered_map<std::uint64_t, std::uint32_t> of_pair_;  // only looked up
+  std::unordered_map<std::uint64_t, std::uint32_t> of_pair_;  // lookups only, never iterated
   std::vector<Requirement> requirements_;
-  std::vector<std::vector<std::uint32_t>> watched_by_;  // by statement
-  std::vector<Statement> decided_;                      // oldest first
+  std::vector<std::vector<std::uint32_t>> watched_by_;  // watch lists, by literal
+  std::vector<Statement> decided_;  // the trail, oldest first
   std::size_t followed_ = 0;
   std::vector<std::pair<std::size_t, std::size_t>> level_begins_;  // sizes of decided_, edges_
-  std::vector<bool> is_met_;                                       // by variable, while learning
-  std::uint32_t broken_ = kKnown;  // the clause whose statements are all false
+  std::vector<bool> is_met_;  // per variable: seen during learn()
+  std::uint32_t broken_ = kKnown;  // the conflicting clause
   bool is_contradictory_ = false;
   std::uint64_t steps_ = 0;
   std::uint64_t bytes_ = 0;

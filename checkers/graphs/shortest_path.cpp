@@ -9,9 +9,10 @@ namespace ordeal::checkers {
 namespace {
 
 constexpr std::size_t kEdgesOnCyclesMax = 16;
-constexpr std::size_t kEdgeVisitsMax = 4'000'000;  // of all searches for one shortest cycle
+constexpr std::size_t kEdgeVisitsMax = 4'000'000;  // total for one shortest_cycle() call
 
-// The plainest kind among parallel edges: the first in EdgeKind, but an anti-dependency last.
+// Picks the kind to report among parallel edges: the first in EdgeKind order, except that
+// anti-dependencies come last.
 EdgeKind kind_between(const Digraph& graph, NodeId from, NodeId to, EdgeKinds kinds) {
   EdgeKind best = EdgeKind::kRw;
   for (const Arrow arrow : graph.from(from)) {
@@ -26,7 +27,7 @@ EdgeKind kind_between(const Digraph& graph, NodeId from, NodeId to, EdgeKinds ki
 std::vector<PathStep> shortest_path(const Digraph& graph, NodeId start, NodeId end,
                                     const PathRules& rules) {
   const EdgeKinds free = rules.free | bit(EdgeKind::kGate) | bit(EdgeKind::kChain);
-  // The start has no distance of its own, so that a cycle can arrive there.
+  // `start` is not given a distance, so that a cycle can return to it.
   std::vector<std::uint32_t> distance(graph.size(), kNoNode);
   std::vector<NodeId> came_from(graph.size(), kNoNode);
   std::deque<NodeId> queue;
@@ -91,7 +92,7 @@ std::vector<DependencyStep> steps_between_operations(std::vector<PathStep> cycle
   OperationId from = 0;
   for (const PathStep& step : cycle) {
     if (is_operation(step.from)) from = original[step.from];
-    // Between the two nodes of one operation there is a gate edge, and no step.
+    // The gate edge between the two nodes of one operation is not a dependency step.
     if (!is_operation(step.to) || step.kind == EdgeKind::kGate) continue;
     const auto kind = static_cast<Dependency>(step.kind);
     const bool is_order = kind == Dependency::kProcess || kind == Dependency::kRealtime;

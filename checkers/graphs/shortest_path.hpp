@@ -9,37 +9,39 @@
 
 namespace ordeal::checkers {
 
-// An edge of a path, in the numbers of the searched graph.
+// An edge of a path, using the node numbers of the searched graph.
 struct PathStep {
   NodeId from = 0;
   NodeId to = 0;
   EdgeKind kind = EdgeKind::kWw;
 };
 
+// Specifies which edges a path may use and what they cost.
 struct PathRules {
   EdgeKinds kinds = kAllEdges;
-  // Edges that cost nothing, besides those to auxiliary nodes.
+  // Edge kinds with zero cost. Edges into auxiliary nodes always have zero cost.
   EdgeKinds free = bit(EdgeKind::kProcess) | bit(EdgeKind::kRealtime);
 };
 
-// Returns a shortest path over the edges that the rules allow, or an empty one.
-//   a -ww-> b -rw-> c and a -wr-> c: the path from a to c is the wr edge.
-// If start == end, the path is a cycle. Time: linear.
+// Returns a shortest path from `start` to `end` over the edges that `rules` allows, or an empty
+// path if there is none. If start == end, the path is a cycle. Takes linear time. For example,
+// given a -ww-> b -rw-> c and a -wr-> c, the path from a to c is the wr edge.
 std::vector<PathStep> shortest_path(const Digraph& graph, NodeId start, NodeId end,
                                     const PathRules& rules);
 
-// Returns a few edges of the kinds `wanted` that lie on cycles over edges of `kinds`. There is no
-// such cycle if the result is empty. Time: linear.
+// Returns a sample of the edges of kinds `wanted` that lie on a cycle of edges of `kinds`. Empty
+// only if there is no such cycle. Takes linear time.
 std::vector<PathStep> edges_on_cycles(const Digraph& graph, EdgeKinds kinds, EdgeKinds wanted);
 
-// Returns the shortest cycle that begins with one of these steps, which need not be edges of the
-// graph; or an empty one. In a large graph it tries only the first steps, so the time is linear.
+// Returns the shortest cycle that starts with one of `first_steps`, which need not be edges of the
+// graph, or an empty path if none is found. In a large graph only a prefix of `first_steps` is
+// tried, to keep the time linear.
 std::vector<PathStep> shortest_cycle(const Digraph& graph, std::span<const PathStep> first_steps,
                                      const PathRules& rules);
 
-// Turns a cycle into steps between operations. Nodes whose original number is `operation_count` or
-// more are auxiliary: a path through them is one step, of the kind of its last edge. Consecutive
-// process steps are merged, and so are consecutive real-time steps.
+// Converts a cycle to dependency steps between operations. Nodes whose original number is at least
+// `operation_count` are auxiliary, and a path through them becomes one step with the kind of its
+// last edge. Consecutive process steps are merged, as are consecutive real-time steps.
 std::vector<DependencyStep> steps_between_operations(std::vector<PathStep> cycle,
                                                      std::span<const NodeId> original,
                                                      std::uint32_t operation_count);

@@ -76,7 +76,7 @@ std::string result_text(const History& history, const Operation& operation) {
 std::string short_text(const History& history, Value value) {
   constexpr std::size_t kFirst = 4;
   constexpr std::size_t kLast = 16;
-  constexpr std::size_t kShort = 40;  // up to this length, all elements are shown
+  constexpr std::size_t kShort = 40;  // lists up to this length are shown in full
   const std::size_t size = value.is_list() ? history.values().elements_of(value).size() : 0;
   if (size <= kShort) return history.value_text(value);
   const auto elements = history.values().elements_of(value);

@@ -9,7 +9,7 @@
 namespace ordeal::checkers {
 namespace {
 
-constexpr std::size_t kFewValues = 16;  // their index is small enough
+constexpr std::size_t kFewValues = 16;  // up to this many, the hash index is small enough
 
 bool are_transactions(std::span<const Operation> operations) {
   const auto is_one = [](const Operation& each) { return each.function == Function::kTxn; };
@@ -20,8 +20,8 @@ constexpr std::array<std::string_view, static_cast<std::size_t>(Function::kOther
     {"read", "write", "cas",     "append",  "add",       "remove",    "enqueue",       "dequeue",
      "push", "pop",   "acquire", "release", "increment", "decrement", "fetch-and-add", "txn"};
 
-// How many functions unknown to our models a history may have; they are searched linearly.
-// kOneTooMany stands for all further ones, and is refused.
+// Maximum number of functions unknown to the built-in models, which are searched linearly. All
+// further functions map to kOneTooMany and are rejected.
 constexpr std::size_t kOthersMax = 1024;
 constexpr auto kOneTooMany =
     static_cast<Function>(static_cast<std::size_t>(Function::kOther) + kOthersMax);

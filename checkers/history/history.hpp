@@ -12,9 +12,10 @@
 
 namespace ordeal::checkers {
 
-// Numbers values (processes, keys) in order of first appearance.
+// Assigns dense ids to values, such as processes or keys, in order of first appearance.
 class ValueIndex {
  public:
+  // Returns the id of `value`, assigning the next id if it is new.
   std::uint32_t id_of(Value value);
   Value value_of(std::uint32_t id) const { return values_[id]; }
   std::size_t size() const { return values_.size(); }
@@ -22,45 +23,50 @@ class ValueIndex {
  private:
   std::vector<Value> values_;
   InternIndex index_;
-  std::uint32_t latest_ = 0;  // often asked for again
-  // By small integer: its id + 1, or 0. Keys mostly count up, and this is far smaller than the
-  // index.
+  std::uint32_t latest_ = 0;  // caches the last lookup
+  // Maps a small integer to its id + 1, or 0 if unknown. Keys are usually consecutive integers, and
+  // this table is much smaller than the hash index.
   std::vector<std::uint32_t> of_integer_;
 };
 
-// What single keys held before the history began, for operations by id, for transactions by value.
+// Initial values of individual keys, by key id for single operations and by key value for
+// transactions.
 struct InitialValues {
   std::map<KeyId, Value> by_id;
   std::map<Value, Value> by_key;
 };
 
-// What processes asked and how it ended: the only thing a checker sees.
-//   c0: [ write x=1 -> ok ]        Two processes, two operations on key x. They are concurrent:
+// A history of client operations and their outcomes, which is all that a checker observes.
+//   c0: [ write x=1 -> ok ]        Two concurrent operations on key x:
 //   c1:        [ read x -> 0 ]     each was invoked before the other completed.
-// Immutable. A HistoryBuilder makes it, so it is well formed: a process has one operation at a
-// time, every completion has an invocation, times never go backwards, and a process in doubt does
-// nothing more. Selections are cheap, since they share the values.
+//
+// The operations are immutable. HistoryBuilder ensures that the history is well formed: a process
+// has at most one operation outstanding, every completion has an invocation, times never decrease,
+// and a process issues nothing after an indeterminate (info) operation. Subhistories made by
+// select() are cheap because they share the value pool.
 class History {
  public:
   History();
 
-  // In order of invocation; an OperationId is a position here.
+  // Returns the operations in invocation order. An OperationId is an index into this span.
   std::span<const Operation> operations() const { return operations_; }
   const Operation& operation(OperationId id) const { return operations_[id]; }
 
   std::size_t process_count() const { return names_->processes.size(); }
   std::size_t key_count() const { return names_->keys.size(); }
-  // The first event number after all events: their count, unless this is a selection.
+  // Returns one past the last event number. This is the number of events unless the history is
+  // partial.
   EventNumber event_end() const { return event_end_; }
-  // Whether this is a selection from a larger history, so that event numbers have gaps.
+  // Returns true if this is a subhistory, whose event numbers may have gaps.
   bool is_partial() const { return partial_; }
-  // Whether the order of events is real-time order. If false, the file told only the order within
-  // each process: operations of different processes count as concurrent, and a checker that needs
-  // real time must refuse the history.
+  // Returns true if the order of events is the real-time order. Otherwise only the order within
+  // each process is known: operations of different processes count as concurrent, and a checker
+  // that needs real time must refuse the history.
   bool has_real_time() const { return real_time_; }
-  // Whether the file had times. If not, all times are 0 and people are shown event numbers.
+  // Returns true if the file had timestamps. Otherwise all times are 0 and reports show event
+  // numbers.
   bool has_times() const { return times_; }
-  // Whether there are operations, and all of them are transactions.
+  // Returns true if the history is not empty and consists only of transactions.
   bool is_transactional() const { return transactional_; }
 
   Value key_value(KeyId key) const {
@@ -70,19 +76,19 @@ class History {
     return names_->processes.value_of(static_cast<std::uint32_t>(process));
   }
 
-  // Texts for people: "x" for a key ("" for the nil key), "c3" for process 3 (a process with a
-  // textual name keeps it), the function's name in files, the recorded free text ("" if none).
+  // Return display text: "x" for a key ("" for the nil key), "c3" for process 3 (a process with a
+  // string name keeps it), a function's name as used in files, and recorded free text ("" if none).
   std::string key_text(KeyId key) const;
   std::string process_text(ProcessId process) const;
   std::string_view function_name(Function function) const;
   std::string_view text(TextId id) const;
   std::string value_text(Value value) const { return names_->values.text(value); }
   const ValuePool& values() const { return names_->values; }
-  // The string as a value of this history; adds it if it is new.
+  // Interns `text` in this history's pool and returns its value.
   Value text_value(std::string_view text) { return names_->values.string(text); }
 
-  // What single keys held before the first operation, if the file said so or their first reads show
-  // it. Semantics::initial applies to all other keys.
+  // Returns the initial values of individual keys, as stated in the file or inferred from the first
+  // reads. Semantics::initial applies to all other keys.
   const InitialValues& initial_values() const { return names_->initial_values; }
   void set_initial_value(Value key, Value value) {
     names_->initial_values.by_id[KeyId{names_->keys.id_of(key)}] = value;
@@ -90,8 +96,9 @@ class History {
   }
   void forget_initial_values() { names_->initial_values = {}; }
 
-  // The history of these operations alone, with their old order, event numbers, times and values.
-  // Requires: the ids are valid. They may be unsorted and contain duplicates.
+  // Returns the subhistory of the given operations, preserving their order, event numbers, times
+  // and values. `ids` may be unsorted and contain duplicates.
+  // REQUIRES: all ids are valid.
   History select(std::span<const OperationId> ids) const;
 
   // Returns a copy in which `value` replaces nil as a register's content: in what writes
@@ -100,7 +107,7 @@ class History {
   // Requires: `value` is an integer or from this history's pool.
   History with_nil_as(Value value, bool in_reads) const;
 
-  // The operations of each key, ascending; keys in order of first appearance.
+  // Partitions the operations by key. Ids are ascending, and keys are in order of first appearance.
   std::vector<std::vector<OperationId>> by_key() const;
 
  private:
@@ -122,13 +129,14 @@ class History {
   bool transactional_ = false;
 };
 
-// Why an event does not fit the history so far. `member` is the part of the event to blame, named
-// as in our file format ("process", "time", "type", "index").
+// Explains why an event would make the history malformed. `member` names the offending field as in
+// Ordeal's file format ("process", "time", "type", "index").
 struct HistoryProblem {
   std::string_view member;
   std::string message;
 };
 
+// An invocation event, as passed to HistoryBuilder. See Operation for the fields.
 struct Invocation {
   std::int64_t time_ns = 0;
   Value process = {};
@@ -140,6 +148,7 @@ struct Invocation {
   bool is_final = false;
 };
 
+// A completion event, as passed to HistoryBuilder. See Operation for the fields.
 struct Conclusion {
   std::int64_t time_ns = 0;
   Value process = {};
@@ -149,79 +158,87 @@ struct Conclusion {
   std::string_view served_by = {};
 };
 
-// A name for the n-th extra process of a client whose operations overlap: c1', c1'', c1''', c1'4.
+// Returns the name of the `times`-th extra process of a client whose operations overlap: c1', c1'',
+// c1''', c1'4.
 std::string name_beside(const std::string& name, std::uint64_t times);
 
-// Makes a History from its events, given one at a time in their order, and refuses events that do
-// not fit. Workload drivers and all readers of files use it.
+// Builds a History from events supplied one at a time in order, and rejects events that would make
+// it malformed. Used by workload drivers and all file readers.
 //
-// Promises: a refused event adds no operation and changes none. Memory: one Operation per
-// invocation, and the distinct values.
+// A rejected event neither adds nor changes an operation. Memory use is one Operation per
+// invocation, plus the distinct values.
 class HistoryBuilder {
  public:
   HistoryBuilder();
 
-  // The values given to invoke() and complete() must be integers, nil, or from this pool.
+  // Returns the value pool. Values passed to invoke() and complete() must be integers, nil, or from
+  // this pool.
   ValuePool& values() { return names_->values; }
+  // Returns the Function called `name`, assigning a new number to an unknown name.
   Function function(std::string_view name);
   std::string_view function_name(Function function) const;
 
-  // Sets the number of the next event. A gap makes the history partial. Requires:
-  // number >= next_event().
+  // Sets the number of the next event. A gap makes the history partial.
+  // REQUIRES: number >= next_event().
   void skip_to_event(EventNumber number);
   EventNumber next_event() const { return history_.event_end_; }
 
   // Makes History::has_real_time() false.
   void forget_real_time() { history_.real_time_ = false; }
-  // Reserves memory, so that building up to this many operations moves none of them. Unused memory
-  // costs nothing.
+  // Reserves space for this many operations, to avoid reallocation. Reserved memory costs nothing
+  // until it is used.
   void reserve(std::uint64_t operations);
 
-  // Lets the times of different processes come in any order; each process keeps its own. Requires:
-  // even_out_times() or order_by_time() settles the order in the end.
+  // Allows the times of different processes to arrive in any order. Each process keeps its own
+  // order.
+  // REQUIRES: even_out_times() or order_by_time() establishes the final order afterwards.
   void expect_any_order() { any_order_ = true; }
-  // The latest time given for this process; 0 before its first event.
+  // Returns the time of the process's last event, or 0 if it has none.
   std::int64_t latest_time_of(Value process);
-  // The latest of this time and all times so far.
+  // Returns the maximum of `time_ns` and all times so far.
   std::int64_t latest_time_or(std::int64_t time_ns) const;
-  // Converts all times so far to another unit. Returns false if one would overflow.
+  // Multiplies all times so far by `factor`, to change their unit. Returns false on overflow.
   bool multiply_times(double factor);
   bool times_go_back() const { return times_go_back_; }
-  // Whether every operation that completed did so right after its invocation.
+  // Returns true if every completion immediately follows its invocation.
   bool is_one_by_one() const;
 
-  // Replaces the times of the latest operation. Without a completion time it is pending, and its
-  // process does nothing more.
+  // Replaces the times of the most recent operation. Without `completed_ns` the operation becomes
+  // pending, and its process can issue no further operations.
   void set_latest_times(std::int64_t invoked_ns, std::optional<std::int64_t> completed_ns);
-  // Changes the outcome of these operations to info.
+  // Marks these operations as indeterminate (info).
   void put_in_doubt(std::span<const OperationId> ids);
 
-  // Discards all times, and real-time order with them.
+  // Discards all times and the real-time order.
   void forget_times();
 
-  // Keeps the order of events, and raises every time that is below an earlier event's.
+  // Makes times monotonic without reordering events, by raising each time to the maximum of those
+  // before it.
   void even_out_times();
-  // Keeps the times, and sorts the events by them. Operations that touch at one moment overlap,
-  // except within one process, as far as one order allows both. Operations of one process that
-  // overlap are spread over extra processes: see name_beside(). Requires: only finish() follows.
+  // Sorts the events by time. Operations whose intervals touch at one instant become concurrent,
+  // except within one process, as far as a single order allows both. Overlapping operations of one
+  // process are moved to extra processes; see name_beside().
+  // REQUIRES: only finish() is called afterwards.
   void order_by_time();
 
-  // Splits inputs and outputs of the form [key value] into key and value; for a cas,
-  // [key [from to]]. Leaves other forms alone, and functions for which `is_whole` is true.
+  // Splits inputs and outputs of the form [key value], or [key [from to]] for a cas, into key and
+  // value. Skips values of other forms, and functions for which `is_whole` returns true.
   void take_keys_apart(bool (*is_whole)(Function));
 
+  // Append an invocation or a completion. Return the problem if the event is rejected, or nullopt
+  // on success.
   std::optional<HistoryProblem> invoke(const Invocation& invocation);
   std::optional<HistoryProblem> complete(const Conclusion& conclusion);
 
-  // The operation that this process has invoked but not completed, or null.
+  // Returns the process's outstanding operation, or null if it has none.
   const Operation* open_operation(Value process);
-  // Whether its latest operation ended in info, so that it can do nothing more.
+  // Returns true if the process's last operation ended in info, so that it can issue no more.
   bool is_retired(Value process) { return client_of(process).stage == Stage::kRetired; }
   std::string process_text(Value process) const;
   Value key_of(const Operation& operation) const;
   std::size_t operation_count() const { return history_.operations_.size(); }
 
-  // Returns the history; operations without a completion stay pending. Leaves an empty builder.
+  // Returns the history and resets the builder. Operations without a completion remain pending.
   History finish();
 
  private:

@@ -1,5 +1,5 @@
-// The part of HistoryBuilder that settles what the times of a file mean. Recorders that write a
-// line when an operation ends list the events in another order than they happened.
+// Implements the HistoryBuilder methods that adjust times and reorder events. A recorder that logs
+// each operation on completion lists events out of their real order.
 
 #include <algorithm>
 #include <numeric>
@@ -19,7 +19,8 @@ struct Moment {
   bool is_return;
 };
 
-// Sorted by time. At one time, invocations come before completions, both in their old order.
+// Returns all events sorted by time. At equal times, invocations precede completions, and each
+// group keeps its original order.
 std::vector<Moment> moments_of(std::span<const Operation> operations) {
   std::vector<Moment> moments;
   moments.reserve(2 * operations.size());
@@ -40,7 +41,7 @@ std::string name_beside(const std::string& name, std::uint64_t times) {
   return name + (times > kStrokesMax ? '\'' + std::to_string(times) : std::string(times, '\''));
 }
 
-// Numbers the events anew, one time after the other.
+// Renumbers the events in order of time.
 class HistoryBuilder::NewOrder {
  public:
   explicit NewOrder(HistoryBuilder& builder)
@@ -62,13 +63,14 @@ class HistoryBuilder::NewOrder {
  private:
   static constexpr OperationId kNone = std::numeric_limits<OperationId>::max();
 
-  // One process: its open operation, and the extra process for operations that overlap it.
+  // The state of one process: its outstanding operation, and the extra process that takes
+  // overlapping operations.
   struct Lane {
     OperationId open = kNone;
     bool is_retired = false;
     std::optional<ProcessId> beside = {};
-    std::optional<ProcessId> origin = {};  // the process that it was split off from
-    std::uint64_t names = 0;               // how many were split off
+    std::optional<ProcessId> origin = {};  // the process that this one was split from
+    std::uint64_t names = 0;  // number of processes split from this one
     bool is_free() const { return open == kNone && !is_retired; }
   };
 
@@ -78,8 +80,9 @@ class HistoryBuilder::NewOrder {
     return lanes_[index];
   }
 
-  // Orders the events of one time. If two processes each end one operation and begin another now,
-  // no order lets all four overlap: one process keeps its name, the other gets a new one.
+  // Orders the events that share the time `now`. If two processes each complete one operation and
+  // invoke another, no order makes all four concurrent across processes, so one process keeps its
+  // name and the other continues under a new one.
   void take(std::span<const Moment> moments, std::int64_t now) {
     const auto ends_now = [&](OperationId id) {
       return id != kNone && operations_[id].completed_ns == now && !operations_[id].is_pending();

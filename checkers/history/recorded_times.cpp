@@ -10,7 +10,8 @@ namespace {
 
 constexpr std::int64_t kSecond = 1'000'000'000;
 
-// The largest number taken for seconds, milliseconds, microseconds: the year 5138.
+// Upper bounds for interpreting a number as seconds, milliseconds or microseconds. Each corresponds
+// to the year 5138.
 constexpr double kSecondsMax = 1e11;
 constexpr double kMillisecondsMax = 1e14;
 constexpr double kMicrosecondsMax = 1e17;
@@ -27,7 +28,7 @@ double nanoseconds_in(TimeUnit unit) {
   return kByUnit[static_cast<std::size_t>(unit)];
 }
 
-// Rounding down keeps the order of times.
+// Rounding down preserves the order of times.
 std::optional<std::int64_t> rounded_down(double nanoseconds) {
   constexpr double kMax = 9.2e18;
   if (!(nanoseconds > -kMax && nanoseconds < kMax)) return std::nullopt;
@@ -42,7 +43,8 @@ std::optional<Number> number_in(std::string_view text) {
   return number;
 }
 
-// Days since 1970 in the Gregorian calendar (Howard Hinnant's days_from_civil).
+// Returns the number of days since 1970 in the Gregorian calendar (Howard Hinnant's
+// days_from_civil).
 std::int64_t days_until(std::int64_t year, std::int64_t month, std::int64_t day) {
   year -= month <= 2 ? 1 : 0;
   const std::int64_t era = year / 400;
@@ -52,8 +54,8 @@ std::int64_t days_until(std::int64_t year, std::int64_t month, std::int64_t day)
          719468;
 }
 
-// Removes a number of exactly `digits` digits from the text, and then one character of
-// `separators`, unless that is empty. Returns false if either is missing.
+// Consumes a number of exactly `digits` digits, followed by one character from `separators` unless
+// that is empty. Returns false if either is missing.
 bool take(std::string_view& text, std::size_t digits, std::string_view separators,
           std::int64_t* number) {
   if (text.size() < digits) return false;
@@ -67,7 +69,8 @@ bool take(std::string_view& text, std::size_t digits, std::string_view separator
   return true;
 }
 
-// Removes ".123" or ",123456789" from the text, if present. Returns nanoseconds.
+// Consumes a fraction of a second such as ".123" or ",123456789", if present, and returns it in
+// nanoseconds.
 std::int64_t take_fraction(std::string_view& text) {
   if (text.empty() || (text[0] != '.' && text[0] != ',')) return 0;
   text.remove_prefix(1);
@@ -81,7 +84,8 @@ std::int64_t take_fraction(std::string_view& text) {
   return fraction;
 }
 
-// 1734000000.123456789, exact to the nanosecond; a double has too few digits for that.
+// Parses seconds such as 1734000000.123456789 exactly. A double lacks the precision for
+// nanoseconds.
 std::optional<std::int64_t> exact_seconds(std::string_view text) {
   const std::size_t point = text.find('.');
   if (point == std::string_view::npos || point > 10) return std::nullopt;
@@ -92,7 +96,7 @@ std::optional<std::int64_t> exact_seconds(std::string_view text) {
   return *whole * kSecond + fraction;
 }
 
-// The UTC offset after a date and time, in seconds: "", Z, +01:00 or -0500.
+// Parses a UTC offset ("", Z, +01:00 or -0500) and returns it in seconds.
 std::optional<std::int64_t> offset_in(std::string_view text) {
   if (text.empty() || text == "Z" || text == "z") return 0;
   const bool is_west = text[0] == '-';
@@ -107,7 +111,7 @@ std::optional<std::int64_t> offset_in(std::string_view text) {
   return (is_west ? -1 : 1) * (hours * 3600 + minutes * 60);
 }
 
-// 2026-12-18T17:40:24.123456789+01:00
+// Parses a date such as 2026-12-18T17:40:24.123456789+01:00 into nanoseconds since 1970.
 std::optional<std::int64_t> date_in(std::string_view text) {
   std::array<std::int64_t, 6> parts{};
   constexpr std::array<std::string_view, 6> kBehind = {"-", "-", "Tt ", ":", ":", ""};

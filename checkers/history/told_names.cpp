@@ -8,7 +8,7 @@ namespace {
 
 struct NamesRow {
   Told told;
-  std::string_view names;  // spelled as by plain_name()
+  std::string_view names;  // normalized as by plain_name()
 };
 
 constexpr NamesRow kNames[] = {
@@ -37,7 +37,7 @@ constexpr NamesRow kNames[] = {
     {Told::kOutcome, " outcome status ok success succeeded committed "},
     {Told::kError, " error err exception "}};
 
-// Splits off the unit: start_ms, StartNs, end_us.
+// Splits off a unit suffix, as in start_ms, StartNs or end_us.
 std::pair<std::string_view, TimeUnit> without_unit(std::string_view name) {
   constexpr std::pair<std::string_view, TimeUnit> kUnits[] = {
       {"nanoseconds", TimeUnit::kNanoseconds},
@@ -56,7 +56,7 @@ std::pair<std::string_view, TimeUnit> without_unit(std::string_view name) {
   return {name, TimeUnit::kUntold};
 }
 
-// Strips the ending of started_at, start_time, start_ts.
+// Strips a time suffix, as in started_at, start_time or start_ts.
 std::string_view without_time(std::string_view name) {
   for (const std::string_view ending : {"timestamp", "time", "ts", "at"}) {
     if (name.ends_with(ending)) return name.substr(0, name.size() - ending.size());
@@ -107,7 +107,7 @@ ToldName told_by(std::string_view name, Side side) {
     }
     return {};
   }
-  // Inside an input or an output, no member is a time or a client.
+  // Fields nested in an input or output are never times or clients.
   if (is_time(told) || told == Told::kClient) return {};
   if (told == Told::kValue) return {side == Side::kInput ? Told::kInput : Told::kOutput};
   return {told};

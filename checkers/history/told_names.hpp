@@ -9,7 +9,7 @@
 
 namespace ordeal::checkers {
 
-// What a member of a recorder's line tells of an operation, judging by its name.
+// The role of a field in a recorded operation, as inferred from the field's name.
 enum class Told : std::uint8_t {
   kClient,
   kCall,
@@ -18,8 +18,8 @@ enum class Told : std::uint8_t {
   kFunction,
   kKey,
   kInput,
-  kArguments,  // in this order: key, value
-  kExpected,   // the value that a cas replaces
+  kArguments,  // positional: key, value
+  kExpected,  // the expected value of a cas
   kOutput,
   kValue,    // the value written or read
   kFound,    // whether a read found a value
@@ -27,24 +27,25 @@ enum class Told : std::uint8_t {
   kError,
   kType,     // a function, an outcome or a phase
   kPhase,    // whether the line is an invocation or a completion
-  kTime,     // of an invocation or completion line
-  kNothing,  // a member that we ignore
+  kTime,  // time of an invocation or completion line
+  kNothing,  // an ignored field
 };
 
 struct ToldName {
   Told told = Told::kNothing;
-  TimeUnit unit = TimeUnit::kUntold;  // of a time, as in start_ms
+  TimeUnit unit = TimeUnit::kUntold;  // for a time, as in start_ms
 };
 
-// Where the member stands: in the line itself, or inside its input or output.
+// Where a field appears: at the top level of the record, or nested in its input or output.
 enum class Side : std::uint8_t { kWhole, kInput, kOutput };
 
-// Recognises common names, in any spelling: ClientId, client_id and client-id are the same.
+// Returns the role of the field called `name`. Ignores case and punctuation, so ClientId, client_id
+// and client-id are equivalent.
 ToldName told_by(std::string_view name, Side side = Side::kWhole);
 
-// The letters and digits of a name, in lower case.
+// Returns the letters and digits of `name` in lower case.
 std::string plain_name(std::string_view name);
-// Whether `words`, a text like " a b c ", contains the word.
+// Returns true if `word` is in `words`, a space-delimited list such as " a b c ".
 bool is_one_of(std::string_view words, std::string_view word);
 
 }  // namespace ordeal::checkers

@@ -12,10 +12,11 @@
 namespace ordeal::checkers {
 namespace {
 
-// A list of words is a text like " a b c ", spelled as by plain_name().
+// A space-delimited list such as " a b c ", normalized as by plain_name().
 using Words = std::string_view;
 
-// The other names of our functions. A broadcast of Maelstrom adds to a set that all nodes learn.
+// Aliases of the built-in functions. Maelstrom's broadcast adds to a set that is replicated to all
+// nodes.
 constexpr std::pair<std::string_view, Words> kSpellings[] = {
     {"cas", " compareandset compareandswap cas "},
     {"read", " get r smembers "},
@@ -30,28 +31,28 @@ constexpr std::pair<std::string_view, Words> kSpellings[] = {
     {"add", " sadd broadcast "},
     {"remove", " srem "}};
 
-// Functions whose names say that they return the new sum, even if it equals their input.
+// Functions that by their name return the new total, even if it equals their input.
 constexpr std::pair<std::string_view, Function> kSums[] = {
-    {"addandget", Function::kIncrement},  // a set's add returns no sum
+    {"addandget", Function::kIncrement},  // not kAdd: a set's add returns no total
     {"incrementandget", Function::kIncrement},
     {"decrementandget", Function::kDecrement}};
 
-// Queues: words that show one, and words that mean enqueue or dequeue only beside those.
+// Names that identify a queue, and names that mean enqueue or dequeue only alongside those.
 constexpr Words kQueueTakes = " dequeue poll take receive recv consume pollfirst popleft ";
 constexpr Words kQueuePuts = " enqueue offer send produce publish ";
 constexpr Words kMayPut = " add insert push append write submit ";
 constexpr Words kMayTake = " pop remove ";
 constexpr Words kDrain = " drain ";
-// Sets.
+// Names of set operations.
 constexpr Words kAsks = " contains member ismember includes sismember ";
 constexpr Words kSetAdds = " add insert ";
 constexpr Words kSetRemoves = " remove delete erase discard ";
-// Registers.
+// Names of register operations.
 constexpr Words kRegister = " read write cas ";
 constexpr Words kDeletes = " delete del remove erase ";
 constexpr Words kPutsIfAbsent = " putifabsent setifabsent writeifabsent createifabsent setnx ";
 
-// The answer, if the value is true or false.
+// Returns the Boolean that `value` represents, or nullopt if it is not true or false.
 std::optional<bool> truth_of(const ValuePool& pool, Value value) {
   const std::string_view text = value.is_string() ? pool.text_of(value) : std::string_view();
   return text == "true" || text == "false" ? std::optional(text == "true") : std::nullopt;
@@ -116,14 +117,14 @@ class SettledWords {
     }
   }
 
-  // Replaces the functions with these names by `function`.
+  // Replaces every function whose name is in `words` with `function`.
   void call(Words words, Function function) {
     for (std::size_t i = 0; i < names_.size(); ++i) {
       if (!is_used_[i] || i == number(function) || !is_one_of(words, names_[i])) continue;
       for (Operation& operation : operations_) {
         if (number(operation.function) != i) continue;
         operation.function = function;
-        if (function == Function::kWrite) operation.output = Value::nil();  // of a delete
+        if (function == Function::kWrite) operation.output = Value::nil();  // was a delete
         if (function == Function::kCas && names_[i] == "setnx") {
           answer_of_setnx(operation);
         } else if (function == Function::kCas) {
@@ -133,7 +134,8 @@ class SettledWords {
     }
   }
 
-  // Whether each function of the history is in one of the lists, and one at least in `telling`.
+  // Returns true if every function in the history is in `telling` or one of `others`, and at least
+  // one is in `telling`.
   bool is_all_of(Words telling, std::initializer_list<Words> others) const {
     bool tells = false;
     for (std::size_t i = 0; i < names_.size(); ++i) {
@@ -146,7 +148,8 @@ class SettledWords {
     return tells;
   }
 
-  // Enqueues take single elements, not lists of messages as a log does; dequeues take no input.
+  // An enqueue takes a single element, unlike a log's list of messages, and a dequeue takes no
+  // input.
   bool is_queue() const {
     const bool has_words = is_all_of(kQueueTakes, {kQueuePuts, kMayPut, kMayTake, kDrain}) ||
                            is_all_of(kQueuePuts, {kQueueTakes, kMayTake, kDrain}) ||
@@ -226,7 +229,7 @@ class SettledWords {
     return keys_.value_of(static_cast<std::uint32_t>(operation.key));
   }
 
-  // Whether a read without input returned a number, or a function's name shows a counter.
+  // Returns true if a function name implies a counter, or a read without input returned an integer.
   bool is_counter() const {
     constexpr Function kCounts[] = {Function::kIncrement, Function::kDecrement,
                                     Function::kFetchAdd};
@@ -240,8 +243,8 @@ class SettledWords {
     });
   }
 
-  // By function: whether it only ever returned its own input, as Jepsen's clients do. Never true of
-  // fetch-and-add, which returns the old value.
+  // Returns, for each function, whether it only ever echoed its input, as Jepsen's clients do.
+  // Always false for fetch-and-add, which returns the old value.
   std::vector<bool> functions_that_echo() const {
     std::vector<bool> echoes(names_.size(), true);
     echoes[number(Function::kFetchAdd)] = false;
@@ -253,7 +256,7 @@ class SettledWords {
     return echoes;
   }
 
-  // Redis answers 1 or 0.
+  // Redis SETNX returns 1 on success and 0 on failure.
   static void answer_of_setnx(Operation& operation) {
     if (operation.is_ok() && operation.output == Value::integer(0)) {
       operation.completion = Completion::kFail;
@@ -261,12 +264,12 @@ class SettledWords {
     operation.output = Value::nil();
   }
 
-  // Leaves the answers true and false to settle_result().
+  // Interprets the result of a put-if-absent. True and false are left to settle_result().
   void put_if_absent(Operation& operation) const {
     const Value told = operation.output;
     if (!operation.is_ok() || is_answer(pool_, told)) return;
     operation.output = Value::nil();
-    if (told.is_nil()) {  // the value was absent, or was not: clients differ
+    if (told.is_nil()) {  // clients disagree on whether nil means success
       operation.completion = Completion::kInfo;
     } else if (told != operation.input) {
       operation.function = Function::kRead;
@@ -284,7 +287,7 @@ class SettledWords {
     const bool reads = function == Function::kRead || function == Function::kTxn;
     if (!operation.is_ok() || operation.output.is_nil()) return;
     if (!asks && (takes || reads || function >= Function::kOther)) return;
-    // A returned input is no answer, even if it is `false`.
+    // An echoed input is not a status, even if it is `false`.
     const bool is_echo = !asks && operation.output == operation.input;
     const auto truth = is_echo ? std::nullopt : truth_of(pool_, operation.output);
     if (truth && (asks || changes_set)) {
@@ -300,7 +303,7 @@ class SettledWords {
   const ValueIndex& keys_;
   std::vector<std::string> names_;  // by function
   std::vector<bool> is_used_;       // by function
-  std::vector<bool> sums_;          // by operation: returned the new sum; may be empty
+  std::vector<bool> sums_;  // per operation: returned the new total; may be empty
 };
 
 }  // namespace

@@ -9,11 +9,11 @@
 
 namespace ordeal::checkers {
 
-// Our models' name for a function, however a file spells it: "cas" for "compareAndSet!", "read" for
-// "get", "increment" for "incr". Returns any other name unchanged.
+// Returns the canonical name of a function: "cas" for "compareAndSet!", "read" for "get",
+// "increment" for "incr". Unknown names are returned unchanged.
 std::string_view usual_function_name(std::string_view name);
 
-// Whether the value is no result but only an answer: true, false, "ok".
+// Returns true if `value` is a status (true, false or "ok") rather than a data value.
 bool is_answer(const ValuePool& pool, Value value);
 
 // Settles words whose meaning depends on the rest of the history, once all of it is known:

@@ -7,12 +7,12 @@ namespace ordeal::checkers {
 namespace {
 
 constexpr std::size_t kChunkElements = 0x10000;
-constexpr std::size_t kFirstChunk = 0x100;  // most histories are small; the next ones double
+constexpr std::size_t kFirstChunk = 0x100;  // most histories are small; later chunks double
 constexpr std::size_t kDoublings = 8;
 constexpr int kRecentBits = 12;
 constexpr std::size_t kRecentVersions = 512;
 
-// Reads eight bytes at a time. The hash depends on the machine's byte order; no id does.
+// Hashes eight bytes at a time. The hash depends on the machine's byte order, but ids do not.
 std::uint64_t hash_text(std::string_view text) {
   std::uint64_t hash = text.size();
   while (text.size() >= sizeof(std::uint64_t)) {
@@ -35,7 +35,7 @@ std::size_t recent_slot(std::string_view text) {
 
 std::uint64_t hash_elements(std::span<const Value> elements) {
   std::uint64_t hash = elements.size();
-  for (const Value& element : elements) {  // one multiplication an element; mixed at the end
+  for (const Value& element : elements) {  // one multiply per element; mixed at the end
     const auto kind = static_cast<std::uint64_t>(element.kind()) << 61;
     const std::uint64_t payload =
         element.is_integer() ? static_cast<std::uint64_t>(element.as_integer()) : element.pool_id();
@@ -44,7 +44,7 @@ std::uint64_t hash_elements(std::span<const Value> elements) {
   return mix64(hash);
 }
 
-// Whether the shorter of the two is a prefix of the other.
+// Returns true if the shorter list is a prefix of the longer one.
 bool begin_alike(std::span<const Value> a, std::span<const Value> b) {
   if (a.size() > b.size()) std::swap(a, b);
   return std::equal(a.begin(), a.end(), b.begin());

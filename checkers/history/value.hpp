@@ -15,13 +15,14 @@ namespace ordeal::checkers {
 
 enum class ValueKind : std::uint8_t { kNil, kInteger, kString, kList };
 
-// The input or output of an operation: nil, an int64, a string or a list of values. 16 bytes,
-// trivially copyable. Strings and lists are ids into a ValuePool, which stores equal ones once. So
-// values are compared and hashed by their bits alone, without a look at any string.
+// The input or output of an operation: nil, an int64, a string or a list of values. It is 16 bytes
+// and trivially copyable. Strings and lists are ids interned in a ValuePool, so values are compared
+// and hashed without reading their contents.
 //
-// Requires: values of different pools are never mixed (copies of a History share their pool). The
-// order < is total and stable: by kind, then by number or first appearance. It serves sorting only;
-// strings are not in alphabetical order.
+// Operator < is a stable total order, by kind and then by number or first appearance. It is meant
+// for sorting only, and is not alphabetical for strings.
+//
+// REQUIRES: values from different pools are never mixed. Copies of a History share one pool.
 class Value {
  public:
   constexpr Value() = default;
@@ -34,9 +35,10 @@ class Value {
   constexpr bool is_string() const { return kind_ == ValueKind::kString; }
   constexpr bool is_list() const { return kind_ == ValueKind::kList; }
 
-  // The number itself. Requires: is_integer().
+  // REQUIRES: is_integer().
   constexpr std::int64_t as_integer() const { return payload_; }
-  // The id in the pool. Requires: is_string() or is_list().
+  // Returns the value's id in its pool.
+  // REQUIRES: is_string() or is_list().
   constexpr std::uint32_t pool_id() const { return static_cast<std::uint32_t>(payload_); }
 
   constexpr std::uint64_t hash() const {
@@ -54,18 +56,19 @@ class Value {
   std::int64_t payload_ = 0;
 };
 
-// Stores the elements of lists, one list after another, in chunks that never move: growth copies
-// nothing and never needs twice the memory. 8 bytes per list besides its elements.
+// An arena for list elements. Chunks never move, so growing copies nothing and never temporarily
+// doubles memory use. The overhead is 8 bytes per list.
 class ListStore {
  public:
-  // Longer lists have a chunk of their own.
+  // Longer lists get a dedicated chunk.
   static constexpr std::size_t kShortMax = 0x1000;
 
-  // Returns the id of the new list; ids count from 0. Keeps room for `spare` more elements behind a
-  // short list. Requires: the elements are not in this store's latest chunk.
+  // Stores a list and returns its id, counting from 0. Reserves space for `spare` more elements
+  // after a short list.
+  // REQUIRES: `elements` does not point into this store's most recent chunk.
   std::uint32_t add(std::span<const Value> elements, std::size_t spare = 0);
-  // Adds a list that shares the memory of the short list `id`. Requires: one of the two is a prefix
-  // of the other, and the elements fit into the room that was kept.
+  // Stores a list that shares memory with the short list `id`, and returns the new id.
+  // REQUIRES: one list is a prefix of the other, and `elements` fits in the reserved space.
   std::uint32_t add_sharing(std::uint32_t id, std::span<const Value> elements);
   std::uint32_t next_id() const { return static_cast<std::uint32_t>(places_.size()); }
   std::span<const Value> elements(std::uint32_t id) const {
@@ -79,43 +82,46 @@ class ListStore {
   struct Place {
     std::uint32_t chunk;
     std::uint16_t first;
-    std::uint16_t size;  // kWholeChunk: a long list, with a chunk of its own
+    std::uint16_t size;  // kWholeChunk for a long list with a dedicated chunk
   };
 
   std::vector<std::vector<Value>> chunks_;
   std::vector<Place> places_;
-  std::optional<std::uint32_t> open_;  // the chunk for short lists
+  std::optional<std::uint32_t> open_;  // current chunk for short lists
 };
 
-// Owns the strings and lists of values. It only grows; ids follow first appearance. Bound: 2^32 - 1
-// strings and as many lists.
+// Owns and interns the strings and lists that Values refer to. The pool only grows, and ids follow
+// first appearance. Holds at most 2^32 - 1 strings and as many lists.
 class ValuePool {
  public:
   Value string(std::string_view text);
   Value list(std::span<const Value> elements);
-  // A list that is not looked up by its content, such as a transaction or a micro-operation: a
-  // cache miss for each of millions took a third of the time to read them. It equals an earlier
-  // equal list only if that is recent, so compare such lists with is_same().
+  // Stores a list without interning it, for transactions and micro-operations. Interning millions
+  // of these cost a cache miss each, a third of the parsing time. The result is == to an earlier
+  // equal list only if that list is recent, so compare such lists with is_same().
   Value unindexed_list(std::span<const Value> elements);
-  // The result of a read of this key, in a history of appends. Not indexed either: versions of a
-  // key are prefixes of one another, so those read in a row share their elements, unhashed.
+  // Stores the result of reading `key` in a list-append history, also without interning. Versions
+  // of a key are prefixes of one another, so successive reads share their elements and need no
+  // hashing.
   Value version_list(Value key, std::span<const Value> elements);
 
-  // Whether two values have the same content. Differs from == only for lists that are not indexed.
+  // Returns true if the values have equal contents. Differs from == only for lists that are not
+  // interned.
   bool is_same(Value a, Value b) const;
 
-  // Requires: the value is a string (or list) of this pool. The text is valid until the next
-  // string(), the elements as long as the pool.
+  // Return the contents of a string or list. The text is valid until the next call to string(), and
+  // the elements for the lifetime of the pool.
+  // REQUIRES: the value is a string or a list, respectively, from this pool.
   std::string_view text_of(Value string_value) const;
   std::span<const Value> elements_of(Value list_value) const {
     return lists_.elements(list_value.pool_id());
   }
 
-  // The string with this id, see Value::pool_id().
+  // Returns the string with this id; see Value::pool_id().
   std::string_view text_of_id(std::uint32_t id) const;
 
-  // For people: nil, 7, "a", [1 "b"]. plain() omits the quotes of a top-level string, for keys and
-  // processes.
+  // Format a value for display: nil, 7, "a", [1 "b"]. plain() omits the quotes of a top-level
+  // string, for keys and processes.
   std::string text(Value value) const;
   std::string plain(Value value) const;
 
@@ -123,17 +129,17 @@ class ValuePool {
   std::vector<char> characters_;
   std::vector<std::uint64_t> string_ends_;
   InternIndex string_index_;
-  std::array<std::uint32_t, 64> recent_strings_{};  // id + 1; the same few words come often
+  std::array<std::uint32_t, 64> recent_strings_{};  // cache of id + 1 for frequent strings
   ListStore lists_;
   InternIndex list_index_;
-  std::vector<std::uint64_t> recent_lists_;  // by hash: its upper half, and the id + 1
+  std::vector<std::uint64_t> recent_lists_;  // cache by hash: upper half of the hash, and id + 1
   struct Versions {
     Value key;
     std::uint32_t latest = 0;
     std::uint32_t longest = 0;
-    std::size_t room = 0;  // how many elements fit where the longest is; 0: unused
+    std::size_t room = 0;  // capacity of the longest version's storage; 0 if unused
   };
-  std::vector<Versions> recent_versions_;  // by the hash of the key
+  std::vector<Versions> recent_versions_;  // cache by hash of the key
 };
 
 }  // namespace ordeal::checkers

@@ -10,7 +10,8 @@
 
 namespace ordeal::checkers {
 
-// Rows of equal width that never move, so that growth needs only the memory of the new rows.
+// A table of fixed-width rows stored in chunks. Rows never move, so growing needs memory only for
+// the new rows.
 template <class Word>
 class Rows {
  public:
@@ -26,7 +27,7 @@ class Rows {
   const Word* row(std::size_t at) const {
     return chunks_[at >> shift_].get() + (at & ((std::size_t{1} << shift_) - 1)) * width_;
   }
-  // Adds a row, for the caller to fill.
+  // Appends an uninitialized row and returns it.
   Word* add() {
     if (count_ >> shift_ == chunks_.size()) {
       chunks_.push_back(std::make_unique_for_overwrite<Word[]>(width_ << shift_));
@@ -43,45 +44,49 @@ class Rows {
   std::vector<std::unique_ptr<Word[]>> chunks_;
 };
 
-// Remembers the configurations of a search that lead nowhere (Lowe 2017, "Testing for
-// linearizability"). This makes the search of Wing and Gong practical.
-//   Optional operation a was used, and that led nowhere. Using a and b leads nowhere either.
+// Memoizes the search configurations that are dead ends (Lowe 2017, "Testing for linearizability"),
+// which makes the Wing and Gong search practical.
 //
-// A configuration is a rank, a state, the overlapping operations that have taken effect, and the
-// optional ones that have. It leads nowhere if a remembered one is equal but for using fewer
-// optional operations.
+// A configuration consists of a rank (see Frontier), a model state, the set of overlapping
+// operations that have been linearized, and the set of optional operations that have been
+// linearized. It is a dead end if a cached configuration is identical except that it used a subset
+// of the optional operations. For example, if using optional operation a failed, then using a and b
+// fails too.
 //
-// Exact: compares whole configurations, and uses hashes only to find them. Bound: bytes_max, which
-// counts stored sizes, hence the same on every platform. It includes the moves of the index.
+// Lookups are exact: hashes only locate entries, which are then compared in full. Memory is limited
+// to `bytes_max`, including the space for rehashing. It is computed from stored sizes, so the limit
+// is reached at the same point on every platform.
 class ConfigurationCache {
  public:
   enum class Visit : std::uint8_t { kNew, kSeen, kFull };
 
-  // Requires: every span given to visit() has these sizes.
+  // REQUIRES: the `live` and `used` spans passed to visit() always have these sizes.
   ConfigurationCache(std::size_t live_words, std::size_t used_words, std::uint64_t bytes_max)
       : used_words_(used_words),
         bytes_max_(bytes_max),
         keys_(1 + live_words),
         used_(used_words == 0 ? 1 : used_words) {}
 
-  // Remembers the configuration, unless it is known to lead nowhere (kSeen) or memory is full.
+  // Inserts the configuration and returns kNew. Returns kSeen if it is a known dead end, or kFull
+  // if the memory limit is reached.
   Visit visit(std::uint32_t rank, std::uint32_t state, std::span<const std::uint64_t> live,
               std::span<const std::uint64_t> used);
 
   std::uint64_t size() const { return count_; }
-  // Comparisons of sets of optional operations so far; they count as steps of the search.
+  // Returns the number of comparisons between sets of optional operations, which count as search
+  // steps.
   std::uint64_t comparisons() const { return comparisons_; }
   std::uint64_t bytes() const;
-  // The extra memory that is needed while the index moves to one of twice the size.
+  // Returns the extra memory needed if the next insertion doubles the index, or 0 if it does not.
   std::uint64_t bytes_to_grow() const { return bytes_to_grow(index_, keys_.size()); }
-  // The same for any index that holds `ids` ids.
+  // As above, for any index that holds `ids` ids.
   static std::uint64_t bytes_to_grow(const InternIndex& index, std::size_t ids) {
     const bool grows = (ids + 1) * 10 * kSlotBytes > index.bytes() * 7;
     return grows ? 2 * index.bytes() : 0;
   }
 
  private:
-  static constexpr std::size_t kSlotBytes = 8;  // of an InternIndex, at most 70 % full
+  static constexpr std::size_t kSlotBytes = 8;  // per InternIndex slot; load factor at most 70%
 
   bool covers(std::uint32_t entry, std::span<const std::uint64_t> used) const;
 
@@ -91,10 +96,11 @@ class ConfigurationCache {
   std::uint64_t comparisons_ = 0;
   InternIndex index_;
   Rows<std::uint64_t> keys_;
-  // Sets of optional operations, chained per key; empty when there are no optional operations.
-  Rows<std::uint32_t> newest_{1};  // by key
-  Rows<std::uint32_t> older_{1};   // by entry
-  Rows<std::uint64_t> used_;       // by entry
+  // A linked list per key of the sets of optional operations used. Empty if there are no optional
+  // operations.
+  Rows<std::uint32_t> newest_{1};  // per key: list head
+  Rows<std::uint32_t> older_{1};  // per entry: next in the list
+  Rows<std::uint64_t> used_;  // per entry: the set
 };
 
 }  // namespace ordeal::checkers

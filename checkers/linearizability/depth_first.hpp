@@ -11,17 +11,19 @@
 
 namespace ordeal::checkers {
 
-// What a search has spent, and the configurations that it has seen.
+// Tracks the resources that a search has used and the configurations that it has visited.
 class SearchBudget {
  public:
-  // The sizes of a configuration's two sets, in words: see ConfigurationCache.
+  // `live_words` and `used_words` are the sizes of a configuration's two bit sets in 64-bit words;
+  // see ConfigurationCache.
   SearchBudget(const SearchLimits& limits, std::size_t live_words, std::size_t used_words)
       : limits_(limits), cache_(live_words, used_words, limits.memory_max) {}
 
-  std::uint64_t steps = 0;  // the search adds its steps here
-  std::uint64_t bytes = 0;  // and says here how much memory it holds beside the cache
+  std::uint64_t steps = 0;  // updated by the search
+  std::uint64_t bytes = 0;  // memory used outside the cache; updated by the search
 
-  // Remembers a configuration. Returns false if it is known to lead nowhere, or memory is full.
+  // Records a configuration. Returns false if it is a known dead end or the memory limit is
+  // reached.
   bool is_new(std::uint32_t rank, std::uint32_t state, std::span<const std::uint64_t> live,
               std::span<const std::uint64_t> used) {
     using Visit = ConfigurationCache::Visit;
@@ -31,12 +33,15 @@ class SearchBudget {
     return visit == Visit::kNew;
   }
 
+  // Returns true once the step, memory or time budget has run out.
   bool is_exhausted() {
     if (spent() > limits_.steps_max) exhausted_ = BudgetKind::kSteps;
     if (stop_.is_over()) exhausted_ = BudgetKind::kTime;
     return exhausted_ != BudgetKind::kNothing;
   }
 
+  // Returns the outcome of the search. A search that found no order is invalid, or unknown if a
+  // budget ran out.
   SearchOutcome outcome(bool is_valid) const {
     const Verdict other =
         exhausted_ == BudgetKind::kNothing ? Verdict::kInvalid : Verdict::kUnknown;
@@ -55,21 +60,21 @@ class SearchBudget {
   BudgetKind exhausted_ = BudgetKind::kNothing;
 };
 
-// Depth-first search with backtracking, for every search of an object. A Game has
-//   settle()                    makes all moves that need no choice
-//   is_done()                   whether all required operations have taken effect
-//   add_choices(choices)        appends the possible next moves, the best first
-//   add_other_choices(choices)  optional: appends more of them, once the first ones have failed
-//   take(choice)                makes a move and settles; false if it leads nowhere
-//   taken(), undo_to(n)         the number of moves; takes back all but the first n
+// Backtracking depth-first search, shared by all searches over object models. `Game` provides:
+//   settle()                    makes all moves that require no choice
+//   is_done()                   true if all required operations are linearized
+//   add_choices(choices)        appends the candidate moves, most promising first
+//   add_other_choices(choices)  optional; appends more moves after the first ones fail
+//   take(choice)                makes a move and settles; false on a dead end
+//   taken(), undo_to(n)         the number of moves; undoes all but the first n
 //   is_new()                    see SearchBudget::is_new()
-//   budget()                    its SearchBudget
-//   tell(outcome)               fills in the order, and where the search was stuck
+//   budget()                    returns its SearchBudget
+//   tell(outcome)               fills in the order and where the search got stuck
 template <class Game>
 SearchOutcome search_depth_first(Game game) {
   struct Frame {
     std::size_t taken = 0;
-    std::size_t begin = 0;  // of its choices, which are the last ones
+    std::size_t begin = 0;  // start of this frame's choices, which are last in `choices`
     std::size_t next = 0;
     bool has_all = false;
   };

@@ -21,7 +21,7 @@ std::string name_of(const History& history, const Operation& operation, Naming n
   return naming == Naming::kOneRead ? "the read" : "the read by " + process;
 }
 
-// Shows only the two ends of a long text.
+// Returns the quoted text starting at character `from`, eliding the middle if it is long.
 std::string quoted_from(const History& history, Value value, std::int64_t from) {
   constexpr std::size_t kWholeMax = 80;
   constexpr std::size_t kEnd = 32;
@@ -31,7 +31,7 @@ std::string quoted_from(const History& history, Value value, std::int64_t from) 
   return '"' + text + '"';
 }
 
-// Fills a gap, "0" or "0:how".
+// Expands one placeholder, given as "0" or "0:how".
 std::string filled(const History& history, const ObjectReason& reason, std::string_view gap,
                    Naming naming) {
   const ObjectReason::Filling& filling = reason.fillings.at(static_cast<std::size_t>(gap[0] - '0'));
@@ -54,7 +54,8 @@ std::string filled(const History& history, const ObjectReason& reason, std::stri
   }
   std::string name = name_of(history, operation, naming);
   const bool begins_sentence = gap.data() == reason.form + 1;
-  if (begins_sentence && operation.function == Function::kRead) name[0] = 'T';  // "the read"
+  // capitalize "the read"
+  if (begins_sentence && operation.function == Function::kRead) name[0] = 'T';
   return name;
 }
 
@@ -87,7 +88,7 @@ std::string list_of(const History& history, std::span<const OperationId> ids,
   return text;
 }
 
-// Explains a witness of any model: the longest legal prefix, and why it cannot go on.
+// Fallback explanation for any model: shows the longest legal prefix and why it cannot be extended.
 void explain_by_dead_end(const ObjectWitness& witness, Report& report) {
   const History& history = witness.history;
   const SearchTask& task = witness.task;

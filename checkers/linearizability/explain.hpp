@@ -11,17 +11,18 @@
 
 namespace ordeal::checkers {
 
-// Why a witness is impossible, in words that a person can check against the history. The *rules* of
-// its model look for a short proof and return it as data; explain_witness() makes the words.
-//   write x=1 completed before read x -> 0 began: a stale read, and the read is the culprit.
+// Explains why a witness is not linearizable, in sentences that a reader can check against the
+// history. Each object model has rules that look for a short proof and return it as data, and
+// explain_witness() renders it as text. For example, if write x=1 completed before read x -> 0 was
+// invoked, the anomaly is a stale read and the read is the culprit.
 
-// Operations of one object that are invalid by themselves.
+// A set of operations on one object that is not linearizable on its own.
 struct ObjectWitness {
   const History& history;
-  SearchTask task;                       // the members that take part
-  std::span<const OperationId> members;  // ascending; failed ones too
-  // All operations of the object. They affect only wordings such as "or something newer", so a
-  // witness gets the same code when it is checked by itself.
+  SearchTask task;  // the members that participate in the search
+  std::span<const OperationId> members;  // ascending; includes failed operations
+  // All operations on the object. They affect only wording such as "or something newer", so a
+  // witness gets the same code when it is checked on its own.
   std::span<const OperationId> all;
 
   const Operation& op(OperationId id) const { return history.operation(id); }
@@ -30,13 +31,14 @@ struct ObjectWitness {
   }
 };
 
-// One sentence: a form with numbered gaps, and what fills them. "{0}" is the name of an operation,
-// or the text of a value. Other ways to fill a gap:
-//   {0:began} {0:ended}   when the operation was invoked, and when it completed
-//   {0:input} {0:output}  its values
-//   {0:key}               a value as the name of a key
-//   {0:text}              the text that the operation returned; {0:rest}: from character {1} on
-//   {0:#write}            a number with a noun: "1 write", "3 writes"
+// One sentence of an explanation: a template with numbered placeholders, and their arguments. "{0}"
+// expands to an operation's name or a value's text. Other placeholders are:
+//   {0:began} {0:ended}   the time of the operation's invocation or completion
+//   {0:input} {0:output}  the operation's input or output
+//   {0:key}               a value, formatted as a key name
+//   {0:text}              the string that the operation returned
+//   {0:rest}              the same, starting at character {1}
+//   {0:#write}            a count with a noun: "1 write", "3 writes"
 struct ObjectReason {
   struct Filling {
     Filling() = default;
@@ -58,8 +60,9 @@ Value as_number(Integer number) {
   return Value::integer(static_cast<std::int64_t>(number));
 }
 
+// The result of an explanation rule: an anomaly code, the culprit operation and the reasons.
 struct ObjectExplanation {
-  // How operations are named.
+  // How operations are named in the sentences.
   enum class Naming : std::uint8_t {
     kWhole,        // "write x = 3 by c2", "the read of x by c1"
     kBrief,        // "write x = 3", "the read by c1"
@@ -67,29 +70,30 @@ struct ObjectExplanation {
     kTransaction,  // "c1: (r x -> 3)"
   };
 
-  std::string_view code = {};  // see codes.hpp; empty: the rule does not apply
+  std::string_view code = {};  // see codes.hpp; empty if the rule does not apply
   OperationId culprit = 0;
   std::vector<ObjectReason> reasons = {};
   Naming naming = Naming::kWhole;
 };
 
-// Fills in the code, title, culprit and reasons of the report: by the first rule of the model that
-// applies, or else by the longest legal prefix and why it cannot go on.
+// Fills in the report's code, title, culprit and reasons using the first of the model's rules that
+// applies. If none does, describes the longest legal prefix and why it cannot be extended.
 void explain_witness(const ObjectWitness& witness, Report& report);
 
-// Each rule is a proof by itself, whatever the operations in doubt did. In the examples, operations
-// come one after the other.
+// Each rule is a complete proof, regardless of whether indeterminate operations took effect. In the
+// examples, operations run sequentially.
 namespace object_rules {
 
 using Rule = ObjectExplanation(const ObjectWitness& witness);
 
-// explain_register.cpp
+// Defined in explain_register.cpp.
 Rule register_pattern;                // see register_refutation.hpp
-Rule each_after_the_other;            // writes of 1 and 2 last long; reads return 1, 2, 1, 2
-Rule impossible_read_in_transaction;  // of a value that nobody wrote, or that was overwritten
-// explain_text.cpp
-Rule impossible_text;  // see text_states.hpp; applies to every witness that the texts refute
-// explain_elements.cpp; these compare pairs, and do not apply to thousands of operations
+Rule each_after_the_other;  // long writes of 1 and 2; reads return 1, 2, 1, 2
+Rule impossible_read_in_transaction;  // read of an unwritten or overwritten value
+// Defined in explain_text.cpp.
+Rule impossible_text;  // see text_states.hpp; covers every witness that TextStates refutes
+// Defined in explain_elements.cpp. These rules compare all pairs, so they skip witnesses with
+// thousands of operations.
 Rule from_nowhere;        // dequeue -> 1
 Rule seen_twice;          // enqueue 1, dequeue -> 1, dequeue -> 1
 Rule never_empty;         // enqueue 1, dequeue -> nil

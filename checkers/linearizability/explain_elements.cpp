@@ -9,7 +9,8 @@
 namespace ordeal::checkers {
 namespace {
 
-// What the members of a witness do with the elements of a container, a set or a list.
+// Indexes a witness's operations by the container, set or list element that they affect. A "put" is
+// an enqueue or push, and a "take" is a dequeue or pop.
 class Elements {
  public:
   using Ids = std::vector<OperationId>;
@@ -25,14 +26,14 @@ class Elements {
   struct Element {
     Ids sources;  // puts, adds, appends
     Ids failed_sources;
-    Ids takes;  // that returned it; for nil, those that returned nothing
+    Ids takes;  // takes that returned it (nil: found nothing)
     bool may_be_removed = false;
   };
 
-  Ids members;       // those that take part
+  Ids members;  // participating operations
   Ids observers;     // ok reads, and ok takes that returned a value
-  Ids sole_sources;  // sources whose element has no other source
-  // From this event on, a take in doubt may have taken any value.
+  Ids sole_sources;  // operations that are their element's only source
+  // From this event on, an indeterminate take may have removed any value.
   EventNumber doubt_begins = kNever;
 
   Element& of(Value element) { return elements_[element]; }
@@ -49,7 +50,7 @@ class Elements {
     return op(a).is_ok() && op(a).complete_event < op(b).invoke_event;
   }
 
-  // The elements that an observer returned.
+  // Returns the elements that an observer returned.
   std::span<const Value> seen_by(OperationId id) const {
     const Value& output = op(id).output;
     if (!is_read(id)) return {&output, 1};
@@ -58,7 +59,8 @@ class Elements {
                             : std::span<const Value>();
   }
 
-  // Whether an ok read proves that the element is absent, although nobody removes it.
+  // Returns true if the ok `read` shows that the element is absent although no operation removes
+  // it.
   bool misses(OperationId read, Value element) {
     const bool is_absent = reads_all(read)
                                ? std::ranges::count(seen_by(read), element) == 0
@@ -67,7 +69,7 @@ class Elements {
   }
 
  private:
-  // The rules compare all pairs of members, and of the elements that they returned.
+  // Size limits, because the rules compare all pairs of members and of returned elements.
   static constexpr std::size_t kMembersMax = 2'000;
   static constexpr std::size_t kReturnedMax = 6'000;
 
@@ -98,8 +100,8 @@ class Elements {
   std::map<Value, Element> elements_;
 };
 
-// Finds a take that returned the value of put {1}, while that of put {0} was certainly inside and
-// had to come out first. {2} is the take.
+// Finds a take {2} that returned the value of put {1} while the value of put {0} was certainly
+// present and had to be removed first.
 ObjectExplanation out_of_turn(const ObjectWitness& witness,
                               bool (*is_ahead)(const Elements&, OperationId, OperationId,
                                                OperationId),
@@ -125,7 +127,7 @@ ObjectExplanation out_of_turn(const ObjectWitness& witness,
   return {};
 }
 
-// Finds two reads of the whole object, neither of which can come first.
+// Finds two reads of the entire object, neither of which can be ordered before the other.
 ObjectExplanation reads_disagree(const ObjectWitness& witness,
                                  bool (*may_precede)(Elements&, OperationId, OperationId),
                                  const char* why) {
@@ -185,7 +187,8 @@ ObjectExplanation object_rules::seen_twice(const ObjectWitness& witness) {
   return {};
 }
 
-// A take found nothing, although one value after another was inside the whole time.
+// Finds a take that returned nothing although some value was present at every instant of its
+// interval.
 ObjectExplanation object_rules::never_empty(const ObjectWitness& witness) {
   Elements all(witness);
   for (const OperationId id : all.of(Value::nil()).takes) {
@@ -194,7 +197,7 @@ ObjectExplanation object_rules::never_empty(const ObjectWitness& witness) {
     EventNumber covered = all.op(id).invoke_event;
     for (EventNumber from = kNever; from != covered && covered < end;) {
       from = covered;
-      ObjectReason longest;  // of the values that are inside at `from`
+      ObjectReason longest;  // the value present at `from` that stays longest
       for (const OperationId put : all.sole_sources) {
         const Elements::Ids& takes = all.of(all.op(put).input).takes;
         const EventNumber until = takes.empty() ? kNever : all.op(takes[0]).invoke_event;
@@ -250,7 +253,8 @@ ObjectExplanation object_rules::smaller_left(const ObjectWitness& witness) {
       "{2} returned {1:input}, which is greater.");
 }
 
-// A read misses an element that was added before it began, or that an earlier read returned.
+// Finds a read that misses an element that was added, or returned by another read, before it was
+// invoked.
 ObjectExplanation object_rules::missed(const ObjectWitness& witness) {
   Elements all(witness);
   for (const OperationId read : all.observers) {
@@ -276,7 +280,7 @@ ObjectExplanation object_rules::listed_out_of_turn(const ObjectWitness& witness)
   Elements all(witness);
   for (const OperationId read : all.observers) {
     const std::span<const Value> list = all.seen_by(read);
-    std::vector<std::ptrdiff_t> places;  // by sole source: its place in the list, or the end
+    std::vector<std::ptrdiff_t> places;  // per sole source: index in the list, or its size
     for (const OperationId append : all.sole_sources) {
       places.push_back(std::ranges::find(list, all.op(append).input) - list.begin());
     }

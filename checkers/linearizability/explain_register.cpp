@@ -10,7 +10,7 @@
 namespace ordeal::checkers {
 namespace {
 
-// Finds the reasons of a refutation.
+// Converts a Refutation into explanatory sentences.
 class RefutationReasons {
  public:
   RefutationReasons(const ObjectWitness& witness, const Refutation& refutation)
@@ -33,7 +33,8 @@ class RefutationReasons {
   const Operation& op(OperationId id) const { return witness_.op(id); }
   void say(const ObjectReason& reason) { found_.reasons.push_back(reason); }
 
-  // Those of the operations that write the culprit's value, and take part or else do not.
+  // Returns the operations in `ids` that write the value observed by the culprit. `take_part`
+  // selects the participating or the non-participating (failed) ones.
   std::vector<OperationId> writers(std::span<const OperationId> ids, bool take_part) const {
     std::vector<OperationId> found;
     for (const OperationId id : ids) {
@@ -69,7 +70,7 @@ class RefutationReasons {
                "something newer.",
          {overwriter, culprit_, newer}});
     say_not_again(overwriter);
-    // Some write may have come between the overwriter and the culprit.
+    // Check whether another write may have taken effect between the overwriter and the culprit.
     const bool may_be_newer = std::ranges::any_of(witness_.all, [&](OperationId id) {
       return id != culprit_ && !model_.is_read_only(op(id)) && witness_.takes_part(id) &&
              op(id).invoke_event < op(culprit_).complete_event &&
@@ -81,7 +82,7 @@ class RefutationReasons {
          {culprit_, newer, may_be_newer ? " or something newer" : "", value_}});
   }
 
-  // Why the old value had taken effect before the overwriter began, and cannot return.
+  // Explains why the old value took effect before the overwriter was invoked and cannot reappear.
   void say_not_again(OperationId overwriter) {
     std::vector<OperationId> sources = writers(witness_.members, true);
     std::erase_if(
@@ -127,11 +128,11 @@ class RefutationReasons {
   Register model_;
   OperationId culprit_;
   bool is_read_;
-  Value value_;  // what the culprit observed
+  Value value_;  // the value that the culprit observed
   ObjectExplanation found_;
 };
 
-// A value of a register, with the first of its operations to complete and the last to be invoked.
+// A register value, with the first of its operations to complete and the last to be invoked.
 struct ValueZone {
   Value value;
   std::uint64_t writers = 0;
@@ -139,7 +140,8 @@ struct ValueZone {
   const Participant* last = nullptr;
 };
 
-// The zones of the values that were observed, and written once, in order of their first observer.
+// Returns the zones of the values that were observed and written exactly once, in order of first
+// observation.
 std::vector<ValueZone> zones_of_values(const SearchTask& task) {
   const Register model{task.semantics};
   ValueIndex values;

@@ -8,7 +8,8 @@
 namespace ordeal::checkers {
 namespace {
 
-// Finds the reasons why the texts of a witness are impossible. Its arguments are positions.
+// Explains why the strings read in a witness are impossible. Method arguments are positions in the
+// SearchTask.
 class TextReasons {
  public:
   TextReasons(const ObjectWitness& witness, const TextStates& states)
@@ -28,7 +29,7 @@ class TextReasons {
     const Zone a = conflict->of_earlier;
     const Zone b = conflict->of_later;
     if (chain == ZonePlace::kInitialChain) return came_back(a, b, true);
-    // The text that came back is the one whose last operation began later.
+    // The string that reappeared is the one whose last operation was invoked later.
     return a.last_to_begin > b.last_to_begin ? came_back(a, b, false) : came_back(b, a, false);
   }
 
@@ -39,7 +40,8 @@ class TextReasons {
   bool is_read(Position position) const {
     return task_.operation(position).function == Function::kRead;
   }
-  // The read itself, or the first read that shows the write; kNobody if there is none.
+  // Returns `position` if it is a read, otherwise the first read that observes that write, or
+  // kNobody if there is none.
   Position read_of(Position position) const {
     return is_read(position) ? position : states_.places()[position].shown_by;
   }
@@ -95,7 +97,7 @@ class TextReasons {
     return found;
   }
 
-  // The text that was read puts `x` before `y`, but `y` completed before `x` was invoked.
+  // The string read orders `x` before `y`, but `y` completed before `x` was invoked.
   ObjectExplanation backwards(Position x, Position y) const {
     if (!is_read(x)) {
       return {is_read(y) ? kUnwrittenValue : kOutOfTurn,
@@ -112,7 +114,8 @@ class TextReasons {
     return {kStaleRead, id(x), reasons};
   }
 
-  // The text of zone `a` was there after that of `b`; and before it, or from the beginning.
+  // The string of zone `a` was observed after that of `b`, and also before it (or was the initial
+  // state).
   ObjectExplanation came_back(Zone a, Zone b, bool is_initial) const {
     std::vector<ObjectReason> reasons;
     if (!is_initial) reasons.push_back(precedes(a.first_to_end, b.last_to_begin));

@@ -30,7 +30,7 @@ Frontier::Frontier(const SearchTask& task) {
   seat_arrivals(true);
 }
 
-// Gives each required operation a slot that no overlapping operation has.
+// Assigns slots to the required operations so that overlapping operations never share one.
 void Frontier::assign_slots() {
   slots_.resize(required_count_);
   std::vector<std::uint32_t> free_slots;
@@ -54,7 +54,8 @@ void Frontier::assign_slots() {
 void Frontier::find_twins(const SearchTask& task) {
   const bool is_anonymous = task.model.is_anonymous(task.semantics);
   InternIndex requests;
-  std::vector<std::uint32_t> latest(size() - required_count_, kNobody);  // by the first of twins
+  // indexed by the first of the identical operations
+  std::vector<std::uint32_t> latest(size() - required_count_, kNobody);
   const auto optional = [&](std::uint32_t at) -> const Operation& {
     return task.operations[entries_[required_count_ + at].id];
   };
@@ -72,7 +73,8 @@ void Frontier::find_twins(const SearchTask& task) {
   }
 }
 
-// Seats, or removes, the operations that were invoked since the completion before that of rank_.
+// Fills or clears the slots of the operations invoked between the previous completion and the
+// completion of rank_.
 void Frontier::seat_arrivals(bool are_there) {
   for (std::uint32_t at = arrived_[rank_]; at < arrived_[rank_ + 1]; ++at) {
     occupant_[slots_[arrivals_[at]]] = are_there ? arrivals_[at] : kNobody;
@@ -89,8 +91,8 @@ void Frontier::take(std::uint32_t entry) {
   }
 }
 
-// If the entry is below the current rank, it was the rank when it was taken, and the ranks that it
-// passed had been taken before.
+// If `entry` is below the current rank, it was the current rank when it was taken, and the ranks
+// that it skipped over had been taken earlier.
 void Frontier::take_back(std::uint32_t entry) {
   if (entry >= required_count_) return flip(used_, entry - required_count_);
   while (rank_ > entry) {

@@ -8,19 +8,22 @@
 
 namespace ordeal::checkers {
 
-// The operations of one object that have taken effect at some point of a search in real time.
-//   a: events 0 and 2, b: 1 and 4, c: 3 and 5. Ranks 0, 1, 2; a and c can share a slot.
+// A compact representation of the set of one object's operations that have been linearized at some
+// point of the real-time search.
 //
-// The *rank* of a required operation is its place in the order of completion. At any point of a
-// search, all ranks below some rank have taken effect, that rank has not, and of the higher ones
-// only those invoked before its completion can have: they overlap it. So one rank and one bit per
-// *slot* describe what has taken effect. Operations that overlap have different slots, and slots
-// are reused like registers: five clients need five bits, however long the history. (Other searches
-// copy one bit per operation at every step, which makes their memory quadratic.) Optional
-// operations never complete and have one bit each.
+// The *rank* of a required operation is its index in completion order. At any point, all ranks
+// below some rank r are linearized and r is not. A higher rank can be linearized only if it was
+// invoked before r completed, so that it overlaps r. The set is therefore described by r and one
+// bit per *slot*. Overlapping operations get different slots, and slots are reused as in register
+// allocation, so five clients need five bits regardless of the history's length. (Searches that
+// copy one bit per operation at every step need quadratic memory.) Optional operations never
+// complete and get one bit each.
 //
-// An *entry* is a rank, or required_count() + the number of an optional operation. Requires: real
-// time allows each entry when it is taken.
+// For example, if a spans events 0 to 2, b 1 to 4 and c 3 to 5, their ranks are 0, 1 and 2, and a
+// and c can share a slot.
+//
+// An *entry* is either a rank or required_count() plus the index of an optional operation.
+// REQUIRES: each entry is taken only when real-time order allows it.
 class Frontier {
  public:
   explicit Frontier(const SearchTask& task);
@@ -29,16 +32,16 @@ class Frontier {
   std::uint32_t size() const { return static_cast<std::uint32_t>(entries_.size()); }
   std::uint32_t required_count() const { return required_count_; }
   std::uint32_t slot_count() const { return static_cast<std::uint32_t>(occupant_.size()); }
-  // The ranks in order of invocation.
+  // Returns the ranks in invocation order.
   std::span<const std::uint32_t> arrivals() const { return arrivals_; }
 
-  // The lowest rank that has not taken effect.
+  // Returns the lowest rank that is not yet linearized.
   std::uint32_t rank() const { return rank_; }
   bool is_done() const { return rank_ == required_count_; }
   std::span<const std::uint64_t> taken() const { return taken_; }
   std::span<const std::uint64_t> used() const { return used_; }
 
-  // The required operation in this slot, if it can come next by real time; else kNobody.
+  // Returns the rank in this slot if real-time order allows it to be linearized next, or kNobody.
   std::uint32_t waiting_in(std::uint32_t slot) const {
     return test(taken_, slot) ? kNobody : occupant_[slot];
   }
@@ -47,7 +50,7 @@ class Frontier {
     return rank < rank_ || (occupant_[slots_[rank]] == rank && test(taken_, slots_[rank]));
   }
 
-  // Calls visit(rank) for the required operations that can come next, by slot.
+  // Calls visit(rank), in slot order, for each required operation that can be linearized next.
   template <class Visit>
   void each_waiting(const Visit& visit) const {
     for (std::uint32_t slot = 0; slot < slot_count(); ++slot) {
@@ -55,8 +58,9 @@ class Frontier {
     }
   }
 
-  // Calls visit(entry) for the optional operations that can come next. Identical ones are
-  // interchangeable, so only the earliest counts: n crashed writes of 1 are n choices, not 2^n.
+  // Calls visit(entry) for each optional operation that can be linearized next. Identical
+  // operations are interchangeable, so only the earliest unused one is visited: n crashed writes of
+  // 1 give n choices instead of 2^n.
   template <class Visit>
   void each_optional(const Visit& visit) const {
     const EventNumber deadline = is_done() ? kNever : entries_[rank_].completed;
@@ -67,7 +71,7 @@ class Frontier {
     }
   }
 
-  // Calls try_take(rank) for the waiting operations, and again while new ones arrive. Returns the
+  // Calls try_take(rank) for each waiting operation, and repeats while rank() advances. Returns the
   // number of passes.
   template <class TryTake>
   std::uint32_t take_greedily(const TryTake& try_take) {
@@ -79,8 +83,10 @@ class Frontier {
     return passes;
   }
 
+  // Marks `entry` as linearized.
   void take(std::uint32_t entry);
-  // Requires: the entry is the latest that was taken.
+  // Undoes take().
+  // REQUIRES: `entry` is the most recently taken entry.
   void take_back(std::uint32_t entry);
 
  private:
@@ -95,13 +101,15 @@ class Frontier {
   std::vector<Participant> entries_;
   std::uint32_t required_count_ = 0;
   std::vector<std::uint32_t> arrivals_;
-  std::vector<std::uint32_t> arrived_;       // by rank: the first arrival that waits for this rank
+  // per rank: index in arrivals_ of the first operation that it admits
+  std::vector<std::uint32_t> arrived_;
   std::vector<std::uint32_t> slots_;         // by rank
-  std::vector<std::uint32_t> earlier_twin_;  // by optional: the latest equal one before, or kNobody
+  // per optional operation: the previous identical one, or kNobody
+  std::vector<std::uint32_t> earlier_twin_;
 
-  std::vector<std::uint64_t> taken_;     // by slot: beyond rank_, and has taken effect
-  std::vector<std::uint64_t> used_;      // by optional operation: has taken effect
-  std::vector<std::uint32_t> occupant_;  // by slot: the rank in it, which overlaps rank_
+  std::vector<std::uint64_t> taken_;  // per slot: above rank_ and linearized
+  std::vector<std::uint64_t> used_;  // per optional operation: linearized
+  std::vector<std::uint32_t> occupant_;  // per slot: its rank, which overlaps rank_
   std::uint32_t rank_ = 0;
 };
 

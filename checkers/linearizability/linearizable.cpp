@@ -15,10 +15,10 @@
 namespace ordeal::checkers {
 namespace {
 
-// A witness that was found without a search can be too large for one; its explanation is then
-// short.
+// Step budget for explaining a witness. A witness found without a search may be too large to
+// search, and then gets only a brief explanation.
 constexpr std::uint64_t kStepsToExplain = 1'000'000;
-// The first look at one of several keys with few operations: some milliseconds.
+// Step budget of the quick first pass over a small key in a multi-key history (a few milliseconds).
 constexpr std::uint64_t kStepsOfFirstLook = 20'000;
 constexpr std::size_t kFewOperations = 1'000;
 
@@ -27,7 +27,8 @@ void report_violation(const History& history, const ModelRow& model, const Check
                       Report& report) {
   ObjectViolation violation{ids, outcome.suspects};
   if (violation.suspects.empty()) {
-    // What was invoked after the completion that no order gets past has no part in the violation.
+    // No order gets past this completion, so operations invoked after it are irrelevant to the
+    // violation.
     const EventNumber end = history.operation(outcome.stuck_at).complete_event;
     for (const OperationId id : ids) {
       if (history.operation(id).invoke_event < end) violation.suspects.push_back(id);
@@ -50,9 +51,10 @@ std::string advice_for(const History& history, const KeyReport& key, OperationId
          ')';
 }
 
-// Judges one key: by a shortcut if one applies, else by the search. Requires: options.semantics has
-// the initial value of this key. A search with fewer steps than the options allow is only a first
-// look.
+// Checks one key, using a specialized algorithm if one applies and the general search otherwise. If
+// `steps_max` is below the budget in `options`, this is a quick first pass, and an unknown verdict
+// is not recorded in `report`.
+// REQUIRES: options.semantics holds this key's initial value.
 KeyReport check_key(const History& history, const ModelRow& model, const CheckOptions& options,
                     std::span<const OperationId> ids, std::uint64_t steps_max, Report& report) {
   KeyReport key;
@@ -80,8 +82,8 @@ KeyReport check_key(const History& history, const ModelRow& model, const CheckOp
   return key;
 }
 
-// Looks at all keys briefly first, so that a hard key does not hold up the violation of an easy
-// one. Once the history is invalid, hard keys stay unknown.
+// Makes a quick pass over all keys first, so that a hard key does not delay finding a violation in
+// an easy one. Once the history is known to be invalid, the remaining hard keys are left unknown.
 void check_keys(const History& history, const ModelRow& model, CheckOptions options,
                 Report& report) {
   const Semantics semantics = options.semantics;
@@ -102,7 +104,7 @@ void check_keys(const History& history, const ModelRow& model, CheckOptions opti
   }
 }
 
-// The functions of the history, in order of first appearance: "add, pop".
+// Returns the history's function names in order of first appearance, e.g. "add, pop".
 std::string functions_of(const History& history) {
   std::vector<Function> seen;
   std::string names;

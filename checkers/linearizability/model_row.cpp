@@ -8,13 +8,14 @@
 namespace ordeal::checkers {
 namespace {
 
-// Removes optional participants whose changes no other participant needs.
-//   write 1 is in doubt, and nobody reads 1: if there is a legal order, there is one without it.
+// Removes optional operations whose effects no other operation depends on. For example, if write 1
+// is indeterminate and no read returns 1, then a legal order exists only if one exists without that
+// write.
 SearchTask without_unseen(SearchTask task) {
   if (!task.model.skips_unseen(task.semantics)) return task;
   if (std::ranges::all_of(task.participants, &Participant::is_required)) return task;
   ValueIndex values;
-  std::vector<std::int64_t> needed;  // by value: how many participants need it
+  std::vector<std::int64_t> needed;  // per value: number of operations that need it
   const auto count_of = [&](const Uses::Name& name) -> std::int64_t& {
     const std::uint32_t value = values.id_of(name.second);
     needed.resize(values.size());
@@ -23,14 +24,15 @@ SearchTask without_unseen(SearchTask task) {
   const auto count = [&](std::uint32_t position, std::int64_t times) {
     const Uses uses = task.model.uses(task.operation(position), task.semantics);
     for (const Uses::Name& name : uses.needs) {
-      // Optional changes of one value can all be left out together.
+      // Optional updates of the same value can all be removed together.
       const bool is_own = std::ranges::count(uses.changes, name) > 0;
       if (!is_own || task.participants[position].is_required()) count_of(name) += times;
     }
   };
   for (std::uint32_t position = 0; position < task.size(); ++position) count(position, 1);
-  // A removed cas no longer needs its value, so the writer of that may be removed in the next pass.
-  // Stopping early is sound, so a long chain of them costs only a few passes.
+  // Removing a cas removes its dependency on the expected value, so that value's writer may be
+  // removed in the next pass. Stopping early is sound, so the number of passes is capped even for
+  // long chains.
   constexpr int kPassesMax = 8;
   for (std::uint32_t pass = 0, kept = 0; pass < kPassesMax; ++pass, kept = 0) {
     for (std::uint32_t position = 0; position < task.size(); ++position) {
@@ -50,7 +52,8 @@ bool has_function(const ModelRow& model, Function function) {
   return std::ranges::find(model.functions, function) != model.functions.end();
 }
 
-// Only ok reads of a whole object, with a result, have a shape.
+// Returns false if the operation is an ok read of the entire object whose non-nil result has the
+// wrong type.
 bool has_shape(const Operation& operation, ReadShape shape) {
   const Value output = operation.output;
   if (operation.function != Function::kRead || !operation.is_ok()) return true;
@@ -60,14 +63,14 @@ bool has_shape(const Operation& operation, ReadShape shape) {
          (shape != ReadShape::kList || output.is_list());
 }
 
-// Whether an add returned a sum, as of a counter. A set returns 0 or 1.
+// Returns true if an add returned a total, as a counter does. A set's add returns 0 or 1.
 bool returned_sum(const Operation& operation) {
   const Value told = operation.output;
   return operation.function == Function::kAdd && operation.is_ok() && told.is_integer() &&
          told != Value::integer(0) && told != Value::integer(1);
 }
 
-// Whether it is nil, or a list of ["r" key value] and ["w" key value].
+// Returns true if `list` is nil or a list of ["r" key value] and ["w" key value].
 bool is_of_registers(const ValuePool& pool, Value list) {
   if (!list.is_list()) return list.is_nil();
   return std::ranges::all_of(pool.elements_of(list), [&](Value part) {
@@ -78,9 +81,9 @@ bool is_of_registers(const ValuePool& pool, Value list) {
   });
 }
 
-// What a model does, and the value of an operation that does not fit that.
+// A type mismatch: what the model expects, and the offending value.
 struct Misfit {
-  std::string_view model_does;  // empty: the operation fits
+  std::string_view model_does;  // empty if the operation is well typed
   Value value;
 };
 
@@ -95,7 +98,7 @@ Misfit misfit_of(ReadShape shape, const Operation& operation, const ValuePool& p
       }
       if (!is_read_right) return {"reads numbers", output};
       return {input.is_nil() || input.is_integer() ? "" : "adds numbers", input};
-    case ReadShape::kString:  // numbers count as texts
+    case ReadShape::kString:  // integers are accepted as strings
       if (!is_read_right && !output.is_integer()) return {"reads texts", output};
       return {input.is_list() ? "writes texts" : "", input};
     case ReadShape::kRegisters:
@@ -159,7 +162,8 @@ std::optional<std::string> ModelRow::replay(Operations operations, Ids order,
 
 const ModelRow* model_that_fits(const History& history) {
   const std::span<const Operation> all = history.operations();
-  // Reads of lists alone do not tell their object: a set, a bank, or a register of lists.
+  // A history of only list reads does not identify the object, which could be a set, a bank or a
+  // register of lists.
   if (std::ranges::all_of(all,
                           [](const Operation& op) { return op.function == Function::kRead; }) &&
       std::ranges::any_of(all, &Value::is_list, &Operation::output)) {

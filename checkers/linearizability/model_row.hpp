@@ -14,32 +14,35 @@
 
 namespace ordeal::checkers {
 
-// What reads return. Tells models with the same functions apart, and operations that do not fit.
+// The type that a model's reads return. Used to distinguish models with the same functions and to
+// detect ill-typed operations.
 enum class ReadShape : std::uint8_t { kAnything, kInteger, kString, kList, kRegisters };
 
 struct ObjectExplanation;  // explain.hpp
 struct ObjectWitness;
 using ObjectRule = ObjectExplanation (*)(const ObjectWitness& witness);
 
-// What a row may add to its model. A model is judged rightly without any of it.
+// Optional optimizations and explanation rules for a model. Verdicts are correct without them.
 struct ModelExtras {
   ReadShape reads = ReadShape::kAnything;
-  // Shortcuts (see shortcuts/shortcuts.hpp). `decide` is tried before the search, and returns
-  // nullopt where it does not apply; `search` takes the place of search_in_real_time().
+  // Specialized algorithms (see shortcuts/shortcuts.hpp). `decide` is tried before the search and
+  // returns nullopt if it does not apply. `search` replaces search_in_real_time().
   std::optional<SearchOutcome> (*decide)(const SearchTask& task) = nullptr;
   SearchOutcome (*search)(const SearchTask& task) = nullptr;
-  // The rules that may explain a witness, in the order in which they are tried (see explain.hpp).
+  // Rules for explaining a witness, tried in order (see explain.hpp).
   std::span<const ObjectRule> rules = {};
-  // A shortcut for both searches: states that merge those which the task cannot tell apart.
+  // An optimization for both searches: returns a state space that merges states that the task's
+  // operations cannot distinguish.
   std::unique_ptr<ModelStates> (*fewer_states)(const SearchTask& task) = nullptr;
 };
 
-// A model as a value, so that nothing else needs to be a template. Made by model_row<M>(). Every
-// function constructs its own M from the switches; model.hpp says what each one means.
+// A type-erased object model, so that the rest of the checker needs no templates. Create one with
+// model_row<M>(). Each function pointer constructs its own M from the given Semantics; model.hpp
+// describes what they mean.
 struct ModelRow {
   std::string_view name;
   std::string_view about;
-  std::span<const Function> functions;  // that it has
+  std::span<const Function> functions;  // supported functions
   ModelExtras extras;
 
   std::unique_ptr<ModelStates> (*states)(const Semantics&) = nullptr;
@@ -48,29 +51,34 @@ struct ModelRow {
   Uses (*uses)(const Operation&, const Semantics&) = nullptr;
   bool (*is_anonymous)(const Semantics&) = nullptr;
   bool (*skips_unseen)(const Semantics&) = nullptr;
-  // If the model does not tell, all changes are needed, and witnesses leave out only reads.
+  // True if the model declares dependencies between operations (Uses). Otherwise every update is
+  // assumed to be needed, and witnesses can omit only reads.
   bool tells_uses = false;
   bool is_written_over = false;
 
   using Operations = std::span<const Operation>;
-  // Ids are ascending. They are all of one object, except in search_sequential().
+  // Ids are ascending and belong to one object, except in search_sequential().
   using Ids = std::span<const OperationId>;
+  // Builds the search input for `ids`, omitting operations that impose no constraint.
   SearchTask task(Operations operations, Ids ids, const Semantics& semantics,
                   const SearchLimits& limits = {}) const;
-  // Decides linearizability without a search. Returns nullopt if no shortcut applies.
+  // Decides linearizability without a search. Returns nullopt if no specialized algorithm applies.
   std::optional<SearchOutcome> decide(Operations operations, Ids ids, const Semantics& semantics,
                                       const SearchLimits& limits = {}) const;
+  // Searches for a linearization.
   SearchOutcome search(Operations operations, Ids ids, const Semantics& semantics,
                        const SearchLimits& limits) const;
+  // Searches for a sequentially consistent order.
   SearchOutcome search_sequential(Operations operations, Ids ids, const Semantics& semantics,
                                   const SearchLimits& limits) const;
 
-  // Applies operations of one object in this order. Returns the last state in words ("" if the
-  // model has none), or nullopt if the model refuses an operation.
+  // Applies operations on one object in the given order. Returns the final state as text ("" if the
+  // model cannot format states), or nullopt if an operation is illegal.
   std::optional<std::string> replay(Operations operations, Ids order, const Semantics& semantics,
                                     const ValuePool& pool) const;
 };
 
+// Creates the ModelRow for model type `M`.
 template <Model M>
 constexpr ModelRow model_row(std::string_view name, std::string_view about,
                              std::span<const Function> functions, ModelExtras extras = {}) {
@@ -94,22 +102,24 @@ constexpr ModelRow model_row(std::string_view name, std::string_view about,
   return row;
 }
 
-// All models of objects: the table in object_models.cpp, then those that were added.
+// Returns all object models: the table in object_models.cpp, followed by those from add_model().
 std::span<const ModelRow> linearizability_models();
 
-// Adds a model of the caller's own, for users who name it and for histories that no other model
-// fits. Returns false if the name is taken. Requires: no model was asked for before, since rows
-// move (so call it first in main()); what the row refers to is never destroyed.
+// Registers a user-defined model. It is used when requested by name, or when no other model fits a
+// history. Returns false if the name is taken.
+// REQUIRES: no model has been looked up yet, because entries move (call this first in main()).
+// REQUIRES: the data that `model` refers to is never destroyed.
 bool add_model(const ModelRow& model);
 
-// The row of that name, or null.
+// Returns the model called `name`, or null if there is none.
 const ModelRow* find_model(std::string_view name);
 
-// The first row that has every function of the history, or null.
+// Returns the first model that supports every function in the history, or null if there is none.
 const ModelRow* model_that_fits(const History& history);
 
-// The reason for the first operation that the model cannot judge: it lacks the function, or no
-// state has that result. Empty if it can judge all.
+// Returns an error message for the first operation that `model` cannot check, because the function
+// is unsupported or no state could produce its result. Returns an empty string if it can check all
+// operations.
 std::string refusal_of(const ModelRow& model, const History& history);
 
 }  // namespace ordeal::checkers

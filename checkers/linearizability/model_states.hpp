@@ -9,36 +9,41 @@
 
 namespace ordeal::checkers {
 
-// The states of a model behind numbers, so that the searches are compiled once and not for each
-// model. It holds a current state, which operations change, and the states that were stored.
-//   start(x), store() -> 0; step(write 1), store() -> 1; load(0), step(write 1), store() -> 1
+// Interns a model's states as integers, so that the searches are compiled once rather than per
+// model. Holds a current state, which operations modify, and all stored states.
+//   start(x), store() -> 0
+//   step(write 1), store() -> 1
+//   load(0), step(write 1), store() -> 1
 class ModelStates {
  public:
   virtual ~ModelStates() = default;
 
-  // Makes the initial state of this key the current one.
+  // Sets the current state to the initial state of `key`.
   virtual void start(KeyId key) = 0;
-  // Applies the operation to the current state. After `false` a state must be loaded anew.
+  // Applies `operation` to the current state. Returns false if it is illegal, after which a state
+  // must be loaded again.
   virtual bool step(const Operation& operation) = 0;
-  // Returns the number of the current state. Equal states have equal numbers.
+  // Stores the current state and returns its id. Equal states have equal ids.
   virtual std::uint32_t store() = 0;
   virtual void load(std::uint32_t state) = 0;
-  // The current state in words; "" if the model has none.
+  // Formats the current state. Returns "" if the model cannot format states.
   virtual std::string text(const ValuePool& pool) const = 0;
 
-  // The work so far, in steps, and the memory of the stored states.
+  // Return the work done so far in steps, and the memory used by stored states in bytes.
   std::uint64_t steps() const { return steps_; }
-  std::uint64_t bytes() const { return bytes_ + 3 * index_.bytes(); }  // the index may double
+  // allows for the index doubling
+  std::uint64_t bytes() const { return bytes_ + 3 * index_.bytes(); }
 
  protected:
-  static constexpr std::uint64_t kBytesOfStep = 64;   // copied in the time of a step, about
-  static constexpr std::uint64_t kBytesOfBlock = 16;  // the overhead of an allocation, about
+  static constexpr std::uint64_t kBytesOfStep = 64;  // approximate bytes copied per step
+  static constexpr std::uint64_t kBytesOfBlock = 16;  // approximate overhead per allocation
 
   std::uint64_t steps_ = 0;
   std::uint64_t bytes_ = 0;
   InternIndex index_;
 };
 
+// Implements ModelStates for model type `M`.
 template <Model M>
 class StatesOf final : public ModelStates {
  public:
@@ -77,7 +82,7 @@ class StatesOf final : public ModelStates {
  private:
   using State = typename M::State;
 
-  // The size of the elements of the current state.
+  // Returns the size in bytes of the current state's elements, if it is a container.
   std::uint64_t bytes_beside() const {
     if constexpr (requires { typename State::value_type; }) {
       return current_.size() * sizeof(typename State::value_type);

@@ -8,8 +8,9 @@
 namespace ordeal::checkers {
 namespace {
 
-// The verifier cannot know which operations of a model of the caller's own see which. So it wants
-// all that changes an object of the part, unless it was invoked after the end of the part.
+// Returns the updates that the certificate's subhistory still lacks. The verifier does not know the
+// dependencies between operations of a user-defined model, so it requires every update to the
+// subhistory's objects that was invoked before the subhistory ends.
 std::vector<OperationId> changes_beside(const History& history, const ModelRow& model,
                                         const Semantics& semantics, const Certificate& proof) {
   std::vector<bool> is_of_part(history.key_count());
@@ -28,8 +29,8 @@ std::vector<OperationId> changes_beside(const History& history, const ModelRow& 
   return changes;
 }
 
-// The witness, without what never happened (it is there for the words), and with what the verifier
-// wants to see beside it.
+// Sets proof.part to the witness, minus operations that had no effect (they serve only the
+// explanation), plus the operations that the verifier requires.
 void fill_part(const History& history, const ModelRow& model, const Semantics& semantics,
                ObjectOrder order, const Report& report, Certificate& proof) {
   EventNumber last_end = 0;
@@ -40,7 +41,8 @@ void fill_part(const History& history, const ModelRow& model, const Semantics& s
   }
   if (order == ObjectOrder::kRealTime) proof.until = last_end;
   const Claim claim{report.checker, report.model, semantics, report.verdict};
-  // What is added may need more. A part beyond kPartMax is not tried, unless it can be added up.
+  // Added operations may require others, so iterate to a fixed point. The verifier does not search
+  // a subhistory larger than kPartMax, unless it can check it by summation.
   for (std::size_t size = 0; size != proof.part.size();) {
     if (proof.part.size() > kPartMax && model.tells_uses) return;
     size = proof.part.size();

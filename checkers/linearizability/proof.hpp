@@ -10,16 +10,18 @@
 
 namespace ordeal::checkers {
 
-// The proof of a verdict on objects, of linearizability or of sequential consistency.
-//   write 1, read -> 0: invalid; the part {write, read} has no order, and lacks nothing.
+// Builds certificates for linearizability and sequential consistency verdicts. For example, for
+// write 1 followed by read -> 0, the certificate is the subhistory {write, read}: it has no legal
+// order and omits nothing that could explain the read.
 
-// Fills report.proof, if options.keep_order asks for it. A valid verdict is proved by `orders`; an
-// invalid one by the witness, with all else that could explain a member.
+// Sets report.proof if options.keep_order is true. A valid verdict is proved by `orders`. An
+// invalid verdict is proved by the witness plus every other operation that could explain one of its
+// members.
 void attach_proof(const History& history, const ModelRow& model, const CheckOptions& options,
                   ObjectOrder order, std::vector<std::vector<OperationId>> orders, Report& report);
 
-// Verifies such a proof with a model that the verifier does not know. The model itself replays the
-// orders, so the answer relies on the model, but on nothing else that found the verdict.
+// Verifies a certificate for a model that the verifier does not implement. The orders are replayed
+// on the model itself, so the result trusts the model but no other code that produced the verdict.
 Verification verify_by_model(const History& history, const Claim& claim,
                              const Certificate& certificate, const ModelRow& model);
 

@@ -10,20 +10,21 @@
 namespace ordeal::checkers {
 namespace {
 
-// An operation that proves that a value was current at some moment of it.
+// An operation that proves that the register held `value` at some point during its interval.
 struct Showing : Participant {
   std::uint32_t value = kNobody;
 };
 
-// Finds, among the operations that completed before an event and show another value, the one that
-// was invoked last.
+// An index that answers the query: among the operations that completed before a given event and
+// show a different value, which was invoked last?
 class Showings {
  public:
   void add(const Participant& participant, std::uint32_t value) {
     all_.push_back({participant, value});
   }
 
-  // Stores for every prefix the latest invocation, and the latest one with another value than that.
+  // For each prefix in completion order, stores the last-invoked operation and the last-invoked
+  // operation with a different value.
   void index() {
     std::ranges::sort(all_, {}, &Participant::completed);
     std::array<const Showing*, 2> best = {};
@@ -38,7 +39,9 @@ class Showings {
     }
   }
 
-  // Returns null if there is none. Requires: index() was called.
+  // Returns the last-invoked operation that precedes `observer` and shows a different value, or
+  // null if there is none.
+  // REQUIRES: index() has been called.
   const Showing* latest_against(const Showing& observer) const {
     const auto end = std::ranges::lower_bound(all_, observer.invoked, {}, &Participant::completed);
     if (end == all_.begin()) return nullptr;
@@ -77,13 +80,13 @@ class RegisterFacts {
   }
 
  private:
-  static constexpr std::uint32_t kInitial = 0;  // the number of the initial value
+  static constexpr std::uint32_t kInitial = 0;  // id of the initial value
 
   struct Facts {
-    // In order of invocation. `completed` is the latest completion of the writers up to each.
+    // In invocation order. `completed` holds the running maximum of the completion events.
     std::vector<Participant> writers;
     const Showing* first_sighting = nullptr;  // the first observer to complete
-    std::vector<OperationId> replacers;       // ok cas's from this value to another, so far
+    std::vector<OperationId> replacers;  // ok cas operations that have replaced this value
   };
 
   std::uint32_t value_id(Value value) {
@@ -130,8 +133,9 @@ class RegisterFacts {
                       facts.first_sighting->id};
   }
 
-  // An operation between this event and the observer that shows another value. Prefers writes,
-  // then reads, then cas's: a witness must explain what its members observed.
+  // Returns an operation between event `written` and the observer that shows a different value.
+  // Prefers writes, then reads, then cas operations, because a witness must also explain the values
+  // that its members observed.
   std::optional<OperationId> overwriter(const Showing& observer, EventNumber written) const {
     for (const Showings* showings : {&writes_, &reads_, &changes_by_cas_}) {
       const Showing* latest = showings->latest_against(observer);
@@ -143,7 +147,7 @@ class RegisterFacts {
   const SearchTask& task_;
   ValueIndex values_;
   std::vector<Facts> facts_;        // by value
-  std::vector<Showing> observers_;  // by completion
+  std::vector<Showing> observers_;  // in completion order
   Showings writes_;
   Showings reads_;
   Showings changes_by_cas_;

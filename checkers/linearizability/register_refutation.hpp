@@ -8,32 +8,36 @@
 
 namespace ordeal::checkers {
 
-// A short proof that a register is not linearizable, in terms of a few operations.
-//   write 1, write 2, read -> 1, one after the other: `overwriter` is the write of 2.
+// The kinds of short proof that a register history is not linearizable. For example, in the
+// sequence write 1, write 2, read -> 1, the `overwriter` is write 2.
 //
-// An *observer* is an ok read or an ok cas. Its *sources* are the writes and cas's of the value
-// that it observed, if invoked before it returned. Each kind is sound for any history:
+// An *observer* is an ok read or ok cas. Its *sources* are the writes and cas operations that wrote
+// the observed value and were invoked before the observer completed. Each kind is sound for any
+// history:
 //
-//   kNobodyWrote  The observer has no source, and the value is not the initial one.
-//   kOverwritten  `overwriter`, which wrote or observed another value, returned before the observer
-//                 began. Every source had taken effect before `overwriter` began: it had returned,
-//                 or it is the only one and `sighting`, which observed its value, had returned.
-//   kUsedUp       More ok cas's replaced a value than there were writes of it (plus one if it is
-//                 the initial value). `replacers` are these, but for the culprit.
+// - kNobodyWrote: The observer has no source, and the value is not the initial value.
+// - kOverwritten: `overwriter` wrote or observed a different value and completed before the
+//   observer was invoked. Every source took effect before `overwriter` was invoked: either the
+//   source had completed, or it is the only source and `sighting`, which observed its value, had
+//   completed.
+// - kUsedUp: More ok cas operations replaced a value than there were writes of it (plus one for the
+//   initial value). `replacers` lists them, excluding the culprit.
 enum class RefutationKind : std::uint8_t { kNobodyWrote, kOverwritten, kUsedUp };
 
+// A proof that a register history is not linearizable; see RefutationKind.
 struct Refutation {
   RefutationKind kind = RefutationKind::kNobodyWrote;
   std::string_view code;    // LIN001 to LIN004, see codes.hpp
-  OperationId culprit = 0;  // the observer; for kUsedUp, the first cas too many
+  OperationId culprit = 0;  // the observer; for kUsedUp, the first excess cas
   std::optional<OperationId> overwriter = {};
   std::optional<OperationId> sighting = {};
   std::vector<OperationId> replacers = {};
 };
 
-// Returns the refutation whose culprit completed first, if there is one. If written values are
-// unique, it finds every violation that two values and their order show; others it may miss.
-// O(n log n). Requires: the model of the task is a Register.
+// Returns the refutation whose culprit completed first, or nullopt if none is found. If written
+// values are unique, finds every violation that two values and their order demonstrate, but may
+// miss others. Takes O(n log n) time.
+// REQUIRES: the task's model is Register.
 std::optional<Refutation> refute_register(const SearchTask& task);
 
 }  // namespace ordeal::checkers

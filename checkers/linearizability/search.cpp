@@ -17,7 +17,7 @@ std::unique_ptr<ModelStates> states_for(const SearchTask& task) {
   return fewer != nullptr ? fewer(task) : task.model.states(task.semantics);
 }
 
-// A choice is an entry of the frontier.
+// The linearizability search. A choice is a Frontier entry.
 class RealTimeSearch {
  public:
   using Choice = std::uint32_t;
@@ -50,7 +50,8 @@ class RealTimeSearch {
     if (!is_read_only_[frontier_.rank()]) choices.push_back(frontier_.rank());
   }
 
-  // The legal ones among the other entries; first those after which the most urgent one is legal.
+  // Appends the other legal entries, starting with those that make the earliest-completing
+  // operation legal.
   void add_other_choices(std::vector<Choice>& choices) {
     others_.clear();
     const auto consider = [&](std::uint32_t entry) {
@@ -94,8 +95,8 @@ class RealTimeSearch {
   }
 
  private:
-  // People read the longest prefix only of small witnesses; copying a long one at every step would
-  // take quadratic time.
+  // The longest prefix is displayed only for small witnesses. Copying a long one at every step
+  // would take quadratic time.
   static constexpr std::size_t kLongestKept = 64;
 
   struct Taken {
@@ -123,13 +124,13 @@ class RealTimeSearch {
   std::uint32_t state_ = 0;
   std::vector<Taken> taken_;
   std::vector<Taken> longest_;
-  std::uint32_t deepest_ = 0;          // the highest rank that was reached
-  std::vector<std::uint64_t> others_;  // of add_other_choices(); a member, to reuse its memory
+  std::uint32_t deepest_ = 0;  // highest rank reached
+  std::vector<std::uint64_t> others_;  // scratch buffer for add_other_choices()
 };
 
-// A process takes its next operation, or skips it if it is optional. A choice is a number that
-// sorts by urgency, and ends in the process: required operations come in order of completion, then
-// optional ones, each before the choice to skip it.
+// The sequential consistency search. In each move a process executes its next operation, or skips
+// it if it is optional. A choice packs a priority with the process number. Required operations come
+// first, in completion order, followed by optional ones, where executing precedes skipping.
 class ProcessOrderSearch {
  public:
   using Choice = std::uint64_t;
@@ -195,11 +196,11 @@ class ProcessOrderSearch {
   }
 
  private:
-  static constexpr std::uint64_t kProcessesOfStep = 4;  // visited in the time of a step, about
+  static constexpr std::uint64_t kProcessesOfStep = 4;  // approximate processes scanned per step
 
   struct Entry {
     Participant participant;
-    std::uint32_t process = 0;  // both are numbered in order of first appearance
+    std::uint32_t process = 0;  // process and object ids follow first appearance
     std::uint32_t object = 0;
     bool is_read_only = false;
   };
@@ -210,7 +211,7 @@ class ProcessOrderSearch {
     bool has_effect = false;
   };
 
-  // Sorts the operations by process, and returns the words that a configuration needs.
+  // Groups the operations by process. Returns the size of a configuration in 64-bit words.
   std::size_t lay_out(const SearchTask& task) {
     ValueIndex processes;
     ValueIndex objects;
@@ -237,7 +238,7 @@ class ProcessOrderSearch {
     return next_[process] == entries.size() ? nullptr : &entries[next_[process]];
   }
 
-  // The choice that this process takes its next operation.
+  // Returns the choice in which `process` executes its next operation.
   Choice choice_of(std::uint32_t process) const {
     const Participant& next = head(process)->participant;
     const EventNumber place = next.is_required() ? next.completed : kNever / 2 + 2 * next.invoked;
@@ -251,7 +252,7 @@ class ProcessOrderSearch {
       const Entry* entry = head(process);
       if (entry == nullptr) continue;
       choices_.push_back(choice_of(process));
-      // Nothing follows the last operation of a process, so there is no need to skip it.
+      // The last operation of a process blocks nothing, so it never needs to be skipped.
       if (entry->participant.is_required() || entry == &processes_[process].back()) continue;
       choices_.push_back(choice_of(process) + keyed(1, 0));
     }
@@ -272,16 +273,16 @@ class ProcessOrderSearch {
 
   std::span<const Operation> operations_;
   std::unique_ptr<ModelStates> states_;
-  std::vector<std::vector<Entry>> processes_;  // the operations of each, in order
-  std::vector<std::uint32_t> next_;            // by process: the index of its next entry
-  std::vector<std::uint32_t> held_;            // by object: its state
+  std::vector<std::vector<Entry>> processes_;  // each process's operations, in order
+  std::vector<std::uint32_t> next_;  // per process: index of its next entry
+  std::vector<std::uint32_t> held_;  // per object: state id
   std::uint64_t required_left_ = 0;
-  std::vector<std::uint64_t> words_;  // next_ and held_, as the cache wants them
+  std::vector<std::uint64_t> words_;  // next_ and held_, packed for the cache
   SearchBudget budget_;
-  std::uint64_t looks_ = 0;  // steps beside those of the model
+  std::uint64_t looks_ = 0;  // steps in addition to the model's
   std::vector<Taken> taken_;
   std::vector<Taken> longest_;
-  std::vector<Choice> choices_;  // of all_choices(); a member, to reuse its memory
+  std::vector<Choice> choices_;  // scratch buffer for all_choices()
 };
 
 }  // namespace

@@ -32,11 +32,12 @@ class WitnessShrinker {
 
   Shrunk shrink() {
     if (!options_.shrink) return {closure_.closed(violation_.suspects)};
-    // A minimal set stays as it is, so a witness that is checked by itself is its own witness.
+    // A minimal set is left unchanged, so checking a witness on its own yields the same witness.
     if (is_minimal(ids_)) return {ids_, true};
     Shrunk best = shrink(false);
-    // Sources that were certainly overwritten are mostly not missed. Where they are, a member that
-    // makes the rest a proof may do nothing else, so both ways are tried and the smaller one kept.
+    // Sources that were certainly overwritten can usually be omitted. Omitting them, however, may
+    // require a member whose only purpose is to keep the rest a proof. Try both ways and keep the
+    // smaller witness.
     if (model_.is_written_over && keeps_time() && best.ids.size() <= kTriedMax && may_try()) {
       Shrunk other = shrink(true);
       const bool is_smaller = other.ids.size() < best.ids.size();
@@ -46,12 +47,13 @@ class WitnessShrinker {
   }
 
  private:
-  // A smaller witness is worth less time than a verdict: it gets a share of the budget.
+  // A smaller witness matters less than the verdict, so shrinking gets only a fraction of the
+  // budget.
   static constexpr std::uint64_t kShare = 10;
   static constexpr std::uint64_t kStepsMin = 1'000'000;
   static constexpr std::uint64_t kStepsPerTry = 300'000;
-  static constexpr std::uint64_t kStepsOfDecision = 4;  // per operation, about
-  static constexpr std::size_t kTriedMax = 256;         // above it, not each member is tried
+  static constexpr std::uint64_t kStepsOfDecision = 4;  // approximate cost per operation
+  static constexpr std::size_t kTriedMax = 256;  // larger sets are not tried member by member
 
   bool keeps_time() const { return violation_.order == ObjectOrder::kRealTime; }
   bool may_try() const { return steps_left_ > 0 && !is_stopped(); }
@@ -62,8 +64,9 @@ class WitnessShrinker {
             })};
   }
 
-  // Returns the code of the pattern that the set shows, "" if it is invalid otherwise, and nullopt
-  // if it is valid or that cannot be decided soon. Without `may_search` only shortcuts are asked.
+  // Checks `set`. Returns the code of its anomaly pattern, "" if it is invalid without a known
+  // pattern, or nullopt if it is valid or cannot be decided quickly. If `may_search` is false, uses
+  // only the specialized algorithms.
   std::optional<std::string_view> fault_of(const Ids& set, bool may_search = true) {
     const auto all = history_.operations();
     const Semantics& semantics = options_.semantics;
@@ -83,14 +86,15 @@ class WitnessShrinker {
     return outcome->pattern;
   }
 
-  // Patterns are about values that are written over.
+  // Patterns exist only for models whose values are overwritten.
   std::string_view pattern_of(const Ids& set) {
     return model_.is_written_over ? fault_of(set, false).value_or("") : "";
   }
 
   Shrunk shrink(bool overwritten) {
     Ids set = closure_.closed(closure_.units_of(violation_.suspects), overwritten);
-    // Keeps the kind of violation, unless a smaller part is invalid for another reason.
+    // Preserve the kind of violation first, then look for a smaller subset that is invalid for any
+    // reason.
     if (const auto pattern = pattern_of(set); !pattern.empty())
       leave_out_units(set, overwritten, pattern);
     leave_out_units(set, overwritten, "");
@@ -100,8 +104,8 @@ class WitnessShrinker {
     return {set, is_minimal(set)};
   }
 
-  // The members that change nothing. Empty if values are written over: what a read needs of such an
-  // object depends on the other members.
+  // Returns the read-only members. Empty for models whose values are overwritten, where a read's
+  // dependencies vary with the other members.
   Ids readers_of(Ids set) const {
     std::erase_if(set, [&](OperationId id) {
       return model_.is_written_over || !closure_.uses(id).changes.empty();
@@ -109,7 +113,8 @@ class WitnessShrinker {
     return set;
   }
 
-  // The units but for those that a reader needs: leaving these out would be of no use.
+  // Returns the units of `set`, excluding updates that a reader depends on, since the closure would
+  // add those back.
   Ids roots_of(const Ids& set) const {
     const Ids needed = closure_.closed(readers_of(set));
     Ids units = closure_.units_of(set);
@@ -119,7 +124,8 @@ class WitnessShrinker {
     return units;
   }
 
-  // Keeps the set invalid, and with this pattern unless that is empty.
+  // Removes units from `set` while it stays invalid and, unless `pattern` is empty, still shows
+  // that pattern.
   void leave_out_units(Ids& set, bool overwritten, std::string_view pattern) {
     const auto fails = [&](std::span<const OperationId> fewer) {
       Ids closed = closure_.closed(fewer, overwritten);
@@ -129,7 +135,7 @@ class WitnessShrinker {
       set = std::move(closed);
       return true;
     };
-    // The last unit is often invalid by itself, or with a few before it.
+    // The last unit is often invalid on its own or with a few predecessors.
     const Ids roots = roots_of(set);
     for (std::size_t count = 1; count < roots.size() && may_try(); count *= 2) {
       if (fails(std::span(roots).last(count))) break;
@@ -137,18 +143,19 @@ class WitnessShrinker {
     for (std::size_t size = set.size() + 1; set.size() < size && may_try();) {
       size = set.size();
       leave_out(roots_of(set), fails, [&] { return may_try(); });
-      // A reader may be of no use, although some of what it needs is.
+      // A reader may be unnecessary even though some of its dependencies are necessary.
       for (const OperationId reader : readers_of(set)) {
         if (may_try()) fails(closure_.units_of(closure_.without(set, reader)));
       }
     }
   }
 
-  // Leaves out what was invoked after the violation, and what the proof does not need.
+  // Removes operations invoked after the violation and operations that the proof does not need.
   Ids trimmed(Ids set) {
     for (const OperationId last : set) {
       const Ids early = begun_before(set, history_.operation(last).complete_event);
-      // An append that came too late is what explains the read of it.
+      // Keep an append that was invoked too late, because it explains the read that returned its
+      // value.
       const auto is_missed = [&](OperationId id) {
         return closure_.uses(id).needs.empty() && is_only_source(early, id);
       };
@@ -175,14 +182,16 @@ class WitnessShrinker {
     return set;
   }
 
-  // Without it the witness would be a proof, but would say that nobody wrote what was written.
+  // Returns true if `id` is the only source of a value observed in `rest`. The witness would remain
+  // a proof without it, but would wrongly suggest that the value was never written.
   bool is_only_source(const Ids& rest, OperationId id) const {
     const auto& changes = closure_.uses(id).changes;
     const auto is_source_too = [&](OperationId other) {
       const auto& theirs = closure_.uses(other).changes;
       return std::ranges::find_first_of(theirs, changes) != theirs.end();
     };
-    const bool is_told = !model_.is_written_over && !closure_.takes_part(id);  // each that failed
+    // keep every failed source
+    const bool is_told = !model_.is_written_over && !closure_.takes_part(id);
     return closure_.is_needed(rest, id) && (is_told || std::ranges::none_of(rest, is_source_too));
   }
 
@@ -191,7 +200,7 @@ class WitnessShrinker {
       return closure_.takes_part(id) || closure_.is_needed(set, id);
     };
     if (set.size() > kTriedMax || !std::ranges::all_of(set, is_of_use)) return false;
-    // The latest units are the most likely to be of no use.
+    // The latest units are the most likely to be unnecessary.
     const Ids units = closure_.units_of(set);
     has_given_up_ = false;
     return std::all_of(units.rbegin(), units.rend(), [&](OperationId id) {
@@ -206,7 +215,7 @@ class WitnessShrinker {
   const CheckOptions& options_;
   const ObjectViolation& violation_;
   std::uint64_t steps_left_;
-  bool has_given_up_ = false;  // some set could not be decided, since is_minimal() began
+  bool has_given_up_ = false;  // a check was inconclusive since is_minimal() started
   Ids ids_;
   WitnessClosure closure_;
 };

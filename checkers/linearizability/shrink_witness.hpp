@@ -8,27 +8,29 @@
 
 namespace ordeal::checkers {
 
-// Operations that are known to be invalid, and where.
+// A set of operations known to be invalid, and the location of the violation within it.
 struct ObjectViolation {
-  std::span<const OperationId> ids;  // ascending: all of the object, or of all objects
-  // A part of them that is invalid once it is closed. If the model does not tell which operations
-  // need which, the part must have all that its members need.
+  std::span<const OperationId> ids;  // ascending; all operations on the object(s)
+  // A subset whose dependency closure is invalid. If the model does not declare dependencies, the
+  // subset must already be closed.
   std::vector<OperationId> suspects;
   ObjectOrder order = ObjectOrder::kRealTime;
-  // For such a model: the suspects are what was invoked before this event, and no order of them
-  // gets past the completions up to it. The same then holds of the witness. (A later completion may
-  // be impossible only because its source was invoked after the end and left out.)
+  // Used for models that do not declare dependencies. The suspects are the operations invoked
+  // before this event, and no order of them gets past the completions up to it. The witness must
+  // preserve that property, because a later completion may be impossible merely because its source
+  // was invoked after `end` and omitted.
   EventNumber end = kNever;
 };
 
-// Fills report.witness with a small part that is invalid by itself *and proves that the whole is*:
-// it has all that its members need (WitnessClosure). This is the only place where witnesses of
-// objects are made small, for linearizability and for sequential consistency.
-//   write 1, write 2, write 3, read -> 1, one after the other: {write 1, write 3, read} is enough.
+// Sets report.witness to a small subhistory that is invalid on its own and also proves the full
+// history invalid, because it contains all dependencies of its members (see WitnessClosure). All
+// witnesses for linearizability and sequential consistency are minimized here. For example, for the
+// sequence write 1, write 2, write 3, read -> 1, the witness {write 1, write 3, read} suffices.
 //
-// Promises: if report.witness_is_minimal, the rest is valid without any one member and what needs
-// it, unless another member depends on that one. Bound: a tenth of options.steps_max, but at least
-// a million steps. Without options.shrink the suspects are only closed.
+// If report.witness_is_minimal is set, removing any one member together with the operations tied to
+// it makes the rest valid, unless another member depends on the removed one. The budget is a tenth
+// of options.steps_max, but at least a million steps. If options.shrink is false, the witness is
+// just the closure of the suspects.
 void shrink_witness(const History& history, const ModelRow& model, const CheckOptions& options,
                     const ObjectViolation& violation, Report& report);
 

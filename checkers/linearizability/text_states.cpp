@@ -35,7 +35,8 @@ TextStates::TextStates(const SearchTask& task)
   }
 }
 
-// Sorts the written texts: extensions of a text follow it directly. Returns false if there are any.
+// Sorts the written strings, so that each is directly followed by its extensions. Returns false if
+// a string is empty or has a proper extension.
 bool TextStates::sort_texts() {
   std::ranges::sort(by_text_,
                     [&](std::uint32_t a, std::uint32_t b) { return texts_[a] < texts_[b]; });
@@ -54,7 +55,7 @@ bool TextStates::shows_repeated(std::uint32_t read) const {
                              [&](std::uint32_t write) { return is_repeated_[write]; });
 }
 
-// Splits the result of a read into writes, and places all of them.
+// Splits a read's result into writes, and assigns a place to each write and to the read.
 void TextStates::follow(std::uint32_t read) {
   const std::string text = KeyValue{task_.semantics}.text_of(task_.operation(read).output);
   std::uint32_t state = kNothingYet;
@@ -65,7 +66,7 @@ void TextStates::follow(std::uint32_t read) {
     if (write == kNobody || (is_put && state != kNothingYet)) return impossible_.push_back(read);
     const bool is_new = places_[write].shown_by == kNobody;
     if (!is_put && next_[state] != write) {
-      if (!is_new || next_[state] != kNobody) {  // another read, or this one, has it otherwise
+      if (!is_new || next_[state] != kNobody) {  // conflicts with this or another read
         const std::uint32_t other = places_[is_new ? next_[state] : write].shown_by;
         if (other != read) impossible_.push_back(other);
         return impossible_.push_back(read);
@@ -80,7 +81,8 @@ void TextStates::follow(std::uint32_t read) {
   places_[read] = {place.chain, place.block + 1};
 }
 
-// Mostly the write that followed before follows again; only otherwise is there a search.
+// Returns the write whose string starts `rest`, or kNobody. Tries the known successor of `state`
+// first, which usually matches, before a binary search.
 std::uint32_t TextStates::write_at(std::uint32_t state, std::string_view rest) const {
   if (next_[state] != kNobody && rest.starts_with(texts_[next_[state]])) return next_[state];
   const auto after = std::ranges::partition_point(

@@ -11,36 +11,43 @@
 
 namespace ordeal::checkers {
 
-// What the reads of one string (put, append, get) tell about its writes.
-//   put "a", append "b", append "c", read -> "ac": append "c" follows put "a" directly.
-// If no written text is a prefix of another, a text splits into written texts in one way only. If
-// each of these was written once, the text names its writes: a put (or nothing yet) and one append
-// after another, with nothing in between. That is a chain of zones.hpp. An append that no read
-// shows is a chain of its own, as a put is: no read shows what follows it before the next put.
+// Recovers the order of writes to one string (put, append, get) from the strings that reads
+// returned. For example, given put "a", append "b", append "c" and read -> "ac", append "c"
+// directly follows put "a".
+//
+// If no written string is a prefix of another, a result splits into written strings in only one
+// way. If each of these was written once, the result identifies its writes: a put (or the initial
+// state) followed by consecutive appends. This sequence is a chain in the sense of zones.hpp. An
+// append that no read observes forms its own chain, like a put, since no read observes what follows
+// it before the next put.
 class TextStates {
  public:
-  // Returns nullopt if the texts are ambiguous: one is empty or a prefix of another. Requires: the
-  // task outlives the result. Time: linear in all texts, times a logarithm.
+  // Analyzes the task. Returns nullopt if the written strings are ambiguous, because one is empty
+  // or a proper prefix of another. Takes O(n log n) time in the total length of the strings.
+  // REQUIRES: `task` outlives the result.
   static std::optional<TextStates> of(const SearchTask& task);
 
-  // A read that shows a text which was written twice is left out. What is wrong without such reads
-  // is wrong with them, but an order of the others proves nothing.
+  // Returns false if a read was skipped because it observed a string that was written twice. A
+  // violation among the remaining operations is still a violation, but a legal order of them proves
+  // nothing.
   bool has_all_reads() const { return has_all_reads_; }
-  // The position of a read that returned what no writes make; or those of two reads whose texts
-  // differ after a common prefix, or contain a write at two places. Empty if all reads agree.
+  // Returns the position of a read whose result no sequence of writes produces, or the positions of
+  // two reads whose results diverge after a common prefix or contain one write at different
+  // offsets. Empty if all reads agree.
   std::span<const std::uint32_t> impossible() const { return impossible_; }
-  // Requires: no read is impossible.
+  // Returns the chain and block of each position.
+  // REQUIRES: impossible() is empty.
   std::span<const ZonePlace> places() const { return places_; }
 
-  // The writes that the result of a read consists of, as far as writes explain it.
+  // The writes that make up the longest explainable prefix of a read's result.
   struct Making {
     std::vector<std::uint32_t> writes;
-    std::size_t size = 0;  // of the prefix that they make
+    std::size_t size = 0;  // length of that prefix
   };
   Making making_of(std::uint32_t read) const;
 
  private:
-  // A state of the string is 1 + the position of the write that made it.
+  // A state of the string is identified by 1 + the position of the write that produced it.
   static constexpr std::uint32_t kNothingYet = 0;
 
   explicit TextStates(const SearchTask& task);
@@ -51,10 +58,10 @@ class TextStates {
 
   const SearchTask& task_;
   std::vector<ZonePlace> places_;
-  std::vector<std::string> texts_;      // by position; empty for reads
-  std::vector<bool> is_repeated_;       // by position: another write has the same text
-  std::vector<std::uint32_t> by_text_;  // the writes
-  std::vector<std::uint32_t> next_;     // by state: the append that reads show to follow it
+  std::vector<std::string> texts_;  // per position; empty for reads
+  std::vector<bool> is_repeated_;  // per position: another write has the same string
+  std::vector<std::uint32_t> by_text_;  // writes, sorted by string
+  std::vector<std::uint32_t> next_;  // per state: the append observed to follow it
   std::vector<std::uint32_t> impossible_;
   bool has_all_reads_ = true;
 };

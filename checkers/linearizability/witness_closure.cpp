@@ -52,7 +52,7 @@ const Uses& WitnessClosure::uses(OperationId id) const {
   return uses;
 }
 
-// The names of all written values whose text occurs in this one.
+// Returns the names of all written values that are substrings of `text`.
 std::vector<Uses::Name> WitnessClosure::parts_of(Value text) const {
   const auto text_of = [&](Value value) {
     return value.is_nil() ? std::string() : history_.values().plain(value);
@@ -67,7 +67,7 @@ std::vector<Uses::Name> WitnessClosure::parts_of(Value text) const {
   const std::string whole = text_of(text);
   std::set<Uses::Name> names;
   for (std::size_t begin = 0; begin <= whole.size(); ++begin) {
-    std::span fitting = written_texts_;  // those that begin like the `size` characters from there
+    std::span fitting = written_texts_;  // candidates that match the `size` characters at `begin`
     for (std::size_t size = 0; !fitting.empty(); ++size) {
       for (; !fitting.empty() && fitting[0].first.size() == size; fitting = fitting.subspan(1)) {
         names.emplace(Value::nil(), fitting[0].second);
@@ -90,14 +90,16 @@ EventNumber WitnessClosure::end_of(OperationId id) const {
   return model_.part(op(id), semantics_) == Part::kRequired ? op(id).complete_event : kNever;
 }
 
-// Whether it needs all other changes of what it changes, as a put needs its take.
+// Returns true if the operation depends on all other updates of the element that it updates, as an
+// enqueue depends on its dequeue.
 bool WitnessClosure::is_grouped(OperationId id) const {
   if (model_.is_written_over || model_.read_only(op(id), semantics_)) return false;
   const Uses& own = uses(id);
   return !own.changes.empty() && has(own.needs, own.changes.front());
 }
 
-// The changes of the name; for an observer of another value, all changes of the register.
+// Returns the updates that match `need`. For an observer with Match::kAnotherValue, returns all
+// updates of the register.
 std::span<const WitnessClosure::Change> WitnessClosure::changes_of(OperationId observer,
                                                                    const Uses::Name& need) const {
   const bool is_any = uses(observer).match == Uses::Match::kAnotherValue;
@@ -141,7 +143,7 @@ WitnessClosure::Ids WitnessClosure::needed_for(OperationId observer, const Uses:
   const OperationId latest = needed.empty() ? kNobody : needed.back();
   std::erase_if(needed, [&](OperationId source) { return is_overwritten(source, by); });
   const Uses::Match match = uses(observer).match;
-  // A value without a source: the explanation wants the write that comes closest.
+  // The value has no source, so include the closest candidate write for the explanation.
   if (needed.empty() && keeps_time_ && match != Uses::Match::kAnotherValue) {
     const std::span<const Change> failed_or_late = changes_of(observer, need);
     const Value initial = need.first.is_nil() ? semantics_.initial_of(op(observer).key)
@@ -169,8 +171,8 @@ WitnessClosure::Ids WitnessClosure::closed(std::span<const OperationId> members,
     }
   };
   add(members);
-  // Unless values are written over, a name has the same sources for every observer; so many
-  // sources are looked at only once.
+  // Unless values are overwritten, a name has the same sources for every observer, so a long list
+  // of sources is scanned only once.
   std::set<std::pair<KeyId, Uses::Name>> added;
   for (std::size_t next = 0; next < all.size(); ++next) {
     const OperationId id = all[next];
@@ -187,7 +189,7 @@ WitnessClosure::Ids WitnessClosure::closed(std::span<const OperationId> members,
 bool WitnessClosure::is_proof(std::span<const OperationId> members) const {
   const WitnessClosure alone(history_, model_, semantics_, members,
                              keeps_time_ ? ObjectOrder::kRealTime : ObjectOrder::kProcess);
-  EventNumber last_end = keeps_time_ ? 0 : kNever;  // what was invoked after it explains nothing
+  EventNumber last_end = keeps_time_ ? 0 : kNever;  // operations invoked later explain nothing
   for (const OperationId id : members) {
     if (end_of(id) != kNever) last_end = std::max(last_end, end_of(id));
   }
@@ -229,7 +231,7 @@ WitnessClosure::Ids WitnessClosure::without(std::span<const OperationId> members
 
 bool WitnessClosure::is_needed(std::span<const OperationId> members, OperationId id) const {
   const std::vector<Uses::Name>& changes = uses(id).changes;
-  // Observers mostly come after what they observe.
+  // Search backwards, since observers usually follow the updates that they observe.
   return !changes.empty() && std::any_of(members.rbegin(), members.rend(), [&](OperationId other) {
     if (other == id || op(other).key != op(id).key) return false;
     const Uses& theirs = uses(other);

@@ -11,12 +11,13 @@
 
 namespace ordeal::checkers {
 
-// Which operations a part of a history must contain to prove something about the whole: every legal
-// order of the whole, restricted to the part, has to be legal. The model tells which operation
-// needs which (Uses).
-//   write 1, write 1, write 2, read -> 1: a witness with the read has both writes of 1, unless they
-//   were certainly overwritten; then it has the write of 2.
-// Requires: all arguments outlive this.
+// Computes which operations a subhistory must contain for its invalidity to imply that of the full
+// history. The condition is that every legal order of the full history remains legal when
+// restricted to the subhistory. The model declares the dependencies between operations (see Uses).
+//
+// For example, given write 1, write 1, write 2, read -> 1, a witness that contains the read must
+// contain both writes of 1. If they were certainly overwritten, it contains write 2 instead.
+// REQUIRES: all constructor arguments outlive this object.
 class WitnessClosure {
  public:
   using Ids = std::vector<OperationId>;  // ascending
@@ -24,26 +25,30 @@ class WitnessClosure {
   WitnessClosure(const History& history, const ModelRow& model, const Semantics& semantics,
                  std::span<const OperationId> ids, ObjectOrder order = ObjectOrder::kRealTime);
 
-  // Adds all that the members need. With `overwritten`, also the sources that a member certainly
-  // overwrote. A value that has no source brings the writes that come closest, for the explanation.
+  // Returns `members` plus their transitive dependencies. If `overwritten` is true, also includes
+  // sources that a member certainly overwrote. For a value with no source, includes the closest
+  // candidate writes, for use in the explanation.
   Ids closed(std::span<const OperationId> members, bool overwritten = false) const;
-  // Whether the members need no others. Requires: ascending.
+  // Returns true if `members` depend on no other operations.
+  // REQUIRES: `members` is ascending.
   bool is_proof(std::span<const OperationId> members) const;
 
-  // The members that can be left out one by one: of those that need each other, only the first.
+  // Returns the members that can be removed individually. A group of mutually dependent operations
+  // is represented by its first member.
   Ids units_of(std::span<const OperationId> members) const;
-  // What is left without an operation and those that need each other with it.
+  // Returns `members` without `id` and its group of mutually dependent operations.
   Ids without(std::span<const OperationId> members, OperationId id) const;
-  // Whether a member depends on what `id` changes, or may do so if real time is ignored.
+  // Returns true if a member depends on an update by `id`, or could if real time were ignored.
   bool is_needed(std::span<const OperationId> members, OperationId id) const;
 
   bool takes_part(OperationId id) const { return model_.part(op(id), semantics_) != Part::kNone; }
   const Uses& uses(OperationId id) const;
 
-  // The operations that the observer may depend on for a value that it needs.
+  // Returns the operations that may have supplied the value `need` to `observer`.
   Ids sources(OperationId observer, const Uses::Name& need) const;
-  // The latest to begin of the certain writes to a register before the observer began, or kNobody;
-  // and whether it came certainly after another write.
+  // overwriter() returns the last-invoked write to register `place` that certainly took effect
+  // before `observer` was invoked, or kNobody. is_overwritten() returns true if `by` certainly took
+  // effect after `writer`.
   OperationId overwriter(OperationId observer, Value place) const;
   bool is_overwritten(OperationId writer, OperationId by) const;
 
@@ -66,12 +71,12 @@ class WitnessClosure {
   const ModelRow& model_;
   const Semantics& semantics_;
   bool keeps_time_;
-  std::map<OperationId, Value> held_;  // by operation on a lock: which time it was held
-  std::vector<Change> changes_;        // ascending; those of failed operations too
-  std::vector<Change> by_place_;       // the same without values, if they are written over
-  // These two are filled when they are first asked for.
+  std::map<OperationId, Value> held_;  // per lock operation: index of its critical section
+  std::vector<Change> changes_;  // sorted; includes failed operations
+  std::vector<Change> by_place_;  // the same without values, for overwritten models
+  // Computed lazily.
   mutable std::map<OperationId, Uses> uses_;
-  mutable std::vector<std::pair<std::string, Value>> written_texts_;  // ascending
+  mutable std::vector<std::pair<std::string, Value>> written_texts_;  // sorted
 };
 
 }  // namespace ordeal::checkers

@@ -20,10 +20,10 @@ std::vector<Zone> zones_of(const SearchTask& task, std::span<const ZonePlace> pl
   return zones;
 }
 
-// The positions by zone, block and invocation.
+// Returns the positions sorted by zone, block and invocation.
 std::vector<std::uint32_t> sorted_by_zone(const SearchTask& task, std::span<const ZonePlace> places,
                                           std::span<const Zone> zones) {
-  std::vector<std::uint64_t> chains;  // the earlier event of the zone, and the chain
+  std::vector<std::uint64_t> chains;  // keyed(earlier event of the zone, chain)
   for (std::uint32_t chain = 1; chain < zones.size(); ++chain) {
     if (zones[chain].first_to_end == kNobody) continue;
     const EventNumber event = std::min(task.participants[zones[chain].first_to_end].completed,
@@ -32,7 +32,8 @@ std::vector<std::uint32_t> sorted_by_zone(const SearchTask& task, std::span<cons
   }
   std::ranges::sort(chains);
   chains.insert(chains.begin(), ZonePlace::kInitialChain);
-  std::vector<std::uint32_t> next(zones.size());  // by chain: its size, then where it goes on
+  // per chain: its size, later its next output index
+  std::vector<std::uint32_t> next(zones.size());
   for (const ZonePlace& place : places) {
     if (place.chain != kNobody) ++next[place.chain];
   }
@@ -40,7 +41,7 @@ std::vector<std::uint32_t> sorted_by_zone(const SearchTask& task, std::span<cons
   for (const std::uint64_t chain : chains) {
     count += std::exchange(next[item_of(chain)], count);
   }
-  std::vector<std::uint64_t> keys(count);  // the block, and the position
+  std::vector<std::uint64_t> keys(count);  // keyed(block, position)
   for (std::uint32_t position = 0; position < places.size(); ++position) {
     const ZonePlace& place = places[position];
     if (place.chain == kNobody) continue;
@@ -60,7 +61,7 @@ std::optional<ZoneConflict> order_zones(const SearchTask& task, std::span<const 
                                         std::vector<OperationId>& order) {
   const std::vector<Zone> zones = zones_of(task, places);
   order = sorted_by_zone(task, places, zones);
-  std::uint32_t latest = 0;  // the position that was invoked last, so far
+  std::uint32_t latest = 0;  // the last-invoked position so far
   for (OperationId& position : order) {
     latest = std::max(latest, position);
     if (task.participants[position].completed < task.participants[latest].invoked) {

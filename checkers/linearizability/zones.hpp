@@ -9,34 +9,37 @@
 
 namespace ordeal::checkers {
 
-// Orders the operations of an object whose reads tell the writes that they saw (Gibbons and Korach
-// 1997, section 4: zones). Registers, lists, sets and strings differ only in how they tell.
-//   write 1, write 2, read -> 1, one after the other: the zone of 1 contains that of 2: invalid.
+// Decides linearizability for objects whose reads identify the writes that they observed, using
+// zones (Gibbons and Korach 1997, section 4). Registers, lists, sets and strings differ only in how
+// reads identify writes. For example, in the sequence write 1, write 2, read -> 1, the zone of 1
+// contains the zone of 2, so the history is invalid.
 //
-// A *chain* is a write that replaces everything, or the initial state, with the operations that
-// build on it. Chains do not interleave. A chain is a sequence of *blocks*, and the operations of
-// a block can come in any order: a write, its reads, a cas that replaces it, its reads, and so on.
-// A chain must begin by the first completion of its operations, and last until their last
-// invocation: these two events are its *zone*. If any order of the chains keeps real time, then the
-// order by the earlier of the two events does. Exact, O(n log n).
+// A *chain* consists of the initial state or a write that replaces the entire state, plus the
+// operations that build on it. Chains cannot interleave. A chain is a sequence of *blocks*, each of
+// whose operations may be ordered freely: a write, its reads, a cas that replaces it, its reads,
+// and so on. A chain must start by the earliest completion of its operations and last until their
+// latest invocation, and these two events bound its *zone*. If any order of the chains respects
+// real time, then so does the order by the earlier of the two events. The algorithm is exact and
+// takes O(n log n) time.
 
-// Where an operation belongs. A chain is named by 1 + the position of its first write.
+// The chain and block of an operation. A chain's id is 1 + the position of its first write.
 struct ZonePlace {
   static constexpr std::uint32_t kInitialChain = 0;
 
-  std::uint32_t chain = kNobody;  // kNobody: the operation is optional, and left out
+  std::uint32_t chain = kNobody;  // kNobody if the operation is optional and omitted
   std::uint32_t block = 0;
-  std::uint32_t shown_by = kNobody;  // the position of an operation that proves this place
+  std::uint32_t shown_by = kNobody;  // position of an operation that proves this placement
 };
 
-// The positions of the operations of a chain that complete first, and that are invoked last.
+// The positions of a chain's first operation to complete and last operation to be invoked.
 struct Zone {
   std::uint32_t first_to_end = kNobody;
   std::uint32_t last_to_begin = kNobody;
 };
 
-// Why there is no order: `later` completed before `earlier` was invoked. If they are of two chains,
-// each of the two must begin before the other ends; or that of `earlier` is the initial chain.
+// The reason that no order exists: `earlier` must be ordered first, but `later` completed before
+// `earlier` was invoked. If they are in different chains, then either each chain must start before
+// the other ends, or `earlier` is in the initial chain.
 struct ZoneConflict {
   std::uint32_t earlier = 0;
   std::uint32_t later = 0;
@@ -44,14 +47,16 @@ struct ZoneConflict {
   Zone of_later;
 };
 
-// Fills `order`, or returns a conflict. Requires: a place for each position of the task.
+// Stores a linearization in `order` and returns nullopt, or returns a conflict if there is none.
+// REQUIRES: `places` has an entry for each position of the task.
 std::optional<ZoneConflict> order_zones(const SearchTask& task, std::span<const ZonePlace> places,
                                         std::vector<OperationId>& order);
 
-// The same as a verdict.
+// Like order_zones(), but returns the result as a SearchOutcome.
 SearchOutcome decide_by_zones(const SearchTask& task, std::span<const ZonePlace> places);
 
-// The outcome "invalid": the suspects are these positions, and those that prove their places.
+// Returns an invalid outcome whose suspects are these positions and the operations that prove their
+// placement.
 SearchOutcome refuted_at(const SearchTask& task, std::span<const ZonePlace> places,
                          std::span<const std::uint32_t> positions);
 

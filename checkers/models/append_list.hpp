@@ -8,8 +8,8 @@
 
 namespace ordeal::checkers {
 
-// A list that grows at its end: append adds a value; read returns the whole list, or nil if it has
-// no elements.
+// Models an append-only list. `append` adds a value at the end, and `read` returns the entire list,
+// or nil if it is empty.
 struct AppendList {
   using State = std::vector<Value>;
   Semantics semantics;

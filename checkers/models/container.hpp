@@ -10,16 +10,17 @@
 
 namespace ordeal::checkers {
 
-// Which value a take returns.
+// Determines which element a Container removes next.
 enum class Discipline : std::uint8_t { kFifo, kLifo, kSmallest };
 
-// A container: a put adds a value; an ok take removes and returns the next one, or nil if there is
-// none. A failed take says nothing (Jepsen's convention); one in doubt may have taken a value. FIFO
-// queue: enqueue, dequeue. Stack: push, pop. Priority queue: enqueue, dequeue, with the smallest
-// value first, in the order of Value.
+// Models a FIFO queue (enqueue, dequeue), a stack (push, pop), or a priority queue (enqueue,
+// dequeue) that returns the smallest Value first. A put (enqueue or push) adds a value. An ok take
+// (dequeue or pop) removes and returns the next value, or returns nil if the container is empty. A
+// failed take carries no information, as in Jepsen, and an indeterminate take may have removed a
+// value.
 template <Discipline kDiscipline>
 struct Container {
-  using State = std::vector<Value>;  // a queue takes from the front, the others from the back
+  using State = std::vector<Value>;  // a queue removes from the front, the others from the back
 
   State initial() const { return {}; }
 
@@ -45,7 +46,8 @@ struct Container {
   }
 
   bool skips_unseen() const { return true; }
-  // Without its take a value would stay inside. A take in doubt may have taken any.
+  // A put depends on its take, without which the value would remain in the container. An
+  // indeterminate take may have removed any value.
   Uses uses(const Operation& operation) const {
     const Value taken = operation.is_ok() ? operation.output : Value::nil();
     const Uses::Name name(Value::nil(), is_put(operation) ? operation.input : taken);

@@ -36,11 +36,12 @@ struct Counter {
     return decimal_text(state.count);
   }
 
-  // The initial count for this initial value.
+  // Converts an initial value to a count. Non-integers count as 0.
   static std::int64_t number_of(Value initial) {
     return initial.is_integer() ? initial.as_integer() : 0;
   }
 
+  // Returns true if the operation is a counter update.
   static bool adds(const Operation& operation) {
     const Function function = operation.function;
     return function == Function::kAdd || function == Function::kIncrement ||
@@ -57,13 +58,14 @@ struct Counter {
     return operation.function == Function::kAdd ? 0 : is_decrement ? -1 : 1;
   }
 
-  // Whether its result tells the count.
+  // Returns true if the operation's result reveals the count.
   static bool tells(const Operation& operation) {
     const bool reads = operation.function == Function::kRead;
     return operation.is_ok() && (reads || !operation.output.is_nil());
   }
 
-  // The count after the operation, derived from its result; nullopt if that is no number.
+  // Returns the count after the operation as derived from its result, or nullopt if the result is
+  // not an integer.
   static std::optional<WideInteger> number_after(const Operation& operation) {
     if (!operation.output.is_integer()) return std::nullopt;
     const WideInteger told = operation.output.as_integer();

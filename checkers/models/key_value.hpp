@@ -6,8 +6,8 @@
 
 namespace ordeal::checkers {
 
-// One key of a map of strings, as in Porcupine's key-value tests: write puts a string, append adds
-// to its end, read returns it. A missing key reads as the empty string or nil.
+// Models one key of a string map, as in Porcupine's key-value tests. `write` sets the string,
+// `append` extends it, and `read` returns it. A missing key reads as the empty string or nil.
 struct KeyValue {
   using State = std::string;
   Semantics semantics;
@@ -31,7 +31,7 @@ struct KeyValue {
     return operation.function == Function::kRead;
   }
 
-  // A read needs every write whose text is a part of its result.
+  // A read depends on every write whose string is a substring of its result.
   Uses uses(const Operation& operation) const {
     if (!is_read_only(operation)) return {{}, {{Value::nil(), operation.input}}};
     if (!operation.is_ok()) return {};

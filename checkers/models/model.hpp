@@ -14,7 +14,7 @@
 
 namespace ordeal::checkers {
 
-// Hashes of states. A state of another type needs a hash_of() in its own namespace.
+// Hash functions for model states. Any other state type needs a hash_of() in its own namespace.
 inline std::uint64_t hash_of(const Value& state) { return state.hash(); }
 template <std::integral Integer>
 std::uint64_t hash_of(Integer state) {
@@ -22,7 +22,7 @@ std::uint64_t hash_of(Integer state) {
 }
 inline std::uint64_t hash_of(const std::string& state) {
   std::uint64_t hash = state.size();
-  for (std::size_t at = 0; at < state.size(); at += sizeof hash) {  // any byte order will do
+  for (std::size_t at = 0; at < state.size(); at += sizeof hash) {  // byte order does not matter
     std::uint64_t word = 0;
     std::memcpy(&word, state.data() + at, std::min(sizeof word, state.size() - at));
     hash = mix64(hash ^ word);
@@ -36,25 +36,27 @@ std::uint64_t hash_of(const std::vector<Element>& state) {
   return hash;
 }
 
-// Which operations need which, in a part of a history that is to prove something by itself.
-//   write 1, read -> 1: the read needs whatever changes 1, so the write.
-//   enqueue 1, dequeue -> 1: both change 1 and need it, so neither is there without the other.
+// Declares an operation's dependencies, which determine what a witness must contain to be a proof
+// on its own.
+// - write 1, read -> 1: the read needs every operation that changes 1, here the write.
+// - enqueue 1, dequeue -> 1: both change and need 1, so a witness contains both or neither.
 struct Uses {
-  // A register and a value in it. An element of a collection is named (nil, element).
+  // A (register, value) pair. An element of a collection is named (nil, element).
   using Name = std::pair<Value, Value>;
   std::vector<Name> needs;
   std::vector<Name> changes;
-  // A needed name matches the change of an equal name (kEqual), of any other value of the register
-  // (kAnotherValue), or of every value whose text is a part of its own (kPartOfText).
+  // Which changes satisfy a needed name: those with the same name (kEqual), those with any other
+  // value of the register (kAnotherValue), or those whose value is a substring of the needed value
+  // (kPartOfText).
   enum class Match : std::uint8_t { kEqual, kAnotherValue, kPartOfText };
   Match match = Match::kEqual;
-  // For locks, where the name is the holder: true if the operation frees the lock. Whoever holds it
-  // next has another name.
+  // Set only for locks, where the name is the holder. True if the operation releases the lock, so
+  // that the next critical section gets a different name.
   std::optional<bool> lets_go = {};
 };
 
-// The uses of an operation on a collection that only grows: it adds its input, or its output lists
-// what others added.
+// Returns the dependencies of an operation on a grow-only collection. The operation either adds its
+// input or returns a list of elements that other operations added.
 inline Uses uses_of_elements(const Operation& operation, bool is_read_only,
                              const Semantics& semantics) {
   Uses uses;
@@ -67,7 +69,8 @@ inline Uses uses_of_elements(const Operation& operation, bool is_read_only,
   return uses;
 }
 
-// A sequential model: what one object would do if operations came one at a time. Ten lines:
+// A sequential specification: how one object behaves when operations execute one at a time. For
+// example:
 //
 //   struct Counter {
 //     using State = std::int64_t;
@@ -78,26 +81,29 @@ inline Uses uses_of_elements(const Operation& operation, bool is_read_only,
 //     }
 //   };
 //
-// step() returns whether the operation is legal in this state, and turns the state into the next
-// one. It must depend on nothing else. The result of an operation that is not ok is unknown: step()
-// must accept any. The state is discarded after `false`.
+// step() returns true if the operation is legal in the given state, and advances the state. It must
+// depend on nothing else. The result of an operation that is not ok is unknown, so step() must
+// accept any result. The state is discarded if step() returns false.
 //
-// Optional members make checks faster or explanations better:
-//   Part part(const Operation&) const          whether it must, may or cannot have taken effect
-//   bool is_read_only(const Operation&) const  it never changes a state, so the search takes it as
-//                                              soon as it is legal
-//   Uses uses(const Operation&) const          which operations it needs, so that witnesses can
-//                                              leave out the others; default: all changes
-//   std::optional<Value> observed(op) const    together a short form of uses(): the value that it
-//   std::optional<Value> produced(op) const    got from another, and the one that others can get
-//   static constexpr bool kIsWrittenOver       a change of a register ends the earlier ones
-//   bool is_anonymous() const                  step() ignores the process: optional operations with
-//                                              equal inputs are interchangeable
-//   bool skips_unseen() const                  an optional operation can be left out if no other
-//                                              needs what it changes
-//   State initial_of(KeyId) const              the initial state, if it differs between keys
-//   std::string text(State, ValuePool) const   the state in words
-// A member `semantics` receives the switches in force.
+// Optional members speed up checking or improve explanations:
+// - `Part part(const Operation&) const`: whether the operation must, may or cannot have taken
+//   effect.
+// - `bool is_read_only(const Operation&) const`: the operation never changes the state, so the
+//   search linearizes it as soon as it is legal.
+// - `Uses uses(const Operation&) const`: the operation's dependencies, so that witnesses can omit
+//   other operations. By default it depends on all updates.
+// - `std::optional<Value> observed(op) const` and `std::optional<Value> produced(op) const`:
+//   together a shorthand for uses(). They return the value that the operation read and the value
+//   that it wrote.
+// - `static constexpr bool kIsWrittenOver`: an update of a register overwrites all earlier ones.
+// - `bool is_anonymous() const`: step() ignores the process, so optional operations with equal
+//   inputs are interchangeable.
+// - `bool skips_unseen() const`: an optional operation can be dropped if no other operation depends
+//   on its effect.
+// - `State initial_of(KeyId) const`: the initial state, if it differs between keys.
+// - `std::string text(State, ValuePool) const`: formats a state for display.
+//
+// A data member named `semantics` is set to the Semantics in effect.
 template <class M>
 concept Model = requires(const M model, typename M::State state, const Operation& operation) {
   { model.initial() } -> std::same_as<typename M::State>;
@@ -120,7 +126,7 @@ inline constexpr bool kIsWrittenOver = requires {
   requires M::kIsWrittenOver;
 };
 
-// These functions call the optional members of a model, or give their defaults.
+// The following functions call a model's optional members, or return the defaults.
 template <class M>
 M model_with(const Semantics& semantics) {
   M model;

@@ -10,10 +10,11 @@
 
 namespace ordeal::checkers {
 
-// Many registers at once (Knossos' multi-register): a transaction reads and writes some of them at
-// one moment, in its own order, and reads its own writes. Values may repeat.
+// Models a set of registers, like Knossos' multi-register. A transaction atomically executes its
+// reads and writes in order, and sees its own writes. Written values need not be unique.
 struct MultiRegister {
-  using State = std::vector<Value>;  // written registers only: key, value, key, value, ... by key
+  // written registers as key, value, key, value, ..., sorted by key
+  using State = std::vector<Value>;
   Semantics semantics;
 
   State initial() const { return {}; }
@@ -45,7 +46,8 @@ struct MultiRegister {
     });
   }
 
-  // What it read of others, and the last that it wrote to each register.
+  // A transaction needs its external reads, and changes each register to the last value that it
+  // wrote there.
   Uses uses(const Operation& operation) const {
     Uses uses;
     const bool is_told = operation.is_ok() && operation.output.is_list();
@@ -86,12 +88,12 @@ struct MultiRegister {
     return text == "r" || text == "read";
   }
 
-  // Whether this read of nil may mean that the client learned nothing.
+  // Returns true if `value` is a nil read result that matches any value.
   bool is_unread(Value value) const {
     return value.is_nil() && semantics.nil_read == NilRead::kMatchesAnything;
   }
 
-  // The position of the key, or where it belongs.
+  // Returns the index of `key`, or the index at which to insert it.
   static std::size_t place_of(const State& registers, Value key) {
     std::size_t at = 0;
     while (at < registers.size() && registers[at] < key) at += 2;

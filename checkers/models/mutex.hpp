@@ -8,8 +8,9 @@
 
 namespace ordeal::checkers {
 
-// A lock: acquire requires that it is free, release that the same process holds it. An acquire may
-// return a fencing token: an integer greater than all earlier ones.
+// Models a lock. `acquire` requires that the lock is free, and `release` that the same process
+// holds it. An acquire may return a fencing token, which must be an integer greater than all
+// earlier tokens.
 struct Mutex {
   struct State {
     static constexpr std::uint32_t kFree = std::numeric_limits<std::uint32_t>::max();
@@ -38,8 +39,8 @@ struct Mutex {
     return true;
   }
 
-  // The operations of a process from one release to its next belong together, since it holds no
-  // lock at either end.
+  // A process's operations from one release to its next form a group, since the process holds no
+  // lock at either boundary.
   Uses uses(const Operation& operation) const {
     const auto process = static_cast<std::int64_t>(operation.process);
     const Uses::Name name(Value::nil(), Value::integer(process));

@@ -7,9 +7,9 @@
 
 namespace ordeal::checkers {
 
-// A value that is read, written, and compared and set: cas [from, to] replaces `from` by `to`, and
-// fails if the value differs. Serves as "register" (histories without cas) and "cas-register".
-// Starts at Semantics::initial.
+// Models a read/write register with compare-and-set. `cas [from, to]` replaces `from` with `to`,
+// and fails if the value differs. Implements both "register" (histories without cas) and
+// "cas-register". The initial value is Semantics::initial.
 struct Register {
   using State = Value;
   Semantics semantics;
@@ -38,7 +38,7 @@ struct Register {
     if (is_evidence(operation)) return Part::kRequired;
     const bool unread =
         operation.output.is_nil() && semantics.nil_read == NilRead::kMatchesAnything;
-    // A read without a result constrains nothing, whether or not it happened.
+    // A read without a result imposes no constraint, whether or not it took effect.
     if (operation.function == Function::kRead && (unread || !operation.is_ok())) return Part::kNone;
     return part_by_completion(operation, semantics.fail);
   }
@@ -51,14 +51,15 @@ struct Register {
     return operation.function == Function::kRead;
   }
 
-  // Meaningful for operations that take part, but not for a failed cas that is evidence.
+  // Returns the value that the operation observed, if any. Meaningful only for participating
+  // operations, and nullopt for a failed cas (see is_evidence()).
   std::optional<Value> observed(const Operation& operation) const {
     if (operation.function == Function::kRead && operation.is_ok()) return operation.output;
     if (operation.function == Function::kCas && !is_evidence(operation)) return operation.expected;
     return std::nullopt;
   }
 
-  // A cas from a value to itself changes nothing.
+  // A cas from a value to the same value is not an update.
   Uses uses(const Operation& operation) const {
     Uses uses;
     if (is_evidence(operation)) uses.match = Uses::Match::kAnotherValue;
@@ -69,12 +70,13 @@ struct Register {
   }
   static constexpr bool kIsWrittenOver = true;
 
-  // A write that nobody observes cannot help, unless a failed cas needs another value there.
+  // An unobserved write cannot make an order legal, unless a failed cas requires that the value
+  // differed.
   bool skips_unseen() const { return semantics.failed_cas == FailedCas::kNoInformation; }
 
   std::string text(const State& value, const ValuePool& pool) const { return pool.text(value); }
 
-  // Whether it is a failed cas that proves that the value differed.
+  // Returns true for a failed cas that proves that the value differed from the expected one.
   bool is_evidence(const Operation& operation) const {
     return operation.function == Function::kCas && operation.is_fail() &&
            semantics.fail == FailMeaning::kNeverHappened &&

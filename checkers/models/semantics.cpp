@@ -7,18 +7,18 @@ namespace ordeal::checkers {
 
 namespace {
 
-using Names = std::array<std::string_view, 2>;  // in the order of the enumerations
+using Names = std::array<std::string_view, 2>;  // in enumerator order
 constexpr Names kFail = {"never-happened", "in-doubt"};
 constexpr Names kFailedCas = {"no-information", "value-differed"};
 constexpr Names kNilRead = {"nothing-there", "matches-anything"};
 constexpr Names kAssumed = {"no", "yes"};
-constexpr std::array<std::string_view, 2> kWfr = {"yes", "no"};  // the default first
+constexpr std::array<std::string_view, 2> kWfr = {"yes", "no"};  // default first
 constexpr Names kNegativeBalance = {"allowed", "forbidden"};
 constexpr Names kDuplicates = {"forbidden", "allowed"};
 constexpr Names kUnseenMessages = {"allowed", "forbidden"};
 constexpr Names kSessions = {"bind-every-level", "bind-causal-and-session-levels"};
 
-constexpr std::size_t kKeysTold = 3;  // keys with an initial value of their own that a page shows
+constexpr std::size_t kKeysTold = 3;  // maximum per-key initial values shown in a report
 
 template <class Switch>
 bool set(const Names& names, std::string_view value, Switch& chosen) {
@@ -42,7 +42,7 @@ std::string initial_text(const Semantics& semantics, const History& history) {
   for (const auto& [key, value] : keys) {
     if (told++ == kKeysTold)
       return text + " and " + std::to_string(keys.size() - kKeysTold) + " more";
-    if (key.is_nil()) return history.value_text(value);  // there is only one register
+    if (key.is_nil()) return history.value_text(value);  // the history has a single register
     text += ", " + history.values().plain(key) + '=' + history.value_text(value);
   }
   return text;

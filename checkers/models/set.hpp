@@ -13,7 +13,7 @@ namespace ordeal::checkers {
 // absent, and otherwise 1 or the element itself. An ok add or remove may return whether it changed
 // the set: 1 or 0.
 struct Set {
-  using State = std::vector<Value>;  // ascending
+  using State = std::vector<Value>;  // sorted
   Semantics semantics;
 
   State initial() const { return {}; }

@@ -1,7 +1,8 @@
-// Causal consistency and causal convergence, by the bad patterns of Bouajjani, Enea, Guerraoui and
-// Hamza 2017, with vector clocks.
+// Decides causal consistency and causal convergence by searching for the bad patterns of Bouajjani,
+// Enea, Guerraoui and Hamza 2017, using vector clocks.
 //   c0: write x=1     c1: read x -> 1, write y=2     c2: read y -> 2, read x -> 0
-//   c2 depends on the write of x, by way of c1, and missed it: not causally consistent.
+// The last read of c2 causally depends on the write of x, through c1, but does not observe it, so
+// the history is not causally consistent.
 
 #include <algorithm>
 #include <tuple>
@@ -30,8 +31,9 @@ Chains chains_of(const SessionTable& table) {
   return chains;
 }
 
-// For each read and each session: the latest write of the read's key that precedes the read, unless
-// that write is the source or precedes it.
+// Returns one forced edge per read and session: from the session's latest write of the read's key
+// that causally precedes the read, to the read's source. Omits the edge if that write is the source
+// or already precedes it.
 std::vector<ForcedEdge> forced_edges(const SessionTable& table, SessionClocks& clocks) {
   std::vector<ForcedEdge> forced;
   for (std::uint32_t block = 0; block < table.session_count(); block += kBlock) {
@@ -55,8 +57,9 @@ std::vector<ForcedEdge> forced_edges(const SessionTable& table, SessionClocks& c
   return forced;
 }
 
-// The first read of the initial value that follows a write, of its own process if there is one;
-// null if there is no such read.
+// Returns the edge of the first read that returned the initial value although a write of its key
+// precedes it, preferring a write by the reader's own process. Returns null if there is no such
+// read.
 const ForcedEdge* first_of_initial(const SessionTable& table,
                                    const std::vector<ForcedEdge>& forced) {
   const auto first = std::ranges::min_element(forced, {}, [&](const ForcedEdge& edge) {
@@ -66,7 +69,7 @@ const ForcedEdge* first_of_initial(const SessionTable& table,
   return first != forced.end() && first->later == kNoNode ? &*first : nullptr;
 }
 
-// An edge that is forced against the causal order; null if there is none.
+// Returns a forced edge that contradicts the causal order, or null if there is none.
 const ForcedEdge* first_overwritten(const SessionTable& table,
                                     const std::vector<ForcedEdge>& forced, SessionClocks& clocks) {
   for (std::uint32_t block = 0; block < table.session_count() && !forced.empty(); block += kBlock) {
@@ -78,7 +81,8 @@ const ForcedEdge* first_overwritten(const SessionTable& table,
   return nullptr;
 }
 
-// A cas is listed where it writes; it reads right before that.
+// Builds a certificate from `nodes`, a linear extension of the causal order. A cas is listed once,
+// at the position of its write; its read comes immediately before that.
 Certificate proof_by_causes(const SessionTable& table, const std::vector<NodeId>& nodes) {
   Certificate proof;
   proof.is_causal_order = true;

@@ -11,33 +11,38 @@
 
 namespace ordeal::checkers {
 
-// A decider answers whether a table, in which every read has one source, satisfies a model.
-// Promises: the operations of a violation show it by themselves, if they have happened.
+// This header declares one decision procedure ("decider") per session consistency model. A decider
+// checks a `SessionTable`, in which every read has exactly one source. The operations of a reported
+// violation are sufficient to show it, provided that they took effect.
 
 struct SessionQuestion;
 
+// The result of a decider.
 struct SessionAnswer {
   std::optional<Occurrence> violation = {};
-  bool is_undecided = false;  // the steps ran out
-  std::uint64_t steps = 0;    // taken beside one look at each node
-  // If the model holds and options.keep_order asks for it, unless it would be too long.
+  bool is_undecided = false;  // the step budget ran out
+  std::uint64_t steps = 0;  // steps used beyond one visit to each node
+  // Set if the model holds and `options.keep_order` is true, unless the certificate would be too
+  // long.
   std::optional<Certificate> proof = {};
 };
 
+// The model to check, its decider and the options for the check.
 struct SessionQuestion {
   SessionModel model;
   std::string_view checker;
-  std::string_view code;  // of a violation
+  std::string_view code;  // anomaly code to report for a violation
   SessionAnswer (*decide)(const SessionTable& table, const SessionQuestion& question);
-  bool is_hard = false;  // deciding takes much longer than one look at each operation
+  bool is_hard = false;  // deciding is much slower than one pass over the operations
   CheckOptions options = {};
-  bool is_told = true;  // false: nobody will read the reasons of a violation
+  bool is_told = true;  // false if the explanation of a violation will not be used
 };
 
+// Decides one of the four session guarantees, selected by `question.model`.
 SessionAnswer decide_guarantee(const SessionTable& table, const SessionQuestion& question);
 SessionAnswer decide_causal(const SessionTable& table, const SessionQuestion& question);
 SessionAnswer decide_causal_convergence(const SessionTable& table, const SessionQuestion& question);
-// Decides pram and causal memory.
+// Decides PRAM or causal memory, selected by `question.model`.
 SessionAnswer decide_reader_orders(const SessionTable& table, const SessionQuestion& question);
 SessionAnswer decide_sequential(const SessionTable& table, const SessionQuestion& question);
 

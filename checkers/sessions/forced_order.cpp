@@ -11,7 +11,7 @@ namespace {
 
 using Path = std::vector<PathStep>;
 
-// Consecutive steps of a process become one.
+// Merges consecutive process-order steps of `path` into a single step.
 Path merged(const Path& path) {
   Path steps;
   for (const PathStep& step : path) {
@@ -26,13 +26,13 @@ Path path_between(const Digraph& graph, NodeId from, NodeId to) {
   return merged(shortest_path(graph, from, to, {}));
 }
 
-// Process order alone has no cycle, so each has one of the other edges.
+// Returns a short cycle. Process order is acyclic, so every cycle contains a wr or ww edge.
 Path short_cycle(const Digraph& graph) {
   const EdgeKinds others = bit(EdgeKind::kWr) | bit(EdgeKind::kWw);
   return merged(shortest_cycle(graph, edges_on_cycles(graph, kAllEdges, others), {}));
 }
 
-// Adds a reason, the step that it describes, and the operations of that step.
+// Appends `reason`, the dependency that it describes and the dependency's two operations to `told`.
 void tell(const SessionTable& table, NodeId from, NodeId to, Dependency kind, std::string reason,
           Occurrence& told) {
   const DependencyStep step = {table.node(from).id, table.node(to).id, kind};
@@ -42,7 +42,8 @@ void tell(const SessionTable& table, NodeId from, NodeId to, Dependency kind, st
   told.operations.insert(told.operations.end(), {step.from, step.to});
 }
 
-// Tells a step of the causal order. The step from the read of a cas to its write needs no words.
+// Appends the explanation of one step of the causal order. Skips the step from the read of a cas to
+// its own write.
 void tell_cause(const SessionTable& table, const PathStep& step, Occurrence& told) {
   const auto [from, to, kind] = step;
   if (kind == EdgeKind::kWr) {
@@ -53,8 +54,8 @@ void tell_cause(const SessionTable& table, const PathStep& step, Occurrence& tol
   }
 }
 
-// The shortest beginning of the forced edges that is contradictory. Only in an acyclic graph does
-// each nested edge have a path to its read.
+// Returns the shortest contradictory prefix of `forced`. Each nested edge is guaranteed a path to
+// its read only while the graph is acyclic.
 std::span<const ForcedEdge> first_contradiction(const SessionTable& table,
                                                 const std::vector<Edge>& edges,
                                                 std::span<const ForcedEdge> forced) {
@@ -125,7 +126,8 @@ Occurrence tell_forced_cycle(const SessionTable& table, const std::vector<Edge>&
        initial ? path_to_read(initial) : short_cycle(graph_with(table, edges, forced))) {
     step.kind == EdgeKind::kWw ? tell_forced(step) : tell_cause(table, step, told);
   }
-  NodeId culprit = initial ? initial->read : kNoNode;  // or the last read that forces an edge
+  // Without a read of the initial value, the culprit is the last read that forces an edge.
+  NodeId culprit = initial ? initial->read : kNoNode;
   for (std::size_t i = 0; i < used.size(); ++i) {
     if (!initial && (culprit == kNoNode || table.node(used[i]->read).id > table.node(culprit).id)) {
       culprit = used[i]->read;

@@ -1,4 +1,5 @@
-// Pram and causal memory: for each process, one order of all operations that explains its reads.
+// Decides PRAM and causal memory. Both require, for each process, a total order of all operations
+// that explains the reads of that process.
 
 #include <algorithm>
 #include <utility>
@@ -12,18 +13,19 @@ namespace ordeal::checkers {
 namespace {
 
 constexpr std::uint64_t kNodesPerStep = 4;
-constexpr std::uint64_t kProofMax = 5'000'000;  // entries in the orders of all processes
+constexpr std::uint64_t kProofMax = 5'000'000;  // maximum total length of all per-process orders
 
-//   c0: write x=1     c1: write x=2     c2: read x -> 2, read x -> 1
-//   From the end: read 1, which reserves x for its source; write 1; read 2; write 2.
+// Builds the order for one reading process, back to front.
 //
-// Builds the order of one reader from its end. A node is placed once all its successors are. When a
-// read of the reader is placed, no other write of its key may be placed until its source is.
-// Placing any other node never excludes an order, so those go first, and the reader's next read
-// only when nothing else can. Thus there is never a choice, and the time is linear.
+// A node is placed once all its successors are placed. After a read of the reader is placed, no
+// other write of its key may be placed until the read's source is. Placing any other node never
+// rules out an order, so other nodes go first, and the reader's next read is placed only when
+// nothing else can be. The algorithm therefore never backtracks and runs in linear time.
+//   c0: write x=1     c1: write x=2     c2: read x -> 2, read x -> 1
+// From the end: read 1 (which reserves x for its source), write 1, read 2, write 2.
 class ReaderOrder {
  public:
-  // With `is_pram`, the reads of other processes need not follow their sources.
+  // If `is_pram` is true, the reads of other processes need not follow their sources.
   ReaderOrder(const SessionTable& table, std::uint32_t reader, bool is_pram)
       : table_(table),
         reader_(reader),
@@ -39,7 +41,7 @@ class ReaderOrder {
     }
   }
 
-  // Whether there is an order. If not, forced() contradicts the edges of the table.
+  // Returns true if an order exists. Otherwise `forced()` contradicts the edges of the table.
   bool run() {
     while (!ready_.empty() || next_read_ != kNoNode) {
       const bool goes_on = ready_.empty() ? try_read() : try_other();
@@ -48,14 +50,14 @@ class ReaderOrder {
     return placed_.size() == table_.size();
   }
 
-  // A cas is in it twice, where it reads and where it writes.
+  // Returns the order. A cas appears twice: once for its read and once for its write.
   std::vector<OperationId> order() const { return {placed_.rbegin(), placed_.rend()}; }
   const std::vector<ForcedEdge>& forced() const { return forced_; }
 
  private:
   struct Key {
-    NodeId read = kNoNode;        // placed, while its source is not
-    std::vector<NodeId> waiting;  // other writes, which wait for that source
+    NodeId read = kNoNode;  // a placed read whose source is not placed yet
+    std::vector<NodeId> waiting;  // other writes, blocked until that source is placed
   };
 
   template <class Visit>
@@ -77,7 +79,8 @@ class ReaderOrder {
     });
   }
 
-  // A write that was left when a read was placed precedes that read. False if no order allows that.
+  // Records that `write`, which was still unplaced when `read` was placed, precedes `read`. Returns
+  // false if no order allows this, because the read returned the initial value.
   bool force(NodeId write, NodeId read) {
     if (write != kNoNode) forced_.push_back({write, table_.node(read).writer, read});
     return write == kNoNode || table_.node(read).writer != kNoNode;
@@ -116,10 +119,10 @@ class ReaderOrder {
   const SessionTable& table_;
   std::uint32_t reader_;
   bool is_pram_;
-  std::vector<std::uint32_t> successors_;  // by node: how many are not placed yet
+  std::vector<std::uint32_t> successors_;  // by node: number of unplaced successors
   std::vector<Key> keys_;
-  std::vector<NodeId> ready_;   // nodes whose successors are all placed
-  NodeId next_read_ = kNoNode;  // such a read of the reader
+  std::vector<NodeId> ready_;  // nodes whose successors are all placed
+  NodeId next_read_ = kNoNode;  // the reader's read whose successors are all placed, if any
   std::vector<OperationId> placed_;
   std::vector<ForcedEdge> forced_;
 };
@@ -153,7 +156,7 @@ SessionAnswer decide_reader_orders(const SessionTable& table, const SessionQuest
     }
     if (!proves) continue;
     proof.orders[static_cast<std::size_t>(process)] = order.order();
-    // A process without nodes has nothing to explain: any order will do.
+    // A process without nodes has no reads to explain, so any order serves for it.
     if (reader == 0) std::ranges::fill(proof.orders, order.order());
   }
   if (proves) answer.proof = std::move(proof);

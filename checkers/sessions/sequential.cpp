@@ -1,5 +1,5 @@
-// Sequential consistency of registers: strong session serializability of transactions with one
-// operation each.
+// Decides sequential consistency of registers by reduction to strong session serializability, with
+// one transaction per operation.
 
 #include <array>
 #include <map>
@@ -11,7 +11,7 @@
 namespace ordeal::checkers {
 namespace {
 
-// Makes transactions of operations, with a value of its own for every write.
+// Converts register operations to transactions, giving every write a unique value.
 class AsTransactions {
  public:
   AsTransactions(const SessionTable& table, const Semantics& semantics)
@@ -22,7 +22,8 @@ class AsTransactions {
     }
   }
 
-  // An operation that is not in the table becomes an empty transaction that failed.
+  // Returns a history with one transaction per id. An operation that is not in the table becomes an
+  // empty, failed transaction.
   History run(const std::vector<OperationId>& ids) {
     builder_.forget_real_time();
     for (const OperationId id : ids) {
@@ -46,7 +47,7 @@ class AsTransactions {
   }
 
  private:
-  // Copies a value into the pool of the new history.
+  // Copies `value` into the value pool of the new history.
   Value copied(Value value) {
     if (value.is_string()) return builder_.values().string(history_.values().text_of(value));
     if (!value.is_list()) return value;
@@ -57,7 +58,8 @@ class AsTransactions {
     return builder_.values().list(elements);
   }
 
-  // A value that is nil, initial or written more than once gets the number of its operation.
+  // Returns a unique value for the write `id`. A value that is nil, equals the initial value or is
+  // written more than once is tagged with the operation's id.
   Value written(OperationId id) {
     const Operation& write = history_.operation(id);
     const bool is_unique = !write.input.is_nil() && writers_[{write.key, write.input}] == 1 &&
@@ -90,18 +92,19 @@ class AsTransactions {
   const SessionTable& table_;
   const Semantics& semantics_;
   HistoryBuilder builder_;
-  std::map<std::pair<KeyId, Value>, std::size_t> writers_;  // how many wrote it
-  std::map<Value, Value> initial_values_;                   // by key
+  std::map<std::pair<KeyId, Value>, std::size_t> writers_;  // number of writes per key and value
+  std::map<Value, Value> initial_values_;  // by key
 };
 
 }  // namespace
 
 SessionAnswer decide_sequential(const SessionTable& table, const SessionQuestion& question) {
-  // The weaker model finds most violations, faster and with a shorter explanation.
+  // Try the weaker model first: it finds most violations, faster and with a shorter explanation.
   SessionAnswer weaker = decide_causal_convergence(table, question);
   if (weaker.violation) weaker.violation->code = question.code;
   if (weaker.violation) return weaker;
-  // The reasons name transactions by number, so these must be the numbers of the whole history.
+  // Explanations refer to transactions by number, so pad `ids` to keep the numbering of the full
+  // history.
   std::vector<OperationId> ids;
   for (const SessionMember& member : table.members()) {
     while (question.is_told && ids.size() < member.id) ids.push_back(OperationId(ids.size()));
@@ -115,7 +118,8 @@ SessionAnswer decide_sequential(const SessionTable& table, const SessionQuestion
   const Report report = check_level(transactions, options, Level::kStrongSessionSerializable);
   SessionAnswer answer{.is_undecided = report.verdict == Verdict::kUnknown};
   if (report.verdict == Verdict::kValid && report.proof) answer.proof = *report.proof;
-  // The anomaly has the reasons without the sentence on levels, which are about transactions.
+  // Take the reasons from the anomaly rather than from the report, whose extra sentence about
+  // isolation levels applies only to transactions.
   for (const AnomalyReport& anomaly : report.anomalies) {
     if (anomaly.code != report.code) continue;
     answer.violation = {

@@ -32,8 +32,8 @@ class SequentialObjects {
     std::iota(all_.begin(), all_.end(), OperationId{0});
   }
 
-  // Looks for an order in real time first, which leaves far less to try; then at small parts, at
-  // each object, and at all objects together.
+  // Fills in the report. Tries a linearization first, because real-time order greatly reduces the
+  // search space; then checks small sub-histories, each object, and finally all objects together.
   void judge() {
     KeyReport whole = whole_of(history_, report_, "search");
     auto order = find_linearization(history_, options_, model_, kStepsEach);
@@ -47,25 +47,27 @@ class SequentialObjects {
  private:
   using Ids = std::vector<OperationId>;
 
-  static constexpr std::uint64_t kStepsEach = 200;        // for an operation, in real time
-  static constexpr std::uint64_t kStepsPerTry = 200'000;  // for a small part
-  static constexpr std::uint64_t kFewSteps = 16;          // for an operation of a small part
-  static constexpr std::size_t kSmallMax = 1'000;         // operations of a small part
-  static constexpr std::size_t kUnitsMax = 10'000;  // of a history whose small parts are tried
-  static constexpr std::size_t kToldMax = 12;       // operations that a sentence lists
+  static constexpr std::uint64_t kStepsEach = 200;  // per operation, for the linearization
+  static constexpr std::uint64_t kStepsPerTry = 200'000;  // per small sub-history
+  static constexpr std::uint64_t kFewSteps = 16;  // per operation of a small sub-history
+  static constexpr std::size_t kSmallMax = 1'000;  // operations in a small sub-history
+  // Longer histories skip most of the search for small sub-histories.
+  static constexpr std::size_t kUnitsMax = 10'000;
+  static constexpr std::size_t kToldMax = 12;  // operations listed in one sentence
 
   SearchOutcome search(std::span<const OperationId> ids, std::uint64_t steps_max) const {
     return model_.search_sequential(history_.operations(), ids, options_.semantics,
                                     {std::min(steps_max, options_.steps_max), options_.memory_max});
   }
 
-  // Many violations show in few operations: those without an order in real time, those of one
-  // process on one object, those on one value, or those of one object, although another object is
-  // too hard to search.
+  // Searches small sub-histories for a violation. Reports it and returns true if one is found. The
+  // candidates are the witness of non-linearizability, the operations of one process on one object,
+  // the operations on one value, and the operations on one object. This finds many violations even
+  // when another object is too hard to search.
   bool finds_small_part() {
     const WitnessClosure closure(history_, model_, options_.semantics, all_, ObjectOrder::kProcess);
-    // Each try gets a few steps an operation. Beyond these, the tries that may be long share one
-    // budget.
+    // Each attempt gets a few steps per operation. Attempts that may run longer also draw on one
+    // shared budget.
     const auto fails_within = [&](std::span<const OperationId> members, std::uint64_t& steps_left) {
       const Ids part = closure.closed(closure.units_of(members));
       if (part.empty() || part.size() > kSmallMax) return false;
@@ -92,7 +94,7 @@ class SequentialObjects {
     return std::ranges::any_of(history_.by_key(), fails);
   }
 
-  // What each process did to each object.
+  // Returns the operations grouped by process and key.
   std::vector<Ids> by_process_and_key() const {
     std::map<std::pair<ProcessId, KeyId>, std::size_t> places;
     std::vector<Ids> groups;
@@ -106,13 +108,14 @@ class SequentialObjects {
     return groups;
   }
 
-  // Returns the order of all operations, if the verdict is valid.
+  // Searches each object, then all objects together. Returns the order of all operations if the
+  // verdict is valid.
   Ids search_all(KeyReport& whole) {
     std::vector<Ids> parts = history_.by_key();
     if (parts.size() > 1) parts.push_back(all_);
     SearchOutcome outcome{.verdict = Verdict::kValid};
     for (const Ids& ids : parts) {
-      // When single objects have used up the budget, those that are left share a second one.
+      // Once single objects have exhausted the budget, the remaining objects share a second budget.
       const bool is_used_up = whole.steps >= options_.steps_max;
       outcome = search(
           ids, options_.steps_max / (is_used_up && &ids != &parts.back() ? parts.size() : 1));
@@ -128,7 +131,8 @@ class SequentialObjects {
     return outcome.order;
   }
 
-  // Tells the longest order there is, and the operation of each process that does not fit next.
+  // Shrinks `suspects` to a witness and reports its longest legal order, along with each process's
+  // next operation, which cannot extend that order.
   void report_violation(const Ids& suspects) {
     shrink_witness(history_, model_, options_, {suspects, suspects, ObjectOrder::kProcess},
                    report_);

@@ -1,6 +1,6 @@
-// The four session guarantees, in one pass over each session.
+// Decides the four session guarantees in one pass over each session.
 //   c0: write x=1, write y=2     c1: read y -> 2, read x -> 0
-//   By reading y, c1 learns of the write of x, and must not read anything older: monotonic writes.
+// After reading y, c1 must observe c0's earlier write of x, so this violates monotonic writes.
 
 #include <algorithm>
 
@@ -19,7 +19,7 @@ class GuaranteeScan {
         by_key_(table.writes_by_key().size()),
         last_read_(table.writes_by_key().size()),
         row_of_(table.size(), kNoNode) {
-    // The writes of one session to one key share a row.
+    // All writes of one session to one key share an entry of `by_row_`.
     for (const std::vector<NodeId>& writes : table.writes_by_key()) {
       for (std::size_t i = 0; i < writes.size(); ++i) {
         const bool is_next =
@@ -36,8 +36,9 @@ class GuaranteeScan {
   }
 
  private:
-  // A write of a row or key, which the reader must not read behind: why, and the read by which the
-  // reader learned of it.
+  // A lower bound for the reads of session `reader`: they must not return a value older than
+  // `write`. `because` is the operation that imposes the bound, and `seen` is the reader's
+  // operation through which the bound applies.
   struct Mark {
     std::uint32_t reader = kNoNode;
     NodeId write = kNoNode;
@@ -73,7 +74,8 @@ class GuaranteeScan {
     if (key.reader != reader_) key = {reader_, write, because, seen};
   }
 
-  // Learns from what the process of the observed write did before that write.
+  // Raises the reader's lower bounds using the operations that precede the source of `read` in the
+  // writer's session.
   void follow(NodeId read) {
     const SessionNode& write = table_.node(table_.node(read).writer);
     if (write.session == reader_) return;
@@ -126,7 +128,7 @@ class GuaranteeScan {
     found({read, mark.write, mark.because, mark.seen}, std::move(reasons));
   }
 
-  // The violation is shown by these nodes and their sources.
+  // Records a violation whose witness consists of `nodes` and their sources.
   void found(std::initializer_list<NodeId> nodes, std::vector<std::string> reasons) {
     violation_ = {code_, {}, std::move(reasons)};
     for (const NodeId node : nodes) {
@@ -140,11 +142,11 @@ class GuaranteeScan {
   SessionModel model_;
   std::string_view code_;
   std::uint32_t reader_ = 0;
-  std::vector<std::uint32_t> followed_;  // by session: how many of its nodes were followed
+  std::vector<std::uint32_t> followed_;  // by session: nodes already handled by `follow()`
   std::vector<Mark> by_key_;
   std::vector<Mark> last_read_;  // by key
   std::vector<Mark> by_row_;
-  std::vector<std::uint32_t> row_of_;  // by write
+  std::vector<std::uint32_t> row_of_;  // by write: index into `by_row_`
   std::optional<Occurrence> violation_;
 };
 

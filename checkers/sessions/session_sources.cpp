@@ -42,9 +42,10 @@ void SessionSources::refuse(OperationId id, const std::string& why) {
              std::to_string(id) + "): " + why;
 }
 
-// Visits what certainly happened, and all that may have been observed from there, transitively.
+// Assigns sources to the ok operations and, transitively, to the indeterminate operations that they
+// may have observed.
 void SessionSources::find_sources() {
-  std::vector<bool> was_met(written_.size());  // by the first write of a value
+  std::vector<bool> was_met(written_.size());  // indexed by the first write of a value
   std::vector<OperationId> open;
   for (OperationId id = 0; id < whole_.size(); ++id) {
     if (history_.operation(id).is_ok()) open.push_back(id);

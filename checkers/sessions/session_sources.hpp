@@ -10,48 +10,58 @@
 
 namespace ordeal::checkers {
 
-// The source of a read, if it is not an operation of the history.
+// The source of a read is the write that it observed. These sentinels stand for sources that are
+// not operations of the history. `kInitialSource` is the initial value.
 inline constexpr OperationId kInitialSource = kNoNode;
-inline constexpr OperationId kUntoldSource = kNoNode - 1;   // the read says nothing, or is a write
+inline constexpr OperationId kUntoldSource = kNoNode - 1;  // a write, or an uninformative read
 inline constexpr OperationId kMissingSource = kNoNode - 2;  // no operation can have written it
 
-// An operation of a history or of a part of it, with the write that it is taken to have read.
+// An operation of a history or sub-history, with the write that it is assumed to have read from.
 struct SessionMember {
   OperationId id = 0;
   OperationId source = kUntoldSource;
 };
 
-// The position of an operation among members with ascending ids; kNoNode if it is not there.
+// Returns the index of operation `id` in `members`, or `kNoNode` if it is absent.
+// REQUIRES: `members` is sorted by id.
 std::uint32_t position_of(std::span<const SessionMember> members, OperationId id);
 
-// The possible sources of the reads in a register history: the initial value, and all writes of
-// that value to that key, whenever they happened, as sessions know no real time. A later write of
-// the reader itself counts only if there is no other source. A cas reads, too.
+// Computes the possible sources (the candidates for the wr relation) of each read in a register
+// history. A cas counts as a read too.
+//
+// The candidates are the initial value, if it matches, and all writes of the same value to the same
+// key, at any time, because session models ignore real time. A later write by the reading process
+// is a candidate only if there is no other.
 class SessionSources {
  public:
-  // Requires: the history outlives it.
+  // REQUIRES: `history` outlives this object.
   SessionSources(const History& history, const Semantics& semantics);
 
-  // If not empty: there are operations other than read, write and cas, or a failed write that may
-  // have happened was observed, and it is unknown when. Nothing else may be used then.
+  // Returns the reason why the history cannot be checked, or an empty string if it can. A history
+  // is rejected if it has operations other than read, write and cas, or if a failed write that may
+  // have taken effect, at an unknown time, was observed. In that case no other method may be used.
   const std::string& refusal() const { return refusal_; }
   const History& history() const { return history_; }
 
-  // All operations, each with its most plausible source.
+  // Returns all operations, each with its most plausible source.
   const std::vector<SessionMember>& whole() const { return whole_; }
-  // The same for ascending ids. A read counts only if all its possible sources are among them, so
-  // whatever explains the whole explains the part.
+  // Like `whole()`, but for the sub-history `ids`. A read keeps its source only if all its possible
+  // sources are in `ids`, so any explanation of the full history also explains the sub-history.
+  // REQUIRES: `ids` is sorted.
   std::vector<SessionMember> part(std::span<const OperationId> ids) const;
 
-  // Whether some read has several possible sources; whether this member has, and counts.
+  // `are_ambiguous()` returns true if any read has several possible sources. `is_ambiguous()`
+  // returns true if `member` has several and its source is not `kUntoldSource`.
   bool are_ambiguous() const { return are_ambiguous_; }
   bool is_ambiguous(const SessionMember& member) const {
     return member.source != kUntoldSource && is_ambiguous_[member.id];
   }
-  // The possible sources of a read, the most plausible first: writes that began before it was over,
-  // the latest first; the initial value; later writes.
+  // Returns the possible sources of `read`, most plausible first: writes invoked before the read
+  // completed (latest first), then the initial value, then later writes. Stops adding writes once
+  // the result has `count_max` entries.
   std::vector<OperationId> candidates(OperationId read, std::size_t count_max = kNoNode) const;
-  // The first failed write of the value that was read; kNoNode if there is none.
+  // Returns the first failed write of the value that `read` observed, or `kNoNode` if there is
+  // none.
   OperationId failed_write(OperationId read) const;
 
  private:
@@ -69,8 +79,8 @@ class SessionSources {
   const History& history_;
   Semantics semantics_;
   std::string refusal_;
-  std::vector<Written> written_;  // ascending; they may have happened
-  std::vector<Written> failed_;   // ascending
+  std::vector<Written> written_;  // sorted; writes that may have taken effect
+  std::vector<Written> failed_;  // sorted
   std::vector<SessionMember> whole_;
   std::vector<bool> is_ambiguous_;  // by operation
   bool are_ambiguous_ = false;

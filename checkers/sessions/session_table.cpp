@@ -54,7 +54,7 @@ void SessionTable::build_nodes() {
       const auto [id, source] = members_[at];
       const Operation& operation = history_.operation(id);
       const auto key = static_cast<std::uint32_t>(operation.key);
-      // A read holds the id of its source until all writes have their nodes.
+      // `writer` temporarily holds the source's operation id, until all write nodes exist.
       if (source != kUntoldSource && source != kMissingSource) {
         nodes_.push_back({id, session_count(), next() - size(), key, false, source});
       }

@@ -10,45 +10,56 @@
 
 namespace ordeal::checkers {
 
-// A read or a write of one register by one process; a cas is a read followed by a write.
+// A read or write of one register by one process. A cas is represented as a read node followed by a
+// write node.
 struct SessionNode {
   OperationId id = 0;
   std::uint32_t session = 0;
-  std::uint32_t place = 0;  // in its session
+  std::uint32_t place = 0;  // index within the session
   std::uint32_t key = 0;
   bool is_write = false;
-  NodeId writer = kNoNode;  // of a read: its source; kNoNode for the initial value
+  NodeId writer = kNoNode;  // for a read, its source; `kNoNode` for the initial value
 };
 
-// A register history, or a part of it, by process and with one source for every read. It holds ok
-// writes, ok reads with a known source, and the operations in doubt that were observed (each is the
-// last of its process). A write that was not observed explains nothing and may be left out.
+// A register history or sub-history, grouped by process, with exactly one source for every read.
+//
+// The table holds ok writes, ok reads with a known source, and indeterminate (info) operations that
+// were observed; each of the latter is the last operation of its process. An indeterminate write
+// that was not observed explains no read and can be omitted.
 class SessionTable {
  public:
-  // Requires: the ids ascend, every source is a member, and both arguments outlive the table.
+  // REQUIRES: `members` is sorted by id, every source is itself a member, and both arguments
+  // outlive the table.
   SessionTable(const History& history, std::span<const SessionMember> members);
 
   const History& history() const { return history_; }
   std::span<const SessionMember> members() const { return members_; }
-  // Whether the member at this position is ok or was observed.
+  // Returns true if the member at `position` is known to have taken effect: it is ok or was
+  // observed.
   bool has_happened(std::uint32_t position) const { return observer_[position] != kNoNode; }
-  // The first operation that happened and read what nobody wrote; kNoNode if there is none.
+  // Returns the first operation that took effect and read a value that was never written, or
+  // `kNoNode` if there is none.
   OperationId unwritten() const { return unwritten_; }
-  // Adds, for each operation in doubt, the chain of reads that proves that it happened.
+  // Appends, for each indeterminate operation in `operations`, the chain of reads that proves that
+  // it took effect.
   void add_observers(std::vector<OperationId>& operations) const;
 
-  // The nodes are numbered by session, each in process order.
+  // Returns the number of nodes. Nodes are numbered session by session, in process order.
   NodeId size() const { return begins_.back(); }
   const SessionNode& node(NodeId id) const { return nodes_[id]; }
+  // Returns the first node of `session`, or `size()` if `session` equals `session_count()`.
   NodeId begin(std::uint32_t session) const { return begins_[session]; }
   std::uint32_t session_count() const { return static_cast<std::uint32_t>(begins_.size() - 1); }
-  // The writes of each key, ascending.
+  // Returns the write nodes of each key, in ascending order.
   const std::vector<std::vector<NodeId>>& writes_by_key() const { return writes_by_key_; }
-  // The edges of process order, and from sources to the reads of all sessions, or of only one.
+  // Returns the process-order edges and the wr edges. If `only_reader` is given, includes only the
+  // wr edges into that session.
   std::vector<Edge> edges(std::uint32_t only_reader = kNoNode) const;
 
-  // A node in a sentence: "The read by c1, which returned 1," where it begins, "the read by c1,
-  // which returned 1," inside of it, and "the read by c1, which returned 1." where it ends.
+  // These describe a node for use at the start, in the middle or at the end of a sentence:
+  //   opening: "The read by c1, which returned 1,"
+  //   inside:  "the read by c1, which returned 1,"
+  //   ending:  "the read by c1, which returned 1."
   std::string opening(NodeId id) const;
   std::string inside(NodeId id) const;
   std::string ending(NodeId id) const;
@@ -60,10 +71,11 @@ class SessionTable {
 
   const History& history_;
   std::span<const SessionMember> members_;
-  std::vector<std::uint32_t> observer_;  // by position: a reader of it, or itself if it is ok
+  // By position: a member that read from this member, or the member itself if it is ok.
+  std::vector<std::uint32_t> observer_;
   OperationId unwritten_ = kNoNode;
   std::vector<SessionNode> nodes_;
-  std::vector<NodeId> begins_ = {0};  // of each session; one more at the end
+  std::vector<NodeId> begins_ = {0};  // first node of each session, then the node count
   std::vector<std::vector<NodeId>> writes_by_key_;
 };
 

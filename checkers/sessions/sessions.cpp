@@ -17,8 +17,8 @@
 namespace ordeal::checkers {
 namespace {
 
-constexpr std::uint64_t kSmallerPartsMax = 2000;    // smaller witnesses that are tried
-constexpr std::uint64_t kStepsPerPart = 2'000'000;  // a try that needs more has failed
+constexpr std::uint64_t kSmallerPartsMax = 2000;  // limit on attempts to shrink a witness
+constexpr std::uint64_t kStepsPerPart = 2'000'000;  // a longer attempt counts as failed
 constexpr std::uint64_t kStepsOfAllParts = 100'000'000;
 constexpr std::uint64_t kMemoryPerPart = std::uint64_t{1} << 26;
 
@@ -37,12 +37,13 @@ SessionQuestion question_of(SessionModel model) {
   return *std::ranges::find(all, model, &SessionQuestion::model);
 }
 
-// An order of all operations that keeps real time has sources for every model.
+// Returns a valid outcome if a linearization is found, and nullopt otherwise. A linearization
+// yields sources that satisfy every session model.
 std::optional<SourceOutcome> outcome_in_real_time(const SessionSources& sources,
                                                   CheckOptions options) {
-  constexpr std::uint64_t kLongLook = 16;  // steps an operation, if values repeat
-  // A failed operation that is in doubt could take effect after the next operation of its process,
-  // which no order of these models allows.
+  constexpr std::uint64_t kLongLook = 16;  // steps per operation if values repeat
+  // An indeterminate failed operation could take effect after the next operation of its process,
+  // which none of these models allows.
   options.semantics.fail = FailMeaning::kNeverHappened;
   auto order = find_linearization(sources.history(), options, *find_model("cas-register"),
                                   sources.are_ambiguous() ? kLongLook : 1);
@@ -52,7 +53,8 @@ std::optional<SourceOutcome> outcome_in_real_time(const SessionSources& sources,
   return outcome;
 }
 
-// An order in real time is sought first where the search is hard, and otherwise if it gave up.
+// Decides the model. Looks for a linearization first if the source search is expensive, and
+// otherwise only after the source search has exhausted its budget.
 SourceOutcome outcome_of(const SessionSources& sources, const SessionQuestion& question) {
   const bool is_hard = question.is_hard || sources.are_ambiguous();
   if (auto found = is_hard ? outcome_in_real_time(sources, question.options) : std::nullopt) {
@@ -64,7 +66,7 @@ SourceOutcome outcome_of(const SessionSources& sources, const SessionQuestion& q
   return outcome_in_real_time(sources, question.options).value_or(outcome);
 }
 
-// Shrinks the core of a violation, and explains what is left.
+// Shrinks the unsatisfiable core of a violation and writes its explanation to `report`.
 void report_core(const SessionSources& sources, SessionQuestion question, SourceOutcome outcome,
                  Report& report) {
   const bool shrinks = question.options.shrink;
@@ -97,7 +99,8 @@ void report_core(const SessionSources& sources, SessionQuestion question, Source
   report_occurrence(sources.history(), violation, report);
 }
 
-// The witness without what failed, which is there only for the words.
+// Returns a certificate that consists of the witness without its failed operations, which serve
+// only the explanation.
 Certificate proof_by_witness(const History& history, const Report& report) {
   Certificate proof;
   proof.part = report.witness;
@@ -105,7 +108,7 @@ Certificate proof_by_witness(const History& history, const Report& report) {
   return proof;
 }
 
-// Whether a failed cas tells that its register had another value.
+// Returns true if some failed cas counts as evidence that its register held a different value.
 bool has_telling_failure(const History& history, const Semantics& semantics) {
   const ModelRow& model = *find_model("cas-register");
   return std::ranges::any_of(history.operations(), [&](const Operation& operation) {
@@ -125,7 +128,7 @@ Report check_sessions(const History& history, const CheckOptions& options, Sessi
   }
   SessionQuestion question = question_of(model);
   question.options = options;
-  question.options.semantics.failed_cas = FailedCas::kNoInformation;  // it has no source
+  question.options.semantics.failed_cas = FailedCas::kNoInformation;  // no wr source
   Report report;
   report.checker = question.checker;
   report.model = "register";
@@ -137,7 +140,8 @@ Report check_sessions(const History& history, const CheckOptions& options, Sessi
   report.switches = switches_of(question.options.semantics, history);
   count_evidence(history, report);
   SourceOutcome outcome = outcome_of(sources, question);
-  // What is wrong without the failures is wrong with them. Anything else takes a search of states.
+  // A violation found without the failed cas operations remains a violation with them. Any other
+  // result requires a state-space search that includes them.
   if (model == SessionModel::kSequential && !outcome.answer.violation &&
       has_telling_failure(history, options.semantics)) {
     return check_sequential_objects(history, options);
@@ -165,16 +169,17 @@ bool fits_sessions(const History& history) {
          !std::ranges::all_of(history.operations(), is_read);
 }
 
-// The orders of the keys and process order form no cycle, as all of them keep real time (Herlihy
-// and Wing 1990: linearizability is local), unless an operation took effect after the next one of
-// its process.
+// Merges the per-key linearizations with process order. The union is acyclic because all of them
+// respect real time (linearizability is local; Herlihy and Wing 1990), unless an operation took
+// effect after the next operation of its process.
 std::optional<std::vector<OperationId>> find_linearization(const History& history,
                                                            CheckOptions options,
                                                            const ModelRow& model,
                                                            std::uint64_t steps_each) {
   if (!history.has_real_time()) return std::nullopt;
   options.shrink = false;
-  options.keep_order |= options.semantics.fail == FailMeaning::kInDoubt;  // only the order tells
+  // An indeterminate failed operation may violate process order, which only the order reveals.
+  options.keep_order |= options.semantics.fail == FailMeaning::kInDoubt;
   options.steps_max = std::min(options.steps_max, steps_each * history.operations().size());
   const Report report = check_linearizable(history, options, model);
   if (report.verdict != Verdict::kValid) return std::nullopt;

@@ -12,58 +12,69 @@ namespace ordeal::checkers {
 
 struct ModelRow;
 
-// Consistency models of registers that depend on process order and not on real time.
+// The consistency models for registers that depend on process order but not on real time.
 //
 // The first four are the session guarantees (Terry, Demers, Petersen, Spreitzer, Theimer and Welch
-// 1994), as far as a history can show them. A value v is older than w if both are of one key and
-// one process wrote v before w, or if v is the initial value. The guarantees cover one step between
-// processes. The causal models (Bouajjani, Enea, Guerraoui and Hamza 2017, "On verifying causal
-// consistency") cover the causal order: the transitive closure of process order and reads.
+// 1994), to the extent that they are observable in a history. A value v is older than w if both
+// belong to the same key and one process wrote v before w, or if v is the initial value. The
+// guarantees cover a single hop between processes. The causal models (Bouajjani, Enea, Guerraoui
+// and Hamza 2017, "On verifying causal consistency") cover the whole causal order: the transitive
+// closure of process order and the wr (reads-from) relation.
 enum class SessionModel : std::uint8_t {
-  // After writing w, a process reads nothing older than w.
+  // After writing w, a process reads no value older than w.
   kReadYourWrites,
-  // After reading w, a process reads nothing older than w, and does not come back to w after
-  // having read another value.
+  // After reading w, a process reads no value older than w, and does not read w again once it has
+  // read another value.
   kMonotonicReads,
-  // A process wrote w, then w2: after reading w2, another process reads nothing older than w.
+  // If a process writes w and then w2, another process that has read w2 reads no value older than
+  // w.
   kMonotonicWrites,
-  // A process read w, then wrote w2: after reading w2, another process reads nothing older than w.
+  // If a process reads w and then writes w2, another process that has read w2 reads no value older
+  // than w.
   kWritesFollowReads,
   // No read returns a value that was overwritten in its causal past. This does not imply monotonic
-  // reads: each read may order concurrent writes anew.
+  // reads, because each read may order concurrent writes differently.
   kCausal,
-  // Causal consistency, with one order of concurrent writes for all processes.
+  // Causal consistency, where all processes also agree on one order of concurrent writes.
   kCausalConvergence,
-  // For each process, one order that keeps the causal order explains its reads.
+  // For each process, a single order consistent with the causal order explains all its reads.
   kCausalMemory,
-  // The same, but only process order counts: what a process read need not precede what it wrote.
+  // Like `kCausalMemory`, but the order need only respect process order: the writes that another
+  // process observed need not precede that process's own writes.
   kPram,
-  // One order of all operations keeps process order and explains all results (Lamport 1979). It is
-  // NP-hard. This model also judges other objects than registers: see sequential_objects.hpp.
+  // A single order of all operations respects process order and explains all results (Lamport
+  // 1979). Checking it is NP-hard. This model also supports objects other than registers; see
+  // sequential_objects.hpp.
   kSequential,
 };
 
-// Whether the history has writes or cas, and besides them only reads.
+// Returns true if the history contains only reads, writes and cas operations, and at least one
+// write or cas.
 bool fits_sessions(const History& history);
 
-// Checks a history against a model. Time: operations x processes, except for kSequential.
+// Checks `history` against `model` and returns the report. Takes O(operations * processes) time,
+// except for `kSequential`.
 //
-// If a value was written more than once to a key (the initial value counts), a read has several
-// possible sources. The history then has a model if it has it for some choice of sources, as if no
-// other write had written the value. There can be exponentially many choices, and the verdict is
-// unknown when options.steps_max or options.memory_max runs out.
+// If a value was written to a key more than once (counting the initial value), a read has several
+// possible sources. The history then satisfies the model if it does so for some choice of sources,
+// with each read treated as if only its source had written the value. The number of choices can be
+// exponential; the verdict is unknown if `options.steps_max` or `options.memory_max` is exceeded.
 //
-// Only kSequential learns from a failed cas that the value differed, if the options say so. The
-// other models ask whose write was read, which a failed cas does not tell.
+// Only `kSequential` uses a failed cas as evidence that the register held a different value, and
+// only if the options enable this. The other models need to know which write was observed, which a
+// failed cas does not reveal.
 Report check_sessions(const History& history, const CheckOptions& options, SessionModel model);
 template <SessionModel model>
 Report check_sessions(const History& history, const CheckOptions& options) {
   return check_sessions(history, options, model);
 }
 
-// Looks for an order of all operations that keeps even real time, within so many steps an
-// operation. It proves every model here, and is mostly found much faster than one without real
-// time. Returns the order, or an empty one if the options do not ask for it.
+// Searches for a linearization of the whole history, using at most `steps_each` steps per
+// operation. A linearization proves every model in this file, and is usually found much faster than
+// an order that ignores real time.
+//
+// Returns the order, which may be empty unless `options.keep_order` is set. Returns nullopt if no
+// linearization was found or the history has no real-time information.
 std::optional<std::vector<OperationId>> find_linearization(const History& history,
                                                            CheckOptions options,
                                                            const ModelRow& model,

@@ -13,11 +13,11 @@
 namespace ordeal::checkers {
 namespace {
 
-constexpr std::uint64_t kStepsOfLook = 8;  // for one look at an operation
-constexpr std::size_t kShrunkMax = 64;     // the largest violation that is shrunk for its clause
+constexpr std::uint64_t kStepsOfLook = 8;  // steps charged per operation visited
+constexpr std::size_t kShrunkMax = 64;  // larger violations become clauses unshrunk
 constexpr std::size_t kCasesTold = 8;
 
-// The violation that all models share: a read of a value that nobody can have written.
+// Explains a read of a value that no operation can have written, which violates every model.
 Occurrence tell_unwritten(const SessionSources& sources, OperationId id) {
   const History& history = sources.history();
   const Operation& read = history.operation(id);
@@ -47,7 +47,7 @@ SessionAnswer answer_of(const SessionSources& sources, const SessionTable& table
   return answer;
 }
 
-// The positions of the members with several possible sources.
+// Returns the positions of the members that have several possible sources.
 std::vector<std::uint32_t> ambiguous_among(const SessionSources& sources,
                                            const std::vector<SessionMember>& members) {
   std::vector<std::uint32_t> positions;
@@ -57,7 +57,7 @@ std::vector<std::uint32_t> ambiguous_among(const SessionSources& sources,
   return positions;
 }
 
-// The nodes of the solver are the positions of the members.
+// Implements `search_sources()`. The solver's node ids are positions in `members_`.
 class SourceSearch {
  public:
   SourceSearch(const SessionSources& sources, std::vector<SessionMember> members,
@@ -68,7 +68,7 @@ class SourceSearch {
         ambiguous_(ambiguous_among(sources, members_)) {}
 
   SourceOutcome run() {
-    // The reads with one possible source may be wrong by themselves.
+    // The unambiguous reads alone may already violate the model.
     std::vector<SessionMember> certain = members_;
     for (const std::uint32_t at : ambiguous_) certain[at].source = kUntoldSource;
     SessionAnswer first = ask(certain);
@@ -118,7 +118,7 @@ class SourceSearch {
     return outcome;
   }
 
-  // The fewer reads a violation rests on, the more choices its clause excludes.
+  // Shrinks the operations of a violation. A clause over fewer reads excludes more assignments.
   std::vector<OperationId> shrunk(std::vector<OperationId> ids) {
     const auto shows_it = [&](const std::vector<OperationId>& fewer) {
       std::vector<SessionMember> part;
@@ -134,7 +134,7 @@ class SourceSearch {
     return leave_out(std::move(ids), shows_it, [&] { return is_small; });
   }
 
-  // Requires another source for one of the reads that a violation rests on.
+  // Adds a clause that requires a different source for at least one read in `shown_by`.
   void exclude(const std::vector<OperationId>& shown_by, OrderSolver& solver) {
     std::vector<OrderSolver::Statement> clause;
     std::vector<NodeId> positions;
@@ -150,7 +150,8 @@ class SourceSearch {
     solver.require(std::move(clause), std::move(positions));
   }
 
-  // The solver learns of a read when the read first takes part in a violation.
+  // Returns the choices for the read at position `at`. They are added to the solver lazily, when
+  // the read first takes part in a violation.
   const std::vector<Choice>& choices_of(std::uint32_t at, OrderSolver& solver) {
     std::vector<Choice>& choices = choices_[at];
     if (!choices.empty()) return choices;
@@ -163,9 +164,10 @@ class SourceSearch {
     return choices;
   }
 
-  // Gives each read the most plausible source that the clauses allow. A conflict undoes earlier
-  // choices, so this goes on until a pass changes nothing. Keeping the present source instead
-  // (phase saving) took four times as long on histories of replicas.
+  // Assigns each read the most plausible source that the clauses allow. Returns false if the
+  // clauses are unsatisfiable. A conflict undoes earlier choices, so passes repeat until nothing
+  // changes. Keeping the current source instead (phase saving) took four times as long on histories
+  // of replicated stores.
   bool choose(OrderSolver& solver) {
     for (bool is_settled = false; !is_settled && !solver.is_contradictory();) {
       is_settled = true;
@@ -184,7 +186,7 @@ class SourceSearch {
   }
 
   const SessionSources& sources_;
-  std::vector<SessionMember> members_;  // with the present sources
+  std::vector<SessionMember> members_;  // with the currently assigned sources
   const SessionQuestion& question_;
   std::vector<std::uint32_t> ambiguous_;
   std::map<std::uint32_t, std::vector<Choice>> choices_;  // by position
@@ -215,7 +217,8 @@ class SourceCases {
   }
 
  private:
-  // Whether there is a violation whatever those reads observed that have no supposed source yet.
+  // Returns true if every assignment of sources to the still unassigned reads yields a violation.
+  // `supposed` describes the assignments made so far.
   bool fails(const std::string& supposed) {
     if (steps_ > question_.options.steps_max) return false;
     const SessionTable table(sources_.history(), members_);
@@ -264,13 +267,13 @@ class SourceCases {
   }
 
   const SessionSources& sources_;
-  std::vector<SessionMember> members_;  // with the supposed sources
+  std::vector<SessionMember> members_;  // with the sources assumed in the current case
   const SessionQuestion& question_;
   std::vector<std::uint32_t> ambiguous_;
-  std::vector<OperationId> introduced_;  // reads
-  std::vector<std::string> opening_;     // a sentence for each of these
-  std::vector<std::string> reasons_;     // of the cases
-  Occurrence first_;                     // the violation of the first case
+  std::vector<OperationId> introduced_;  // reads whose candidates have been listed
+  std::vector<std::string> opening_;  // one sentence per read in `introduced_`
+  std::vector<std::string> reasons_;  // explanations of the cases
+  Occurrence first_;  // the violation of the first case
   std::size_t cases_ = 0;
   std::uint64_t steps_ = 0;
 };

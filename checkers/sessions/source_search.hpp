@@ -8,27 +8,28 @@
 
 namespace ordeal::checkers {
 
+// The result of a search for an assignment of sources to reads.
 struct SourceOutcome {
-  BudgetKind exhausted = BudgetKind::kNothing;  // anything else: undecided
-  // The answer for the sources that were found or, if there are none, for the most plausible ones.
+  BudgetKind exhausted = BudgetKind::kNothing;  // any other value means undecided
+  // The answer for the satisfying assignment or, if none exists, for the most plausible assignment.
   SessionAnswer answer = {};
-  // If there are none: operations that are wrong whatever their reads observed, with all possible
-  // sources of these. Ascending.
+  // If no assignment satisfies the model: a sorted set of operations that violates it under every
+  // assignment, including all possible sources of its reads.
   std::vector<OperationId> core = {};
-  std::uint64_t steps = 0;  // taken, if there was a choice
+  std::uint64_t steps = 0;  // steps used; 0 if there was no choice of sources
 };
 
+// Searches for an assignment of sources to reads under which `members` satisfies the model, trying
+// the most plausible sources first. Each violation adds a clause to an `OrderSolver`: the reads
+// involved cannot all keep their current sources.
 //   c0: write x=1, write x=2     c1: write x=1     c2: read x -> 2, read x -> 1
-//   If c2 read the 1 of c0, it read what it knew to be overwritten. So it read the 1 of c1.
-//
-// Searches for sources under which the members satisfy the model, the most plausible first. Each
-// violation is a clause for OrderSolver: its reads cannot all have these sources.
+// If c2 read c0's 1, it read a value that it knew to be overwritten. So it must have read c1's 1.
 SourceOutcome search_sources(const SessionSources& sources, std::vector<SessionMember> members,
                              const SessionQuestion& question);
 
-// Explains a few members that are wrong whatever their reads observed: a case for each possible
-// source of a read, with the violation that follows. Nullopt if some case has no violation, or the
-// steps ran out.
+// Explains a small set of `members` that violates the model under every assignment of sources. The
+// explanation is a case analysis: one case per possible source of a read, each with the resulting
+// violation. Returns nullopt if some case has no violation or the step budget runs out.
 std::optional<Occurrence> tell_source_cases(const SessionSources& sources,
                                             std::vector<SessionMember> members,
                                             const SessionQuestion& question);

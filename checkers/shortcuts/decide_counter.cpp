@@ -9,8 +9,9 @@
 namespace ordeal::checkers::shortcuts {
 namespace {
 
-// Goes through the completions, and lets as few adds take effect as each of them needs: the count
-// only grows, so the lowest one leaves most room. A *count* is a number of adds.
+// Builds a linearization by scanning completions in order and linearizing only as many adds as each
+// completion needs. The count (the number of adds linearized so far) never decreases, so the lowest
+// possible count leaves the most options.
 class LateAdds {
  public:
   LateAdds(const SearchTask& task, WideInteger step)
@@ -45,7 +46,7 @@ class LateAdds {
 
   bool is_add(std::uint32_t at) const { return Counter::delta_of(task_.operation(at)) != 0; }
 
-  // How many adds make this number; more than there are, if none do.
+  // Returns the number of adds that yields `number`, or an impossibly large count if there is none.
   std::uint32_t count_of(std::optional<WideInteger> number, WideInteger step) const {
     const std::uint32_t too_many = task_.size() + 1;
     if (!number) return too_many;
@@ -69,7 +70,7 @@ class LateAdds {
     }
   }
 
-  // Places the next add, and the reads that wait for it. Returns false if no add can come now.
+  // Linearizes the next add and the reads waiting for it. Returns false if no add is available.
   bool place_add() {
     std::uint32_t add = add_of_count_[++count_];
     if (add == kNobody && !untold_adds_.empty()) {
@@ -83,7 +84,8 @@ class LateAdds {
     return true;
   }
 
-  // The reads up to this event, and all adds that they or an add may have counted.
+  // Returns an invalid outcome. The suspects are the reads completed by `now` and all adds that a
+  // read or an add may have counted.
   SearchOutcome refuted_until(EventNumber now) const {
     std::vector<OperationId> suspects;
     for (std::uint32_t at = 0; at < task_.size(); ++at) {
@@ -94,12 +96,12 @@ class LateAdds {
   }
 
   const SearchTask& task_;
-  std::vector<std::uint32_t> told_;  // by position: the count that its result tells
+  std::vector<std::uint32_t> told_;  // by position: the count implied by the result
   bool adds_are_told_ = false;
   std::vector<bool> is_placed_;
-  std::vector<std::uint32_t> add_of_count_;  // the add whose result tells this count
-  std::vector<std::uint32_t> first_read_;    // by count: a list of the reads that wait for it
-  std::vector<std::uint32_t> next_read_;     // by position
+  std::vector<std::uint32_t> add_of_count_;  // by count: the add whose result implies it
+  std::vector<std::uint32_t> first_read_;  // by count: head of the list of waiting reads
+  std::vector<std::uint32_t> next_read_;  // by position: next read in that list
   std::priority_queue<std::uint64_t, std::vector<std::uint64_t>, std::greater<>> untold_adds_;
   std::uint32_t arrived_ = 0;
   std::uint32_t count_ = 0;

@@ -13,15 +13,16 @@
 namespace ordeal::checkers::shortcuts {
 namespace {
 
-// Finds the chain of a list or a set that is read as a whole: the reads by size, and before each
-// the adds that it is the first to show. An add that no read shows is a chain of its own.
+// Builds the chain (see zones.hpp) of a list or set whose reads return the whole object. Reads are
+// ordered by size, and each add is placed before the first read that contains its element. An add
+// that no read observes forms its own chain.
 class GrowingChain {
  public:
   GrowingChain(const SearchTask& task, bool is_list)
       : task_(task), is_list_(is_list), places_(task.size()), seen_by_(task.size(), kNobody) {}
 
   std::optional<SearchOutcome> decide() {
-    std::vector<std::uint64_t> reads;  // the size, and the position
+    std::vector<std::uint64_t> reads;  // (size, position) pairs
     for (std::uint32_t at = 0; at < task_.size(); ++at) {
       const Operation& operation = task_.operation(at);
       if (operation.function == Function::kRead) {
@@ -55,19 +56,19 @@ class GrowingChain {
     return task_.semantics.values->elements_of(task_.operation(read).output);
   }
 
-  // Places a read and its new elements. Returns the read itself if it is impossible, `before` if it
-  // does not extend that one, and otherwise kNobody.
+  // Places `read` and the adds of its new elements. Returns `read` if its result is impossible,
+  // `before` if it does not extend the result of `before`, and `kNobody` on success.
   std::uint32_t contradiction(std::uint32_t before, std::uint32_t read) {
     const std::span<const Value> known = elements_of(before);
     const std::span<const Value> all = elements_of(read);
     if (is_list_ && !std::ranges::equal(known, all.first(known.size()))) return before;
-    std::size_t old = is_list_ ? known.size() : 0;  // elements that `before` has too
+    std::size_t old = is_list_ ? known.size() : 0;  // elements shared with `before`
     for (std::size_t at = old; at < all.size(); ++at) {
       const std::uint32_t value = values_.id_of(all[at]);
       if (value >= adds_.size()) return read;
       const std::uint32_t add = adds_[value];
       const std::uint32_t seen_by = std::exchange(seen_by_[add], read);
-      if (seen_by == read || (is_list_ && seen_by != kNobody)) return read;  // it is there twice
+      if (seen_by == read || (is_list_ && seen_by != kNobody)) return read;  // duplicate
       const auto size = static_cast<std::uint32_t>(is_list_ ? at + 1 : all.size());
       if (seen_by == kNobody) places_[add] = {ZonePlace::kInitialChain, 2 * size, read};
       old += seen_by != kNobody;
@@ -79,13 +80,13 @@ class GrowingChain {
   const SearchTask& task_;
   bool is_list_;
   ValueIndex values_;
-  std::vector<std::uint32_t> adds_;  // by value; values that nobody added have larger numbers
+  std::vector<std::uint32_t> adds_;  // by value id; values never added have larger ids
   std::vector<ZonePlace> places_;
-  std::vector<std::uint32_t> seen_by_;  // by add: the longest read so far that shows it
+  std::vector<std::uint32_t> seen_by_;  // by add: the longest read so far that contains it
 };
 
-// Places the operations on the elements of a set for which the order of invocation is legal, as it
-// mostly is. Returns the others: each position keyed by its element, ascending.
+// Appends to `placed` the operations on every set element for which invocation order is legal,
+// which is the common case. Returns the remaining operations as sorted (element, position) pairs.
 std::vector<std::uint64_t> place_by_invocation(const SearchTask& task,
                                                std::vector<Placed>& placed) {
   enum class Element : std::uint8_t { kOutside, kInside, kNotLegal };
@@ -112,7 +113,7 @@ std::vector<std::uint64_t> place_by_invocation(const SearchTask& task,
 }
 
 SearchOutcome decide_by_element(const SearchTask& task) {
-  constexpr std::uint64_t kFreeSteps = 64;  // for each operation: only harder searches count
+  constexpr std::uint64_t kFreeSteps = 64;  // per operation; not charged to the budget
   std::vector<Placed> placed;
   const std::vector<std::uint64_t> others = place_by_invocation(task, placed);
   std::uint64_t steps = 0;
@@ -132,7 +133,7 @@ SearchOutcome decide_by_element(const SearchTask& task) {
         outcome.suspects.push_back(member.id);
     }
     if (outcome.verdict != Verdict::kValid) return outcome;
-    OperationId latest = 0;  // each takes effect right after the latest invocation so far
+    OperationId latest = 0;  // linearize each right after the latest invocation so far
     for (const OperationId id : outcome.order)
       placed.emplace_back(latest = std::max(latest, id), placed.size(), id);
   }

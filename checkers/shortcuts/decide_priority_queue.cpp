@@ -9,17 +9,19 @@
 namespace ordeal::checkers::shortcuts {
 namespace {
 
-// Places values in ascending order. A take comes at the first moment without a smaller value
-// inside, and a put as late as possible, so that its value stays as briefly as possible.
+// Linearizes values in ascending order. A take is placed at the first moment when the queue holds
+// no smaller value, and a put as late as possible, so that each value is in the queue as briefly as
+// possible.
 class SmallestFirst {
  public:
-  // Ignores what is inside from `cleared_from` on.
+  // Values still in the queue at `cleared_from` are ignored from then on.
   SmallestFirst(const Traffic& traffic, Moment cleared_from)
       : cover(traffic), cleared_from_(cleared_from) {}
 
   Cover cover;
 
-  // Places the stays of one value, which is greater than all before. False if one cannot be taken.
+  // Places the stays of one value. Returns false if one of the takes cannot be placed.
+  // REQUIRES: the value is greater than all values placed so far.
   bool place(std::span<const Stay> stays) {
     for (const Stay& stay : stays) {
       const Moment taken_at = cover.first_empty(stay.take);
@@ -32,7 +34,8 @@ class SmallestFirst {
     return true;
   }
 
-  // Places a take that found nothing, after all values.
+  // Places a take that found the queue empty. Returns false if it cannot be placed.
+  // REQUIRES: all values have been placed.
   bool place_empty(const Span& empty) {
     placed_.push_back({cover.first_empty(empty), placed_.size(), empty.id});
     return placed_.back().at <= empty.last;
@@ -77,8 +80,9 @@ class RepeatedValues {
     for (const Span& take : traffic.takes) values_[all[take.id].output].takes.push_back(take);
   }
 
-  // Takes in doubt get nothing, or else the smallest values that nobody else takes. Returns nullopt
-  // if both fail, but more takes in doubt, or another pairing of takes, might succeed.
+  // Tries two assumptions: that indeterminate takes removed nothing, and that they removed the
+  // smallest values that no other take returned. Returns nullopt if both fail but another choice
+  // for the indeterminate takes, or another pairing, might succeed.
   std::optional<SearchOutcome> decide() {
     const std::span<const Span> in_doubt = traffic_.takes_in_doubt;
     for (const std::span<const Span> eager : {in_doubt.first(0), in_doubt}) {
@@ -101,7 +105,7 @@ class RepeatedValues {
 
   SearchOutcome decide_with(std::span<const Span> eager, Manner manner, Moment cleared_from) {
     SmallestFirst order(traffic_, cleared_from);
-    std::vector<OperationId> so_far;  // one operation of each value: the witness adds the others
+    std::vector<OperationId> so_far;  // one operation per value; the witness adds the rest
     for (const auto& [value, its] : values_) {
       so_far.push_back((its.puts.empty() ? its.takes : its.puts).front().id);
       Pairs pairs = pair_takes(traffic_, its.puts, its.takes, order.cover, manner);

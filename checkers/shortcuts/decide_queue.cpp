@@ -19,8 +19,8 @@ class Precedence {
     std::ranges::sort(by_last_);
   }
 
-  // Calls release() for every stay that no remaining one precedes. Returns the remaining stay whose
-  // operation ends first.
+  // Calls `release` once for each stay that no remaining stay precedes. Returns the remaining stay
+  // whose operation ends first.
   template <class Release>
   std::uint32_t release(const std::vector<bool>& is_gone, const Release& release) {
     while (is_gone[item_of(by_last_[ended_])]) ++ended_;
@@ -31,14 +31,15 @@ class Precedence {
   }
 
  private:
-  std::vector<std::uint64_t> by_first_;  // a moment, and the number of a stay
+  std::vector<std::uint64_t> by_first_;  // (moment, stay index) pairs
   std::vector<std::uint64_t> by_last_;
   std::size_t begun_ = 0;
   std::size_t ended_ = 0;
 };
 
-// Each stay lies before a moment at which the queue is empty, or after it. If both are possible, it
-// goes after. Requires: the moments ascend.
+// Narrows each stay so that it lies entirely before or entirely after each moment at which the
+// queue is empty, choosing "after" if both are possible.
+// REQUIRES: `empties` is sorted by moment.
 void keep_apart(std::vector<Stay>& stays, const std::vector<Placed>& empties) {
   for (Stay& stay : stays) {
     const auto next = std::ranges::upper_bound(empties, stay.put.last, {}, &Placed::at);
@@ -50,7 +51,8 @@ void keep_apart(std::vector<Stay>& stays, const std::vector<Placed>& empties) {
   }
 }
 
-// Finds an order of the values that respects both relations, or two values that contradict.
+// Finds an order of the values that respects the real-time order of both puts and takes, or two
+// values for which these orders conflict.
 SearchOutcome line_up(const Traffic& traffic, std::vector<Stay> stays) {
   std::vector<Placed> placed;
   if (auto refuted = place_empties(traffic, stays, placed)) return *refuted;

@@ -9,8 +9,9 @@
 namespace ordeal::checkers::shortcuts {
 namespace {
 
-// Finds the chains of a register: a write, the cas that replaces its value, the cas that replaces
-// that one, each followed by the reads of its value. The initial value has the number 0.
+// Builds the chains (see zones.hpp) of a register. A chain consists of a write, the cas that
+// replaces its value, the cas that replaces that value, and so on, each followed by the reads of
+// its value. The initial value has id 0.
 class RegisterChains {
  public:
   explicit RegisterChains(const SearchTask& task) : task_(task), places_(task.size()) {}
@@ -31,7 +32,7 @@ class RegisterChains {
     for (std::uint32_t observer = 0; observer < task_.size(); ++observer) {
       if (!is_kept(observer) || places_[observer].chain != kNobody) continue;
       const Written& value = values_[seen_[observer]];
-      // Nobody wrote the value, or cas's observe each other in a cycle.
+      // The value was never written, or cas operations observe each other in a cycle.
       if (value.chain == kNobody) return refuted_at(task_, places_, std::array{observer});
       places_[observer] = {value.chain, value.block + 1};
     }
@@ -42,7 +43,7 @@ class RegisterChains {
   static constexpr std::uint32_t kSeveral = kNobody - 1;
 
   struct Written {
-    std::uint32_t writer = kNobody;  // or kSeveral; the initial value counts as written once
+    std::uint32_t writer = kNobody;  // or `kSeveral`; the initial value counts as one write
     std::uint32_t replacer = kNobody;
     std::uint32_t chain = kNobody;
     std::uint32_t block = 0;
@@ -52,7 +53,8 @@ class RegisterChains {
     return task_.participants[position].is_required() || places_[position].shown_by != kNobody;
   }
 
-  // Returns false if a failed cas counts as evidence.
+  // Assigns ids to the values and finds their writers. Returns false if a failed cas counts as
+  // evidence.
   bool number_values() {
     const Register model{task_.semantics};
     ValueIndex numbers;
@@ -73,8 +75,8 @@ class RegisterChains {
     return true;
   }
 
-  // Keeps the operations in doubt that must have happened, since others observed their values.
-  // Returns false if an observed value has several writers.
+  // Marks the indeterminate operations that must have taken effect because their values were
+  // observed. Returns false if an observed value has several writers.
   bool keep_what_was_seen() {
     for (std::uint32_t position = 0; position < task_.size(); ++position) {
       for (std::uint32_t at = position; is_kept(at) && seen_[at] != kNobody;) {
@@ -87,7 +89,7 @@ class RegisterChains {
     return true;
   }
 
-  // Places the first value of a chain, and the cas's that follow it.
+  // Assigns `value`, and the successive cas operations that replace it, to `chain`.
   void follow(std::uint32_t chain, std::uint32_t value) {
     for (std::uint32_t block = 0;; block += 2) {
       values_[value].chain = chain;
@@ -101,7 +103,7 @@ class RegisterChains {
 
   const SearchTask& task_;
   std::vector<ZonePlace> places_;
-  std::vector<std::uint32_t> seen_;  // by position: the number of a value, or kNobody
+  std::vector<std::uint32_t> seen_;  // by position: a value id, or `kNobody`
   std::vector<std::uint32_t> written_;
   std::vector<Written> values_;
 };
@@ -111,7 +113,7 @@ class RegisterChains {
 std::optional<SearchOutcome> decide_register(const SearchTask& task) {
   std::optional<SearchOutcome> outcome = RegisterChains(task).decide();
   if (outcome && outcome->verdict == Verdict::kValid) return outcome;
-  // A pattern makes the better witness, and may be there if values repeat.
+  // A known anomaly pattern gives a better witness, and can be found even if values repeat.
   std::optional<Refutation> pattern = refute_register(task);
   if (!pattern) return outcome;
   std::vector<OperationId> suspects = std::move(pattern->replacers);

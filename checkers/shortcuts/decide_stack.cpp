@@ -8,8 +8,9 @@
 namespace ordeal::checkers::shortcuts {
 namespace {
 
-// How many stays are certainly inside in each gap: a tree over the differences between gaps, whose
-// nodes hold the sum of their leaves, and the least sum of a prefix of them.
+// Counts, for each gap, the values that are certainly on the stack. Implemented as a segment tree
+// over the differences between adjacent gaps; each node holds the sum and the minimum prefix sum of
+// its leaves.
 class Depths {
  public:
   Depths(const Traffic& traffic, const std::vector<Stay>& stays)
@@ -30,11 +31,11 @@ class Depths {
     }
   }
 
-  // The first gap from this one on in which nothing is inside. Requires: nothing is inside in the
-  // gap before it.
+  // Returns the first gap at or after `gap` whose depth is zero.
+  // REQUIRES: the depth of the gap before `gap` is zero.
   std::uint32_t first_empty(std::uint32_t gap) const {
     std::size_t node = leaves_ + gap;
-    std::int32_t depth = 0;  // before that node
+    std::int32_t depth = 0;  // depth before `node`
     for (; depth + nodes_[node].least > 0; node >>= std::countr_zero(node))
       depth += nodes_[node++].sum;
     while (node < leaves_) {
@@ -66,15 +67,17 @@ class Depths {
   std::vector<Node> nodes_;
 };
 
-// Removes bottom values from left to right, each before those above it. Requires: all stays are
-// certainly inside for a while, and come in order of their puts' invocations.
+// Linearizes the stays by removing bottom-of-stack values from left to right, each before the
+// values above it.
+// REQUIRES: every value is certainly on the stack for some interval, and `stays` is sorted by the
+// invocation of the puts.
 SearchOutcome take_apart(const Traffic& traffic, const std::vector<Stay>& stays,
                          std::vector<Placed> placed) {
   Depths depths(traffic, stays);
-  std::vector<const Stay*> pending;  // the remaining stays that can be put by now
+  std::vector<const Stay*> pending;  // remaining stays whose put has been invoked
   std::size_t next = 0;
   for (std::size_t turn = 0; turn < stays.size(); ++turn) {
-    Moment put_at = traffic.never;  // the first interval begins here
+    Moment put_at = traffic.never;  // start of the first non-empty interval
     for (const Stay* stay : pending) put_at = std::min(put_at, stay->put.last);
     for (; next < stays.size() && stays[next].put.first <= put_at; ++next) {
       put_at = std::min(put_at, pending.emplace_back(&stays[next])->put.last);
@@ -104,7 +107,8 @@ SearchOutcome pile_up(const Traffic& traffic, std::vector<Stay> stays) {
   std::vector<Placed> placed;
   if (auto refuted = place_empties(traffic, stays, placed)) return *refuted;
   placed.reserve(placed.size() + 2 * stays.size());
-  // A value that can be put and taken at one moment disturbs no other. Its turns come last.
+  // A value that can be pushed and popped at the same moment does not affect other values. It is
+  // ordered last among the operations at that moment.
   std::uint64_t turn = stays.size();
   std::erase_if(stays, [&](const Stay& stay) {
     if (stay.put.last < stay.take.first) return false;

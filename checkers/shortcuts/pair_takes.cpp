@@ -7,7 +7,7 @@
 namespace ordeal::checkers::shortcuts {
 namespace {
 
-// A put or a take, and the last gap in which it is of use.
+// A put or take, with the last gap in which it can be used.
 struct Window {
   std::uint32_t end = 0;
   Span span;
@@ -22,10 +22,11 @@ class Pairing {
   explicit Pairing(Manner manner) : manner_(manner) {}
 
   Pairs pairs;
-  // The puts and takes that can come now, and the puts whose value is inside.
+  // The pending puts, the pending takes, and the puts whose value is in the queue.
   std::priority_queue<Window, std::vector<Window>, std::greater<>> putters, takers, inside;
 
-  // Does all that must be done in gap `now`, as nothing new can come before gap `next`.
+  // Makes all pairings that are due in gap `now`, given that no new operation becomes available
+  // before gap `next`.
   void advance(std::uint32_t now, std::uint32_t next) {
     while (!inside.empty() && !takers.empty()) pair(inside);
     while (!putters.empty() && putters.top().end == now) {
@@ -53,8 +54,8 @@ class Pairing {
     takers.pop();
   }
 
-  // The first waiting take must end before gap `next`. Gives it a put that can come now, or the
-  // value of the latest take that can wait again.
+  // Handles the first pending take, which must complete before gap `next`. Pairs it with a pending
+  // put, or with the put of the latest paired take that can still be delayed.
   void end_take(std::uint32_t next) {
     std::erase_if(taken_, [&](const Taken& taken) { return taken.take.end < next; });
     pairs.has_guessed |= !taken_.empty() && (taken_.size() > 1 || !putters.empty());
@@ -74,7 +75,7 @@ class Pairing {
   }
 
   Manner manner_;
-  std::size_t owed_ = 0;  // kGenerous: takes that still have no put of their own
+  std::size_t owed_ = 0;  // for `kGenerous`: takes that still lack their own put
   std::vector<Taken> taken_;
 };
 

@@ -8,23 +8,32 @@
 
 namespace ordeal::checkers::shortcuts {
 
-// What to do if a take must end and finds no value inside: use a put that can come now, use the
-// value of an earlier take that can still wait, or let both have that value.
+// The strategy for a take that must complete while no copy of its value is in the queue:
+// - `kPutSooner`: use a pending put.
+// - `kTakeLater`: use the copy of an earlier take that can still be delayed.
+// - `kGenerous`: let both takes have that copy (a relaxation).
 enum class Manner : std::uint8_t { kPutSooner, kTakeLater, kGenerous };
 
+// The result of `pair_takes()`.
 struct Pairs {
   std::vector<Stay> stays;
-  bool has_all_puts = true;  // false: a take has no possible put
-  bool has_guessed = false;  // there was a choice that may matter
+  bool has_all_puts = true;  // false if some take has no possible put
+  bool has_guessed = false;  // a choice was made that may affect the verdict
 };
 
-// Pairs the puts and takes of one value of a priority queue so that it stays as briefly as
-// possible. `cover` has the smaller values: a take can come only in an open gap.
-//   Puts a and b, then takes c and d, one after the other: c takes a, d takes b.
-// A put waits until its end, and is taken at once if a take is waiting then. A take gets a value
-// that is inside, or waits for the end of a put or its own. Of those that wait, the first to end
-// goes first. With kGenerous no value stays longer than in any possible order, so what is invalid
-// then is invalid. Requires: the spans are in order of invocation. O(n log n).
+// Pairs the puts and takes of one priority queue value so that the value is in the queue as briefly
+// as possible. `cover` holds the gaps covered by smaller values; a take can be linearized only in
+// an open gap. Takes O(n log n) time.
+//
+// For example, given sequential puts a and b followed by takes c and d, c is paired with a and d
+// with b.
+//
+// A put is delayed until its completion, and is taken immediately if a take is pending then. A take
+// removes a copy that is in the queue, or waits until a put or the take itself completes. Among
+// pending operations, the first to complete goes first. With `kGenerous`, no value stays longer
+// than in any legal order, so an invalid verdict under that strategy is definitive.
+//
+// REQUIRES: `puts` and `takes` are sorted by invocation.
 Pairs pair_takes(const Traffic& traffic, std::span<const Span> puts, std::span<const Span> takes,
                  Cover& cover, Manner manner);
 

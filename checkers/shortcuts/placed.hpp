@@ -8,8 +8,8 @@
 
 namespace ordeal::checkers::shortcuts {
 
-// An operation and the moment at which it takes effect. Of several at one moment, the lower turn
-// comes first.
+// An operation with its linearization point, `at`. Among operations with the same point, the lower
+// `turn` comes first.
 struct Placed {
   Placed(std::uint32_t moment, std::uint64_t turn, OperationId operation)
       : at(moment), id(operation), turn_(turn) {}
@@ -25,6 +25,7 @@ struct Placed {
   std::uint64_t turn_;
 };
 
+// Returns the operation ids in linearization order.
 inline std::vector<OperationId> in_order(std::vector<Placed> placed) {
   std::sort(placed.begin(), placed.end());
   std::vector<OperationId> order(placed.size());

@@ -11,7 +11,8 @@
 namespace ordeal::checkers::shortcuts {
 namespace {
 
-// What KeyValue makes of a value: the characters that a write adds, or that a read returned.
+// Interprets values as the `KeyValue` model does: as the characters that a write adds or a read
+// returns.
 struct Characters {
   using Sequence = std::span<const char>;
   const ValuePool* pool;
@@ -26,7 +27,8 @@ struct Characters {
   Sequence read(const Value& value) { return written(value); }
 };
 
-// The same for AppendList.
+// Interprets values as the `AppendList` model does: a write adds one element and a read returns a
+// list.
 struct Elements {
   using Sequence = std::span<const Value>;
   const ValuePool* pool;
@@ -37,8 +39,9 @@ struct Elements {
   }
 };
 
-// The results of all reads are sorted, so those that begin with the object's content are adjacent.
-// A state is that range, and the length of the content.
+// Represents an object's content by the set of read results of which it is a prefix. The results
+// are sorted, so this set is a contiguous range; a state is that range plus the length of the
+// content.
 template <class Parts>
 class ReadPrefixes final : public ModelStates {
  public:
@@ -89,7 +92,7 @@ class ReadPrefixes final : public ModelStates {
   };
   using Place = typename std::vector<Result>::iterator;
   struct Prefix {
-    std::uint32_t begin = 0;  // in results_; all 0 if no result begins with the content
+    std::uint32_t begin = 0;  // index into `results_`; all fields 0 if no result matches
     std::uint32_t end = 0;
     std::uint32_t length = 0;
     bool operator==(const Prefix&) const = default;

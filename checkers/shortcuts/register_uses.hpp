@@ -7,16 +7,21 @@
 
 namespace ordeal::checkers::shortcuts {
 
-// Which operations of a register observe and write each value, so that a search can look ahead.
-// Values are numbered, the initial one with 0; entries and ranks are those of the frontier.
-// Requires: the frontier outlives this.
+// An index of the operations that observe and write each value of a register, used for lookahead
+// during the linearizability search. Values are identified by ids, with 0 for the initial value.
+// Entries and ranks are those of the `Frontier`.
+// REQUIRES: the frontier outlives this object.
 class RegisterUses {
  public:
+  // How an operation uses the register: it observes a value (`kSees`), observes that the value
+  // differs from the expected one (`kSeesAnother`, a failed cas), writes (`kWrites`), or observes
+  // and writes (`kReplaces`, a cas).
   enum class Kind : std::uint8_t { kSees, kSeesAnother, kWrites, kReplaces };
 
+  // One operation, with the ids of the values that it observes (`seen`) and writes (`made`).
   struct Entry {
     Kind kind = Kind::kSees;
-    std::uint32_t seen = kNobody;  // for kSeesAnother: the value that it did not find
+    std::uint32_t seen = kNobody;  // for `kSeesAnother`, the value that was not found
     std::uint32_t made = kNobody;
 
     bool writes() const { return kind == Kind::kWrites; }
@@ -27,40 +32,42 @@ class RegisterUses {
     friend bool operator==(const Entry&, const Entry&) = default;
   };
 
-  // Adds the number of operations that its functions visit to `looks`.
+  // The query methods add the number of operations that they visit to `looks`.
   RegisterUses(const SearchTask& task, const Frontier& frontier, std::uint64_t& looks);
 
   const Entry& operator[](std::uint32_t entry) const { return entries_[entry]; }
-  // Whether some operation only observes that the value is another one.
+  // Returns true if any operation is of kind `kSeesAnother`.
   bool sees_otherwise() const { return sees_otherwise_; }
 
-  // The first rank, from this one on, that observes the value and has not taken effect; or kNobody.
+  // Returns the first rank at or after `from` that observes `value` and is not yet linearized, or
+  // `kNobody` if there is none.
   std::uint32_t next_observer(std::uint32_t value, std::uint32_t from) const;
 
-  // Whether an operation other than `but`, invoked before the event, can still write the value.
+  // Returns true if an operation other than `but`, invoked before event `before`, can still write
+  // `value`.
   bool may_come_again(std::uint32_t value, EventNumber before, std::uint32_t but = kNobody) const;
 
-  // Whether every operation that can observe this write can do so now. `seen_by` is the first of
-  // them to complete. True if no other write can be its source, and another write comes between it
-  // and all observers that begin later.
+  // Returns true if every operation that can observe `write` can do so now. `seen_by` is the first
+  // of these observers to complete. This holds if no other write can be the source of `seen_by`,
+  // and another write separates it from all observers that are invoked later.
   bool is_seen_by_all_now(std::uint32_t write, std::uint32_t seen_by) const;
 
  private:
   struct Observer {
     std::uint32_t rank = 0;
-    EventNumber begins_from_here = kNever;  // the earliest invocation from this one on
+    EventNumber begins_from_here = kNever;  // earliest invocation of this or a later observer
   };
 
   struct Maker {
     EventNumber invoked = 0;
     std::uint32_t entry = 0;
-    std::uint32_t highest_so_far = 0;  // of the entries up to this one
+    std::uint32_t highest_so_far = 0;  // highest entry of this or an earlier maker
   };
 
   struct OfValue {
-    std::vector<Observer> observers;  // the required ones, by rank
-    std::vector<Maker> makers;        // by invocation
-    bool is_replaced = false;         // some cas expects it
+    std::vector<Observer> observers;  // required operations only, sorted by rank
+    std::vector<Maker> makers;  // writers of the value, sorted by invocation
+    bool is_replaced = false;  // some cas expects this value
   };
 
   void list_by_value();
@@ -69,7 +76,8 @@ class RegisterUses {
   std::uint64_t& looks_;
   std::vector<Entry> entries_;
   std::vector<OfValue> values_;
-  std::vector<EventNumber> soonest_write_;  // by arrival: the first to complete from there on
+  // By arrival index: the earliest completion of a write at or after that index.
+  std::vector<EventNumber> soonest_write_;
   bool sees_otherwise_ = false;
 };
 

@@ -10,11 +10,12 @@
 namespace ordeal::checkers::shortcuts {
 namespace {
 
-// The puts of a queue, or its takes.
+// The search frontier for one end of a queue: either its puts or its takes.
 class Side : public Frontier {
  public:
-  static constexpr std::uint32_t kNothing = kNobody - 1;   // the value of a take that found nothing
-  static constexpr std::uint32_t kAnything = kNobody - 2;  // that of a take in doubt
+  // Value id of a take that found the queue empty.
+  static constexpr std::uint32_t kNothing = kNobody - 1;
+  static constexpr std::uint32_t kAnything = kNobody - 2;  // Value id of an indeterminate take.
 
   Side(const SearchTask& task, bool puts, ValueIndex& values)
       : Frontier(only(task, puts)), within_(required_count()) {
@@ -27,20 +28,20 @@ class Side : public Frontier {
     find_twins_within(values.size());
   }
 
-  // An operation that can come next. Others of its value are omitted if they are no better.
+  // An operation that can be linearized next. Dominated operations with the same value are omitted.
   struct Waiting {
     std::uint32_t entry = 0;
     std::uint32_t value = 0;
-    EventNumber at = 0;  // the earliest moment at which it can come
+    EventNumber at = 0;  // earliest possible linearization point
     EventNumber deadline = 0;
-    bool is_overtaken = false;  // another of its value may begin later and end sooner
+    bool is_overtaken = false;  // a same-value operation may be nested within it
   };
 
-  // The next operation must take effect before this event.
+  // Returns the event before which the next operation must be linearized.
   EventNumber deadline() const { return is_done() ? kNever : (*this)[rank()].completed; }
 
-  // The first waiting take, by slot, that found nothing and was invoked before the event; or
-  // kNobody.
+  // Returns the first pending take, in slot order, that found the queue empty and was invoked
+  // before `event`, or `kNobody` if there is none.
   std::uint32_t empty_before(EventNumber event) const {
     for (std::uint32_t slot = 0; slot < slot_count(); ++slot) {
       const std::uint32_t take = waiting_in(slot);
@@ -50,7 +51,8 @@ class Side : public Frontier {
     return kNobody;
   }
 
-  // The result is valid until the next call. Requires: no deadline has passed at `now`.
+  // Returns the operations that can be linearized next. The result is valid until the next call.
+  // REQUIRES: no deadline has passed at `now`.
   const std::vector<Waiting>& find_waiting(EventNumber now) {
     waiting_.clear();
     const auto add = [&](std::uint32_t entry) {
@@ -96,7 +98,7 @@ class Side : public Frontier {
   }
 
   std::vector<std::uint32_t> values_;  // by entry
-  // By rank: the operations of the same value that begin later and end sooner.
+  // By rank: the operations with the same value that are invoked later and complete earlier.
   std::vector<std::vector<std::uint32_t>> within_;
   std::vector<Waiting> waiting_;
 };
@@ -110,17 +112,17 @@ class QueueSearch {
         used_(puts_.used().size() + takes_.used().size()),
         budget_(task.limits, live_.size(), used_.size()) {}
 
-  // A put and a take of one value; or only a take, which found nothing.
+  // A put and a take of the same value, or just a take that found the queue empty.
   struct Choice {
     std::uint32_t put = kNobody;
     std::uint32_t take = kNobody;
-    EventNumber put_at = 0;    // the moment right after this event
-    EventNumber taken_at = 0;  // never before put_at
+    EventNumber put_at = 0;  // linearized right after this event
+    EventNumber taken_at = 0;  // never before `put_at`
   };
 
   SearchBudget& budget() { return budget_; }
   std::size_t taken() const { return taken_.size(); }
-  // Puts that nobody takes can follow all others.
+  // Only the takes matter: puts whose values are never taken can follow all other puts.
   bool is_done() const { return takes_.is_done(); }
 
   void settle() {
@@ -145,7 +147,8 @@ class QueueSearch {
     }
   }
 
-  // The most urgent moves first, takes in doubt last. Requires: settle() was called.
+  // Appends the current choices, most urgent first and indeterminate takes last.
+  // REQUIRES: `settle()` has been called.
   void add_choices(std::vector<Choice>& choices) {
     std::ranges::stable_sort(found_, {}, [&](const Choice& choice) {
       const bool is_in_doubt = choice.take >= takes_.required_count();
@@ -186,7 +189,8 @@ class QueueSearch {
     takes_.take(choice.take);
   }
 
-  // Places a take that found nothing, if the waiting puts can still follow it in time.
+  // Linearizes a take that found the queue empty, if the pending puts can still follow it before
+  // their deadline. Returns false if there is no such take.
   bool take_nothing() {
     if (latest().taken_at >= puts_.deadline()) return false;
     const std::uint32_t take = takes_.empty_before(puts_.deadline());
@@ -197,7 +201,8 @@ class QueueSearch {
     return true;
   }
 
-  // Places a pair that can come now in every order. Otherwise found_ has the choices.
+  // Linearizes a pair that can come next in every order and returns true. If there is none, returns
+  // false and leaves the alternatives in `found_`.
   bool take_forced() {
     found_.clear();
     const auto& puts = puts_.find_waiting(latest().put_at);
@@ -222,7 +227,8 @@ class QueueSearch {
     return false;
   }
 
-  // Whether this pair delays no waiting take that found nothing, and with it later puts.
+  // Returns true if `pair` does not delay a pending empty take, which would in turn delay later
+  // puts.
   bool leaves_room(const Choice& pair) const {
     return pair.taken_at == latest().taken_at || pair.taken_at < puts_.deadline() ||
            takes_.empty_before(pair.taken_at) == kNobody;
@@ -235,7 +241,7 @@ class QueueSearch {
   std::vector<Choice> found_;
   std::vector<std::uint64_t> live_;
   std::vector<std::uint64_t> used_;
-  Participant deepest_{0, 0, 0};  // the latest completion that was reached
+  Participant deepest_{0, 0, 0};  // the latest completion reached by the search
   SearchBudget budget_;
 };
 
@@ -244,7 +250,7 @@ class QueueSearch {
 SearchOutcome search_queue(const SearchTask& task) {
   for (const Participant& participant : task.participants) {
     const Operation& operation = task.operations[participant.id];
-    // A take of nil would not tell whether the queue was empty.
+    // If nil can be enqueued, a take of nil does not show that the queue was empty.
     if (Queue::is_put(operation) && operation.input.is_nil()) return search_in_real_time(task);
   }
   return search_depth_first(QueueSearch(task));

@@ -19,15 +19,15 @@ class RegisterSearch {
 
   struct Choice {
     std::uint32_t entry = 0;
-    std::uint32_t seen_by = 0;  // the rank of its first observer
-    bool is_unseen = false;     // a write that takes effect right before the latest one
+    std::uint32_t seen_by = 0;  // rank of the first observer
+    bool is_unseen = false;  // an unobserved write, placed right before the latest write
   };
 
   SearchBudget& budget() { return budget_; }
   bool is_done() const { return frontier_.is_done(); }
   std::size_t taken() const { return taken_.size(); }
 
-  // An operation that changes nothing takes effect as soon as it is legal.
+  // Linearizes every read-only operation that is legal in the current state.
   void settle() {
     const std::uint32_t passes = frontier_.take_greedily([&](std::uint32_t rank) {
       if (!uses_[rank].changes() && uses_[rank].sees(now_.held)) move({rank, rank, false});
@@ -52,7 +52,8 @@ class RegisterSearch {
     }
   }
 
-  // Sorted by completion. Of one write, to leave it out and keep the current value comes first.
+  // Appends the current choices, sorted by completion. For a given write, the choice that hides it
+  // and keeps the current value comes first.
   void add_choices(std::vector<Choice>& choices) {
     const auto begin = std::ssize(choices);
     budget_.steps += frontier_.slot_count();
@@ -67,7 +68,8 @@ class RegisterSearch {
                       [](const Choice& choice) { return keyed(choice.entry, !choice.is_unseen); });
   }
 
-  // A configuration is worse if more writes must still count or more optional ones are used.
+  // Returns true unless a visited configuration dominates this one. A configuration is worse if
+  // more pending writes can no longer be hidden, or more optional operations have been used.
   bool is_new() {
     std::ranges::fill(used_, 0);
     for (std::uint32_t slot = 0; slot < frontier_.slot_count(); ++slot) {
@@ -97,7 +99,7 @@ class RegisterSearch {
   struct State {
     std::uint32_t held = 0;
     EventNumber written_at = 0;  // the latest write took effect right before this event
-    bool is_owed = false;        // the value still waits for the observer that it was written for
+    bool is_owed = false;  // the value was written for an observer that is still pending
   };
 
   struct Taken {
@@ -105,12 +107,12 @@ class RegisterSearch {
     State before;
   };
 
-  // Whether it can come right before the latest write, which then overwrites it.
+  // Returns true if the write can be linearized right before the latest write, which hides it.
   bool is_replaceable(std::uint32_t rank) const {
     return frontier_[rank].invoked < now_.written_at;
   }
 
-  // Whether it can take effect without replacing the current value.
+  // Returns true if the operation can be linearized without replacing the current value.
   bool has_time(std::uint32_t rank) const {
     if (uses_[rank].writes()) return is_replaceable(rank);
     return !uses_[rank].changes() && uses_[rank].sees(now_.held);
@@ -128,8 +130,9 @@ class RegisterSearch {
     frontier_.take(choice.entry);
   }
 
-  // A remaining operation that observes a value that is gone for good; or the current one, but only
-  // after it must have been replaced; or kNobody. `missed` was just replaced or left out.
+  // Returns a remaining operation that can no longer be linearized, or `kNobody`. Such an operation
+  // observes either a value that can never be written again, or the current value after it must
+  // have been replaced. `missed` is the value that was just replaced or hidden.
   std::uint32_t hopeless_observer(std::uint32_t missed) {
     const auto is_last_chance = [&](std::uint32_t value, std::uint32_t observer) {
       return observer != kNobody && !uses_.may_come_again(value, frontier_[observer].completed);
@@ -159,7 +162,7 @@ class RegisterSearch {
     if (change.writes() && is_at_rank && is_replaceable(entry))
       choices.push_back({entry, entry, true});
     if (change.writes() && now_.is_owed) return;
-    bool has_twin = false;  // an identical operation that must complete first, and so goes first
+    bool has_twin = false;  // an identical operation completes earlier, so it goes first
     std::uint32_t seen_by = kNobody;
     frontier_.each_waiting([&](std::uint32_t rank) {
       has_twin |= rank < entry && uses_[rank] == change;
@@ -169,15 +172,16 @@ class RegisterSearch {
     budget_.steps += frontier_.slot_count() / 8;
     bool is_of_use =
         seen_by != kNobody || (change.writes() ? is_at_rank : frontier_[entry].is_required());
-    if (!is_of_use) {  // but for a cas in doubt
+    if (!is_of_use) {  // an indeterminate cas may still observe the value
       frontier_.each_optional(
           [&](std::uint32_t cas) { is_of_use |= uses_[cas].sees(change.made); });
     }
     if (is_of_use) choices.push_back({entry, seen_by, false});
   }
 
-  // The only choice that has to be tried, if there is one: a write that all its observers can read
-  // now. Nobody is left to read the current value, which must be replaced before more begin.
+  // Returns the only choice that needs to be tried, or null. That choice is a write whose observers
+  // can all read it now. No pending operation reads the current value, which must be replaced
+  // before further observers are invoked.
   const Choice* forced_among(std::span<const Choice> choices) const {
     const auto writes = [&](const Choice& choice) { return uses_[choice.entry].writes(); };
     if (uses_.sees_otherwise() || has_time(frontier_.rank())) return nullptr;
@@ -194,7 +198,7 @@ class RegisterSearch {
   RegisterUses uses_;
   State now_;
   std::vector<Taken> taken_;
-  std::uint32_t deepest_ = 0;  // the highest rank that was reached, or found hopeless
+  std::uint32_t deepest_ = 0;  // highest rank reached or found impossible to linearize
 };
 
 }  // namespace

@@ -7,8 +7,8 @@
 namespace ordeal::checkers::shortcuts {
 namespace {
 
-// Which of the values that nobody took go to the takes in doubt. kAll: as if there were enough
-// takes in doubt for all values, each as early as the first.
+// Selects which of the otherwise untaken values are assigned to the indeterminate takes. `kAll` is
+// a relaxation that assumes one indeterminate take per value, each as early as the first.
 enum class Doubt : std::uint8_t { kFirstPut, kSmallest, kLastPut, kAll };
 
 std::vector<Stay> with_takes_in_doubt(const Traffic& traffic, std::vector<Stay> stays,
@@ -31,12 +31,12 @@ std::vector<Stay> with_takes_in_doubt(const Traffic& traffic, std::vector<Stay> 
   return stays;
 }
 
-// Fills the stays, and returns takes that are impossible by themselves; nullopt if the values do
-// not tell the pairs.
+// Fills `stays` by matching puts and takes by value. Returns a take that is impossible on its own,
+// or an empty vector if there is none. Returns nullopt if the values do not determine the pairs.
 std::optional<std::vector<OperationId>> pair_up(const Traffic& traffic, std::vector<Stay>& stays) {
   std::vector<OperationId> impossible;
   ValueIndex values;
-  std::vector<const Span*> take_of;  // by value; values that nobody took have larger numbers
+  std::vector<const Span*> take_of;  // by value id; values never taken have larger ids
   for (const Span& take : traffic.takes) {
     const bool is_new = values.id_of(traffic.operations[take.id].output) == take_of.size();
     is_new ? take_of.push_back(&take) : void(impossible = {take.id});
@@ -98,7 +98,7 @@ SearchOutcome refuted_by_cover(std::span<const Stay> stays, const Span& span) {
   std::vector<OperationId> suspects = {span.id};
   auto next = inside.begin();
   for (Moment covered = span.first + 1; covered <= span.last && next != inside.end();) {
-    const Stay* longest = *next++;  // of those that are inside at that moment
+    const Stay* longest = *next++;  // among the stays that cover this moment
     for (; next != inside.end() && (*next)->put.last < covered; ++next) {
       if ((*next)->take.first > longest->take.first) longest = *next;
     }

@@ -6,15 +6,16 @@
 
 namespace ordeal::checkers {
 
-// The anomalies of transactions: Adya's phenomena (Adya 1999, "Weak Consistency") under Elle's
-// names, and others that a recorded history can show. The first fifteen are cycles: five classes,
-// each with dependencies alone, with process order and with real-time order.
+// The transactional anomalies: Adya's phenomena (Adya 1999, "Weak Consistency") under Elle's names,
+// plus others that a recorded history can exhibit. The first fifteen are cycles in the dependency
+// graph: five classes, each in three variants (dependencies only, with process order, and with
+// real-time order).
 enum class Anomaly : std::uint8_t {
-  kG0,            // write cycle: ww only
-  kG1c,           // circular information flow: ww and wr
-  kGSingle,       // read skew: exactly one rw
+  kG0,  // write cycle: ww only
+  kG1c,  // circular information flow: ww and wr
+  kGSingle,  // read skew: exactly one rw
   kGNonadjacent,  // several rw, no two of them adjacent (long fork)
-  kG2,            // anti-dependency cycle: any rw (write skew)
+  kG2,  // anti-dependency cycle: any rw (write skew)
   kG0Process,
   kG1cProcess,
   kGSingleProcess,
@@ -25,45 +26,48 @@ enum class Anomaly : std::uint8_t {
   kGSingleRealtime,
   kGNonadjacentRealtime,
   kG2Realtime,
-  kG1a,                 // aborted read
-  kG1b,                 // intermediate read
-  kDirtyUpdate,         // a committed version built on an aborted one
-  kLostUpdate,          // two transactions read one version and both replace it
-  kFracturedRead,       // some writes of a transaction were observed, others missed
-  kNonRepeatableRead,   // a transaction read one key twice, and it had changed (fuzzy read)
-  kInternal,            // a transaction contradicts its own reads or writes
-  kOwnWriteMissed,      // a transaction did not observe its own latest write
-  kFutureRead,          // a transaction read a value before writing it
-  kGarbageRead,         // a value that no transaction wrote
-  kDuplicateElements,   // a list holds one element twice
-  kIncompatibleOrder,   // neither of two reads of a list is a prefix of the other
-  kCyclicVersions,      // the versions of a key precede each other in a cycle
-  kNonMonotonicRead,    // a later read of a transaction observed an older state
+  kG1a,  // aborted read
+  kG1b,  // intermediate read
+  kDirtyUpdate,  // a committed version is based on an aborted version
+  kLostUpdate,  // two transactions read the same version and both overwrite it
+  kFracturedRead,  // only some of a transaction's writes were observed
+  kNonRepeatableRead,  // two reads of a key in one transaction differ (fuzzy read)
+  kInternal,  // a read contradicts its own transaction's reads or writes
+  kOwnWriteMissed,  // a transaction did not observe its own latest write
+  kFutureRead,  // a transaction read a value before writing it
+  kGarbageRead,  // a read returned a value that no transaction wrote
+  kDuplicateElements,  // a list contains the same element twice
+  kIncompatibleOrder,  // neither of two reads of a list is a prefix of the other
+  kCyclicVersions,  // the version order of a key has a cycle
+  kNonMonotonicRead,  // a later read in a transaction observed an older state
   kCausalityViolation,  // a transaction missed a write that it causally depends on
-  kPrefixViolation,     // a write was observed without all that committed before it
-  kNoOrder,             // no order of the transactions explains their reads
+  kPrefixViolation,  // a write was observed without all earlier commits
+  kNoOrder,  // no order of the transactions explains their reads
 };
 inline constexpr std::size_t kAnomalyCount = 32;
 
-// The edges besides dependencies that a cycle may use.
+// The edges that a cycle may use in addition to ww, wr and rw dependencies.
 enum class CycleVariant : std::uint8_t { kPlain, kProcess, kRealtime };
 
+// Returns the given variant of a cycle class.
+// REQUIRES: `plain` is one of `kG0` through `kG2`.
 constexpr Anomaly cycle_anomaly(Anomaly plain, CycleVariant variant) {
   return static_cast<Anomaly>(static_cast<int>(plain) + 5 * static_cast<int>(variant));
 }
 constexpr bool is_cycle(Anomaly anomaly) { return anomaly <= Anomaly::kG2Realtime; }
 
+// The name and diagnostic code of an anomaly.
 struct AnomalyRow {
   Anomaly anomaly;
-  std::string_view name;  // "G-single-item-realtime", "lost-update": Elle's names
-  std::string_view code;  // "TXN203"; its title is in codes.cpp
+  std::string_view name;  // Elle's name, e.g. "G-single-item-realtime", "lost-update"
+  std::string_view code;  // e.g. "TXN203"; titles are in codes.cpp
 };
 
-// Every anomaly, in the order of the enumeration.
+// Returns the descriptors of all anomalies, in enum order.
 std::span<const AnomalyRow> anomalies();
 const AnomalyRow& row_of(Anomaly anomaly);
 
-// A set of anomalies: 64 bits, no allocation.
+// A set of anomalies, stored as a 64-bit mask.
 class AnomalySet {
  public:
   constexpr AnomalySet() = default;

@@ -8,21 +8,22 @@
 namespace ordeal::checkers {
 namespace {
 
-// A transaction's access to a key: the writers of the version that it met first and of the one that
-// it left; kNone for the initial version.
+// A transaction's access to a key. `first` and `last` are the writers of the first and last
+// versions that it read or wrote; `kNone` stands for the initial version.
 struct Access {
   TxnId txn = kNone;
   TxnId first = kNone;
   TxnId last = kNone;
 };
 
-// Orders the versions of one key.
+// Infers the version order of one key.
 class KeyOrder {
  public:
   KeyOrder(const TransactionFacts& facts, std::uint32_t key, FindingLog& log)
       : facts_(facts), key_(key), log_(log) {}
 
-  // Requires: ascending transactions.
+  // Records an access.
+  // REQUIRES: calls are made in ascending order of transaction id.
   void meet(const Access& access) {
     if (!accesses_.empty() && accesses_.back().txn == access.txn) {
       accesses_.back().last = access.last;
@@ -31,7 +32,7 @@ class KeyOrder {
     }
   }
 
-  // Orders each access after the previous one of its process.
+  // Orders each access after the previous access by the same process.
   void follow_processes() {
     std::vector<Access> sorted = accesses_;
     const auto process_of = [&](const Access& access) { return facts_.table.process(access.txn); };
@@ -41,7 +42,7 @@ class KeyOrder {
     }
   }
 
-  // Orders each access after the latest ones that completed before it began.
+  // Orders each access after the latest accesses that completed before it began.
   void follow_real_time() {
     std::vector<TxnId> transactions;
     for (const Access& access : accesses_) transactions.push_back(access.txn);
@@ -50,8 +51,8 @@ class KeyOrder {
     }
   }
 
-  // Logs a cycle of versions, if there is one. `writes_follow_reads`: a version that a transaction
-  // read precedes the one that it wrote.
+  // Logs a cycle in the version order and returns true, if there is one. If `writes_follow_reads`
+  // is true, the version that a transaction read precedes the version that it wrote.
   bool find_cycle(bool writes_follow_reads) {
     const auto writers = facts_.writers[key_];
     const auto node_of = [&](TxnId writer) {
@@ -85,14 +86,14 @@ class KeyOrder {
       orders_.push_back({before.last, after.first, key_, before.txn, after.txn});
     } else if (Finding* finding =
                    log_.add(Anomaly::kCyclicVersions, {after.txn, before.txn}, key_)) {
-      finding->evidence = {before.last};  // the initial version came back
+      finding->evidence = {before.last};  // the initial version reappeared
     }
   }
 
   const TransactionFacts& facts_;
   std::uint32_t key_;
   FindingLog& log_;
-  std::vector<Access> accesses_;  // in order of invocation
+  std::vector<Access> accesses_;  // in invocation order
   std::vector<AssumedOrder> orders_;
 };
 

@@ -52,14 +52,14 @@ class LevelCheck {
   }
 
  private:
-  // The level needs real-time order, which this history lacks. It can be violated, by an anomaly
-  // that weaker levels forbid too, but not confirmed.
+  // Returns true if `level` needs real-time order and the history has none. Such a level can still
+  // be refuted, by an anomaly that weaker levels also forbid, but it cannot be confirmed.
   bool lacks_real_time(Level level) const {
     return !history_.has_real_time() && needs_real_time(level);
   }
 
-  // The anomalies found that the level forbids. Some may rest on process order; they do not count
-  // for a level that it does not bind.
+  // Returns the anomalies found that `level` forbids. Anomalies that may depend on process order
+  // are excluded if the level does not require process order.
   AnomalySet violations_of(Level level) const {
     using enum Anomaly;
     const bool is_bound = examination_.binds_processes(level);
@@ -102,8 +102,8 @@ class LevelCheck {
     std::ranges::move(key_switches_of(options_.semantics), std::back_inserter(report_.switches));
   }
 
-  // Reports on the history as one object, with the evidence for the verdict. Where the absence of
-  // anomalies proves nothing, the verdict is unknown.
+  // Reports the history as a single object, with the evidence for the verdict. Sets the verdict to
+  // unknown if the absence of anomalies proves nothing.
   void report_whole() {
     std::array<std::uint64_t, 3> counts{};
     for (const Operation& operation : history_.operations()) {
@@ -141,8 +141,8 @@ class LevelCheck {
          .steps = told.steps});
   }
 
-  // The forbidden finding with the fewest transactions. In a partial history a garbage read comes
-  // last, as the writer may merely have been cut off.
+  // Returns the forbidden anomaly with the fewest transactions. In a partial history, a garbage
+  // read is chosen last, because its writer may simply have been cut off.
   const Finding& finding_to_explain() const {
     const AnomalySet violations = violations_of(level_);
     return *std::ranges::min_element(judgement_.log.findings(), {}, [&](const Finding& finding) {
@@ -182,7 +182,9 @@ class LevelCheck {
       report_.proof = certificate_of(examination_.facts(), finding, told.evidence);
   }
 
-  // Where the sources of one reader bind others, an order of commits does not tell them.
+  // Attaches the order as a certificate. Attaches none if only a commit order is known, reads are
+  // ambiguous, and one reader's sources constrain other readers: the commit order does not
+  // determine those sources.
   void prove_order() {
     const TransactionFacts& facts = examination_.facts();
     const bool hides_sources = judgement_.is_commit_order && facts.is_ambiguous &&
@@ -199,7 +201,7 @@ class LevelCheck {
   const History& history_;
   const CheckOptions& options_;
   Level level_;
-  bool sessions_;  // process order binds every level
+  bool sessions_;  // process order applies to every level
   LevelJudgement judgement_;
   TransactionWitness witness_;
   Report& report_;

@@ -8,11 +8,14 @@
 
 namespace ordeal::checkers {
 
-// Checks a history of transactions against one level. `options.model` is list-append, rw-register,
-// or empty for the model that the history's writes imply. The report names every anomaly found,
-// also those that this level allows, and the levels that the history satisfies and violates.
+// Checks a transactional history against one isolation level. `options.model` is `list-append`,
+// `rw-register`, or empty to infer the model from the history's writes.
+//
+// The report lists every anomaly found, including those that `level` allows, as well as the
+// strongest satisfied and weakest violated levels. If the history cannot be checked, the verdict is
+// unknown and `refusal` gives the reason.
 Report check_level(const History& history, const CheckOptions& options, Level level);
-// The same for a history that is analysed already; use it to check several levels.
+// Like the overload above, but reuses an existing analysis. Use it to check several levels.
 Report check_level(TransactionExamination& examination, const CheckOptions& options, Level level);
 
 template <Level level>

@@ -9,7 +9,7 @@ namespace {
 
 constexpr EdgeKinds kWrites = bit(EdgeKind::kWw) | bit(EdgeKind::kChain);
 constexpr EdgeKinds kFlow = kWrites | bit(EdgeKind::kWr);
-constexpr std::size_t kFewSteps = 3;  // a cycle this short needs no other variant
+constexpr std::size_t kFewSteps = 3;  // no need to look for a shorter cycle than this
 
 std::vector<PathStep> short_cycle(const Digraph& graph, EdgeKinds kinds, EdgeKinds through) {
   return shortest_cycle(graph, edges_on_cycles(graph, kinds, through), {kinds, 0});
@@ -31,7 +31,7 @@ class Classification {
     seek_through(Anomaly::kG0, component_, kWrites | order, EdgeKind::kWw);
     seek_through(Anomaly::kG1c, component_, kFlow | order, EdgeKind::kWr);
     if (is_implied(Anomaly::kGSingle)) return;
-    // Read skew is costly to seek, and there is none where snapshot isolation holds.
+    // The search for read skew is expensive, and can be skipped if snapshot isolation holds.
     const Subgraph split = split_moments(component_, rule);
     if (edges_on_cycles(split.graph, kAllEdges, bit(EdgeKind::kRw)).empty()) {
       return seek_through(Anomaly::kG2, component_, rule.kinds(), EdgeKind::kRw);
@@ -63,8 +63,8 @@ class Classification {
   const Subgraph& component_;
   std::uint32_t txn_count_;
   FindingLog& log_;
-  Anomaly strongest_ = Anomaly::kG0Process;  // beyond the plain classes: nothing yet
-  std::size_t steps_told_ = 0;               // of the shortest cycle of that class
+  Anomaly strongest_ = Anomaly::kG0Process;  // strongest class found; initially a sentinel
+  std::size_t steps_told_ = 0;  // length of the shortest cycle of that class
 };
 
 }  // namespace

@@ -8,7 +8,8 @@
 namespace ordeal::checkers {
 namespace {
 
-// The writer of the version at a place of a list, if it happened and the version is there first.
+// Returns the writer of the element at index `place` of a list. Returns `kNone` if the element has
+// no writer, the writer failed, or this is not the element's first occurrence.
 TxnId live_writer(const TransactionFacts& facts, std::uint32_t key, std::uint32_t place) {
   const WriteId write = facts.versions[key][place];
   const bool is_live = facts.table.is_written(write) && facts.place[write] == place;
@@ -75,9 +76,10 @@ class DependencyEdges {
     miss_all(read, facts_.unobserved[read.key]);
   }
 
-  // Adds anti-dependencies to all these writers but the reader itself. For more than a few they go
-  // through two chains of gates: one leads to the writers from the i-th on, one to those up to the
-  // i-th. Requires: the writers are ascending, and the same for all reads of the key.
+  // Adds anti-dependencies from the reader to all `writers` except itself. If there are many, the
+  // edges go through two chains of gate nodes: the i-th node of one chain reaches the writers from
+  // index i on, and that of the other reaches the writers up to index i.
+  // REQUIRES: `writers` is sorted, and is the same for all reads of the key.
   void miss_all(const ExternalRead& read, std::span<const TxnId> writers) {
     if (writers.size() <= kWritersWithoutGates) {
       for (const TxnId writer : writers) add(read.txn, writer, EdgeKind::kRw);
@@ -111,15 +113,16 @@ class DependencyEdges {
   std::vector<Edge> edges_;
   NodeId node_count_ = 0;
   std::vector<NodeId> first_gate_;  // by key
-  FlatRows<TxnId> successors_;      // by version of a register: the known writers of later ones
+  FlatRows<TxnId> successors_;  // by register version: known writers of later versions
 };
 
-// Adds a chain for each list, with a node behind each transaction's last append. That node leads to
-// later writers, and to the reads of that much. Returns the number of nodes.
+// Adds a chain of auxiliary nodes for each list, with one node after each transaction's last
+// append. That node leads to later writers and to the reads that include the append. Returns the
+// new node count.
 NodeId add_chains_of_lists(const TransactionFacts& facts, const Subgraph& part, NodeId first,
                            std::vector<Edge>& edges) {
-  using Place = std::pair<std::uint32_t, std::uint32_t>;  // key, and place in its versions
-  std::vector<std::pair<Place, NodeId>> appends;          // the unobserved ones last
+  using Place = std::pair<std::uint32_t, std::uint32_t>;  // (key, index in version order)
+  std::vector<std::pair<Place, NodeId>> appends;  // unobserved appends sort last
   std::vector<std::pair<const ExternalRead*, NodeId>> reads;
   for (NodeId node = 0; node < part.graph.size() && part.original[node] < facts.table.size();
        ++node) {
@@ -130,7 +133,7 @@ NodeId add_chains_of_lists(const TransactionFacts& facts, const Subgraph& part, 
       reads.emplace_back(&read, node);
   }
   std::ranges::sort(appends);
-  // The node behind the observed appends to a key that are ahead of a place, or kNone.
+  // Returns the chain node of the key's last observed append before `place`, or `kNone`.
   const auto node_before = [&](const Place& place) {
     const auto end = std::ranges::lower_bound(appends, std::pair(place, NodeId{0}));
     if (end == appends.begin() || (end - 1)->first.first != place.first) return kNone;
@@ -181,7 +184,8 @@ std::vector<Edge> version_edges(const TransactionFacts& facts) {
 Subgraph with_long_steps(const TransactionFacts& facts, const Subgraph& part) {
   const Digraph& graph = part.graph;
   NodeId node_count = graph.size();
-  std::vector<NodeId> later(graph.size(), kNone);  // auxiliary node: all later steps of the process
+  // Auxiliary node that leads to all later transactions of the same process.
+  std::vector<NodeId> later(graph.size(), kNone);
   for (const Edge& edge : graph.edges(bit(EdgeKind::kProcess))) later[edge.from] = node_count++;
   std::vector<Edge> edges;
   for (const auto& [from, arrow] : graph.edges(kAllEdges)) {

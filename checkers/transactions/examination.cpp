@@ -11,7 +11,7 @@
 namespace ordeal::checkers {
 namespace {
 
-// A search has at least this many steps for each micro-operation: with fewer it hardly begins.
+// The minimum number of search steps per micro-operation; a search makes little progress on less.
 constexpr std::uint64_t kFirstSteps = 64;
 
 bool has_unobserved_pair(const TransactionFacts& facts, const Subgraph& component) {
@@ -26,8 +26,8 @@ bool has_unobserved_pair(const TransactionFacts& facts, const Subgraph& componen
   return std::ranges::adjacent_find(keys) != keys.end();
 }
 
-// The dependencies, and a likely order of the unobserved appends to each list: that of their
-// components, and within a component that of their completions.
+// Returns the dependencies plus ww edges for a likely order of the unobserved appends to each list:
+// by topological order of their components, and within a component by completion time.
 Subgraph with_unobserved_in_order(const TransactionFacts& facts, const Subgraph& dependencies,
                                   EdgeKinds kinds) {
   const Components components(dependencies.graph, kinds);
@@ -44,8 +44,9 @@ Subgraph with_unobserved_in_order(const TransactionFacts& facts, const Subgraph&
   return {Digraph(dependencies.graph.size(), edges), dependencies.original};
 }
 
-// Whether a transaction in doubt need not have happened, as its readers may have observed others,
-// and its process went on. The search includes it, and so may miss an order.
+// Returns true if some indeterminate transaction need not have committed, because its readers may
+// have observed other writers, and its process ran further transactions. The search includes such a
+// transaction and may therefore miss a valid order.
 bool has_doubtful_order(const TransactionFacts& facts, const TransactionFacts& certain) {
   std::vector<bool> is_doubtful(facts.table.history().process_count());
   for (TxnId txn = 0; txn < facts.table.size(); ++txn) {
@@ -56,7 +57,8 @@ bool has_doubtful_order(const TransactionFacts& facts, const TransactionFacts& c
   return false;
 }
 
-// The level whose order is sought. Some levels that allow stale reads are proved by a stronger one.
+// Returns the level for which to search an order. Some levels that allow stale reads are proved
+// through a stronger level.
 Level searched_for(Level level) {
   if (asks_for_order(level) || binds_each_reader_alone(level)) return level;
   return level == Level::kReadUncommitted ? Level::kReadCommitted
@@ -99,7 +101,8 @@ void TransactionExamination::find_cycles(std::uint64_t steps_max) {
   is_read_skew_undecided_ = budget.is_exhausted;
 }
 
-// Mostly the likely order of unobserved appends will do, and no level needs a search.
+// Tries the likely order of the unobserved appends. It usually works, and then no level needs a
+// search.
 void TransactionExamination::settle_unobserved() {
   for (const Level level : {Level::kStrongSnapshotIsolation, Level::kStrongSessionSnapshotIsolation,
                             Level::kSnapshotIsolation}) {
@@ -137,7 +140,7 @@ bool TransactionExamination::binds_processes(Level level) const {
 
 bool TransactionExamination::needs_search(Level level) const {
   if (!facts_->has_lists()) return asks_for_order(level) || facts_->is_ambiguous;
-  // The graph of lists lacks only the order of unobserved appends.
+  // For lists, the graph lacks only the order of the unobserved appends.
   return (has_unobserved_pair_ && rule_of(level, false).separates_writers()) ||
          (is_read_skew_undecided_ && sees_what_it_overwrites(level));
 }
@@ -148,16 +151,16 @@ OrderRule TransactionExamination::rule_for(Level level, bool sessions) const {
   return rule;
 }
 
-// In a partial history a garbage read does not count, as the writer may merely have been cut off.
+// In a partial history, garbage reads do not count, because the writer may have been cut off.
 bool TransactionExamination::is_refuted(const View& view, Level level) const {
   const AnomalySet forbidden = forbidden_by(level, view.sessions);
   return view.log.has_any(history().is_partial() ? forbidden.without(Anomaly::kGarbageRead)
                                                  : forbidden);
 }
 
-// Most histories of registers have an order that keeps process order, and it also serves levels
-// that do not ask for that. So it is looked for first. Any other result may rest on process order;
-// a level that it does not bind is then judged without it.
+// Most register histories have an order that respects process order, and such an order also proves
+// levels that do not require it, so it is tried first. Any other result may depend on process
+// order, so a level that does not require it is then checked again without it.
 LevelJudgement TransactionExamination::judged_by(Level level, const CheckOptions& options) {
   if (facts_->has_lists()) return judged_in(view_of(false), level, options);
   LevelJudgement bound = judged_in(view_of(true), level, options);
@@ -171,7 +174,7 @@ LevelJudgement TransactionExamination::judged_in(View& view, Level level,
   const auto found = is_settled            ? settled_
                      : needs_search(level) ? level_with_order(view, level, options)
                                            : std::nullopt;
-  // An order with snapshots shows that the forced version orders have no cycle.
+  // An order with snapshots already proves that the forced version orders are acyclic.
   const bool is_of_commits = found && rule_for(*found, view.sessions).allows_stale_reads();
   if (!found || is_of_commits) force_orders(view);
   LevelJudgement judgement{view.log, view.sessions};
@@ -187,9 +190,10 @@ LevelJudgement TransactionExamination::judged_in(View& view, Level level,
   return judgement;
 }
 
-// Returns the level, or a stronger one, if that has an order. The constraints of a stronger level
-// leave less to search, but either may be decided far sooner than the other. So all are tried with
-// a hundredth of the steps, then with more, at last with all.
+// Returns `level` or a stronger level for which an order exists, or nullopt if none is found. A
+// stronger level has a smaller search space, but either search may finish much sooner than the
+// other. All are therefore tried with 1% of the step budget, then with more, and finally with the
+// full budget.
 std::optional<Level> TransactionExamination::level_with_order(View& view, Level level,
                                                               const CheckOptions& options) {
   using enum Level;
@@ -214,12 +218,13 @@ std::optional<Level> TransactionExamination::level_with_order(View& view, Level 
       if (verdict == Verdict::kInvalid) force_orders(view);
     }
     if (verdict == Verdict::kInvalid) break;
-    force_orders(view);  // which may refute the level far sooner
+    force_orders(view);  // may refute the level much sooner than the search
   }
   return std::nullopt;
 }
 
-// A search that ran out of steps goes on if more are allowed.
+// Returns the cached search result for `rule`. Resumes a search that ran out of steps if `options`
+// allows more.
 const ValueOrder& TransactionExamination::order_for(const OrderRule& rule,
                                                     const CheckOptions& options) {
   auto& [order, search] = sought_[rule];
@@ -258,8 +263,9 @@ void TransactionExamination::explain_failed_search(const View& view, Level level
   }
 }
 
-// Where the graph has all that the level asks for, a topological order proves it. A serial one is
-// the plainest, an order of commits the last resort.
+// Sets `judgement.order` by topological sorting, which proves the level when the graph contains all
+// its constraints. Prefers a serial order as the simplest, and uses a commit order as a last
+// resort.
 void TransactionExamination::sort_for(const View& view, Level level,
                                       LevelJudgement& judgement) const {
   OrderRule rule = rule_for(level, view.sessions);
@@ -285,7 +291,8 @@ void TransactionExamination::sort_for(const View& view, Level level,
                         : sorted(commits, static_cast<EdgeKinds>(kinds & rule.kinds()));
 }
 
-// The transactions that happened, sorted by the edges of these kinds; empty if they form a cycle.
+// Returns the committed transactions in topological order of the edges of `kinds`, or an empty
+// vector if these edges form a cycle.
 std::vector<TxnId> TransactionExamination::sorted(const OrderRule& rule, EdgeKinds kinds) const {
   const Subgraph* graph = &dependencies_;
   Subgraph made;

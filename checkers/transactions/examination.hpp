@@ -12,30 +12,38 @@
 
 namespace ordeal::checkers {
 
-// What is known of a history after one level was asked for.
+// The result of checking a history against one isolation level.
 struct LevelJudgement {
-  FindingLog log;         // all anomalies found, also those that the level allows
-  bool sessions = false;  // the findings and the order take process order to bind every level
+  FindingLog log;  // all anomalies found, including those that the level allows
+  // True if the anomalies and the order assume that process order applies to every level.
+  bool sessions = false;
   Verdict verdict = Verdict::kValid;
-  // If valid, and it was searched for or CheckOptions::keep_order is set: an order that proves the
-  // level. A transaction with two moments is in it twice.
+  // An order that proves the level. Set if the verdict is valid and either a search was needed or
+  // `CheckOptions::keep_order` is true. A transaction with separate snapshot and commit points
+  // appears twice.
   std::vector<TxnId> order = {};
+  // True if `order` gives only the order of commits, so that reads may be stale.
   bool is_commit_order = false;
-  std::optional<Level> order_found = {};  // by a search; the level asked for, or a stronger one
-  std::vector<TxnId> core = {};           // if invalid without a named anomaly: these have no order
-  // If unknown: the budget that ran out, or else why no budget would bring a verdict.
+  // The level for which a search found an order: the requested level or a stronger one.
+  std::optional<Level> order_found = {};
+  // If the verdict is invalid without a named anomaly: transactions that have no valid order.
+  std::vector<TxnId> core = {};
+  // If the verdict is unknown: the budget that ran out, or else (`unclear`) the reason why no
+  // budget would suffice.
   BudgetKind exhausted = BudgetKind::kNothing;
   std::string unclear = {};
 };
 
-// A history of transactions, analysed once to be checked against any number of levels. It finds at
-// once what every level needs: the facts, their dependencies, and the cycles of these. It searches
-// for an order of the transactions only when a level needs one, and once for all that need the
-// same.
+// The analysis of a transactional history, reusable for any number of isolation levels.
+//
+// The constructor computes everything that all levels need: the `TransactionFacts`, the dependency
+// graph and its cycles. The search for an order of the transactions runs only when a level needs
+// it, and its result is shared by all levels with the same `OrderRule`.
 class TransactionExamination {
  public:
-  // Requires: the history outlives this. The semantics and the budget of `options` hold for all
-  // later calls. `selected`: see examine_registers().
+  // The semantics and budget in `options` apply to all later calls. For `selected`, see
+  // `examine_registers()`.
+  // REQUIRES: `history` outlives this object.
   TransactionExamination(const History& history, const CheckOptions& options, TxnModel model,
                          const SelectedFrom* selected = nullptr);
   TransactionExamination(const TransactionExamination&) = delete;
@@ -43,33 +51,37 @@ class TransactionExamination {
 
   const History& history() const { return table_.history(); }
   TxnModel model() const { return table_.model(); }
-  // If not empty: why the history cannot be judged. Nothing below may be called then.
+  // Returns the reason why the history cannot be checked, or an empty string if it can. If it is
+  // not empty, none of the methods below may be called.
   const std::string& refusal() const { return refusal_; }
 
-  // All facts; and those of them that do not depend on which source a read had, with their graph.
+  // `facts()` returns all facts. `certain()` returns those that do not depend on the choice of
+  // sources for ambiguous reads, and `dependencies()` returns their graph.
   const TransactionFacts& facts() const { return *facts_; }
   const TransactionFacts& certain() const { return certain_ ? *certain_ : *facts_; }
   const Subgraph& dependencies() const { return dependencies_; }
 
-  // Uses only keep_order and the budget of `options`.
+  // Checks the history against `level`. Uses only `keep_order` and the budget from `options`.
   LevelJudgement judged_by(Level level, const CheckOptions& options);
-  // Whether process order binds the level, and all that it forbids.
+  // Returns true if process order applies to `level` and to all anomalies that it forbids.
   bool binds_processes(Level level) const;
-  // Whether the level can be violated without a named anomaly, so that only an order proves it.
+  // Returns true if `level` can be violated without a named anomaly, so that only finding an order
+  // proves it.
   bool needs_search(Level level) const;
-  // The rule of an order for the level in this history.
+  // Returns the constraints on an order that proves `level` for this history.
   OrderRule rule_for(Level level, bool sessions) const;
 
  private:
-  // What depends on whether process order binds every level.
+  // The results that depend on whether process order applies to every level.
   struct View {
     bool sessions = false;
     FindingLog log;
-    std::optional<std::vector<TxnId>> commit_order = {};  // registers: see force_version_orders()
+    // for registers; see `force_version_orders()`
+    std::optional<std::vector<TxnId>> commit_order = {};
   };
   struct Sought {
     ValueOrder order;
-    std::unique_ptr<ValueOrderSearch> search;  // while it has no verdict
+    std::unique_ptr<ValueOrderSearch> search;  // null once the search has finished
   };
 
   void find_cycles(std::uint64_t steps_max);
@@ -88,16 +100,17 @@ class TransactionExamination {
   Sessions sessions_;
   bool is_selected_;
   std::string refusal_;
-  FindingLog log_;  // what holds in both views
+  FindingLog log_;  // anomalies common to both views
   std::optional<TransactionFacts> facts_;
-  std::optional<TransactionFacts> certain_;  // only if the facts are ambiguous
+  std::optional<TransactionFacts> certain_;  // set only if the facts are ambiguous
   Subgraph dependencies_;
-  std::vector<Subgraph> components_;  // with cycles, and with long steps
+  std::vector<Subgraph> components_;  // cyclic components, with shortcut edges
   bool is_read_skew_undecided_ = false;
-  bool has_unobserved_pair_ = false;  // two unobserved appends to one list lie in a component
-  std::optional<Level> settled_;      // the strongest level that is known to hold all the same
+  // Some component contains two unobserved appends to the same list.
+  bool has_unobserved_pair_ = false;
+  std::optional<Level> settled_;  // The strongest level known to hold despite such appends.
   std::array<std::optional<View>, 2> views_;
-  std::vector<TxnId> likely_;  // made when an order is first sought
+  std::vector<TxnId> likely_;  // computed before the first search
   std::map<OrderRule, Sought> sought_;
 };
 

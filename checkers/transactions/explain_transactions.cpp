@@ -7,8 +7,8 @@
 namespace ordeal::checkers {
 namespace {
 
-constexpr std::size_t kIntroducedMax = 12;  // transactions without an order that are shown
-constexpr std::size_t kCasesMax = 8;        // the longest proof of that which is shown
+constexpr std::size_t kIntroducedMax = 12;  // most transactions listed for a no-order anomaly
+constexpr std::size_t kCasesMax = 8;  // longest no-order proof that is printed
 
 class FindingTeller : TransactionWords {
  public:
@@ -39,19 +39,19 @@ class FindingTeller : TransactionWords {
   }
 
  private:
-  // Why a step holds, and the key concerned; kNone if the words name none.
+  // The justification of a step, and the key that it mentions (`kNone` if it mentions none).
   struct Reason {
     std::string words;
     std::uint32_t key = kNone;
   };
-  // An order of two writers that is supposed, and the index of the sentence that says so.
+  // An assumed order of two writers, and the index of the sentence that states the assumption.
   struct Supposed {
     DependencyStep step;
     std::uint32_t key = kNone;
     std::size_t sentence = 0;
   };
 
-  // Describes an anomaly that needs no cycle.
+  // Returns the sentence for an anomaly that is explained without a cycle.
   std::string sentence() const {
     if (finding_.anomaly == Anomaly::kNoOrder) {
       return "in whatever order these " + std::to_string(finding_.transactions.size()) +
@@ -125,7 +125,8 @@ class FindingTeller : TransactionWords {
            (is_later ? ", and later no longer" : " in one read, and not in another");
   }
 
-  // Where the lists of two reads differ: ": number 3 is 2 in the one and 5 in the other".
+  // Describes where the lists of two reads diverge, e.g. `: number 3 is 2 in the one and 5 in the
+  // other`. Returns an empty string if they do not.
   std::string parting() const {
     const auto is_list = [&](const MicroOperation& micro) {
       return micro.kind == MicroKind::kRead && micro.key == finding_.key && micro.what != kNone;
@@ -149,7 +150,7 @@ class FindingTeller : TransactionWords {
     return name(step.from) + " < " + name(step.to);
   }
 
-  // Describes the first of these cases with its subcases, and removes them.
+  // Explains the first of `cases` and its subcases, and removes them from the span.
   void tell_case(std::span<const CertifiedCase>& cases) {
     const CertifiedCase& one = cases.front();
     cases = cases.subspan(1);
@@ -167,7 +168,8 @@ class FindingTeller : TransactionWords {
     supposed_.pop_back();
   }
 
-  // A key that both wrote; of lists one whose appends no read shows, if there is one.
+  // Returns a key that both transactions wrote. For lists, prefers a key whose appends were not
+  // observed.
   std::uint32_t key_of_both(TxnId first, TxnId second) const {
     std::uint32_t common = kNone;
     for (const FinalWrite& write : facts_.writes[first]) {
@@ -178,7 +180,8 @@ class FindingTeller : TransactionWords {
     return common;
   }
 
-  // A step that is supposed has its sentence already, unless it closes the cycle.
+  // Adds one sentence per step. An assumed step already has a sentence, and gets another only if it
+  // closes the cycle.
   void tell_cycle(std::span<const DependencyStep> cycle) {
     for (const DependencyStep& step : cycle) {
       const auto supposed = std::ranges::find_if(supposed_, [&](const Supposed& each) {
@@ -216,7 +219,8 @@ class FindingTeller : TransactionWords {
     return facts_.has_lists() ? why_append_missed(from, to) : why_write_missed(from, to);
   }
 
-  // Names the last element read if the writer appended it, else the first that it appended.
+  // Explains a wr dependency. For lists, names the last element read if `writer` appended it, and
+  // otherwise the first element that `writer` appended.
   Reason why_observed(TxnId writer, TxnId reader) {
     const auto observed = [&](WriteId write) {
       return Reason{name(reader) + " observed " + whose(write), table_.write(write).key};
@@ -228,7 +232,7 @@ class FindingTeller : TransactionWords {
       if (read.length == kNone) continue;
       for (const WriteId write : facts_.versions[read.key].first(read.length)) {
         if (table_.writer(write) != writer) continue;
-        told_.evidence.push_back(facts_.source_of(read));  // shows the order of the two appends
+        told_.evidence.push_back(facts_.source_of(read));  // orders the two appends
         return observed(write);
       }
     }
@@ -326,7 +330,8 @@ class FindingTeller : TransactionWords {
     return weakest;
   }
 
-  // The assumed order of two writers, of this key or (kNone) of any; null if there is none.
+  // Returns the assumed order of two writers on `of_key` (on any key if that is `kNone`), or null
+  // if there is none.
   const AssumedOrder* assumed(TxnId from, TxnId to, std::uint32_t of_key) const {
     const auto& all = finding_.assumed.empty() ? facts_.assumed : finding_.assumed;
     const auto order = std::ranges::find_if(all, [&](const AssumedOrder& each) {

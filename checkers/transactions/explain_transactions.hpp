@@ -7,19 +7,22 @@
 
 namespace ordeal::checkers {
 
-// A finding in words. This is the only place that makes sentences about transactions.
+// A human-readable explanation of an anomaly. This module is the only place that generates
+// sentences about transactions.
 struct Explanation {
-  std::vector<TxnId> named;  // T1, T2, ... of the reasons, which first introduce them
+  std::vector<TxnId> named;  // the transactions introduced as T1, T2, ... in `reasons`
   std::vector<std::string>
-      reasons;                    // a cycle has one for each step, the last with the contradiction
-  std::vector<ReasonStep> steps;  // of all cycles
-  std::vector<TxnId> evidence;    // other transactions on which the reasons rest
+      reasons;  // for a cycle, one per step; the last states the contradiction
+  std::vector<ReasonStep> steps;  // the steps of all cycles
+  std::vector<TxnId> evidence;  // other transactions on which the reasons depend
 };
 
-// Requires: the finding is of these facts, and they are not ambiguous.
+// Returns the explanation of `finding`.
+// REQUIRES: `finding` was derived from `facts`, and `facts` is not ambiguous.
 Explanation explain_finding(const TransactionFacts& facts, const Finding& finding);
 
-// Why a history of lists is refused in which a value is appended twice to one key.
+// Returns the error message for a list-append history that appends a value to a key twice.
+// REQUIRES: `table.duplicate_writes()` is not empty.
 std::string text_of_duplicate(const TransactionTable& table);
 
 }  // namespace ordeal::checkers

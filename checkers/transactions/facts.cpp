@@ -65,7 +65,8 @@ TransactionFacts certain_facts(const TransactionFacts& facts) {
 
 void find_lost_updates(const TransactionFacts& facts, FindingLog& log) {
   const TransactionTable& table = facts.table;
-  std::vector<TxnId> replacers(table.write_count() + table.key_count(), kNone);  // initial last
+  // Indexed by `WriteId`, followed by one entry per key for its initial version.
+  std::vector<TxnId> replacers(table.write_count() + table.key_count(), kNone);
   for (const ExternalRead& read : facts.reads.all()) {
     if (!read.is_replaced) continue;
     TxnId& first = replacers[read.version == kNone ? table.write_count() + read.key : read.version];
@@ -84,7 +85,7 @@ std::vector<std::pair<std::uint32_t, std::uint32_t>> real_time_pairs(
   }
   std::ranges::sort(by_end, {}, end_of);
   std::vector<std::pair<std::uint32_t, std::uint32_t>> pairs;
-  std::vector<std::uint32_t> latest;  // completed, and none that completed began after them
+  std::vector<std::uint32_t> latest;  // completed transactions that precede no other completed one
   auto next = by_end.begin();
   for (std::uint32_t at = 0; at < transactions.size(); ++at) {
     for (; next != by_end.end() && end_of(*next) < begin_of(at); ++next) {

@@ -12,18 +12,19 @@
 
 namespace ordeal::checkers {
 
-// A version order that a read forces: `reader` depends on `from` and read what `to` wrote to the
-// key, so `from` wrote the key first.
+// A ww dependency implied by a read: `reader` depends on `from` but read the version of `key` that
+// `to` wrote, so `from` wrote the key before `to`.
 struct ForcedOrder {
   TxnId from = kNone;
   TxnId to = kNone;
   TxnId reader = kNone;
   std::uint32_t key = 0;
-  std::vector<DependencyStep> path;  // from `from` to `reader`, by reads and process order
+  std::vector<DependencyStep> path;  // from `from` to `reader`, by wr and process order
 };
 
-// An assumption about keys orders two versions: the one that `from` wrote precedes the one that
-// `to` wrote, because `earlier` accessed the first and `later` accessed the second afterwards.
+// A ww dependency implied by an assumption about keys (see `assume_orders()`): the version of
+// `from` precedes the version of `to`, because `earlier` accessed the first and `later`
+// subsequently accessed the second.
 struct AssumedOrder {
   TxnId from = kNone;
   TxnId to = kNone;
@@ -32,27 +33,28 @@ struct AssumedOrder {
   TxnId later = kNone;
 };
 
-// One occurrence of an anomaly, as data. explain_transactions makes words of it, and check_level a
-// certificate.
+// One occurrence of an anomaly. `explain_finding()` turns it into text, and `certificate_of()` into
+// a certificate.
 struct Finding {
   Anomaly anomaly{};
-  std::vector<TxnId> transactions = {};  // T1, T2, ... of the sentences; a reader comes first
-  // An anomaly that needs no cycle concerns a key, and up to two writes.
+  std::vector<TxnId> transactions = {};  // T1, T2, ... in the explanation; a reader comes first
+  // A non-cycle anomaly concerns one key and up to two writes.
   std::uint32_t key = kNone;
   WriteId write = kNone;
   WriteId other_write = kNone;
   std::vector<DependencyStep> cycle = {};
-  std::vector<ForcedOrder> forced = {};    // the ww steps of the cycle that no single read shows
-  std::vector<AssumedOrder> assumed = {};  // of the key, if its versions form the cycle
-  std::vector<CertifiedCase> cases = {};   // or a cycle for each order of some writes
-  std::vector<TxnId> evidence = {};        // other transactions that the anomaly needs
+  std::vector<ForcedOrder> forced = {};  // ww steps of `cycle` that no single read shows
+  std::vector<AssumedOrder> assumed = {};  // the key's assumed orders, for a version cycle
+  std::vector<CertifiedCase> cases = {};  // or: a cycle for each order of some writes
+  std::vector<TxnId> evidence = {};  // other transactions needed to show the anomaly
 };
 
-// The findings of an analysis. Counts every occurrence and keeps the first of each anomaly: a
-// history with a million aborted reads is reported as fast as a history with one.
+// Collects the anomalies found by an analysis. Counts every occurrence but stores only the first of
+// each kind, so a history with a million aborted reads is reported as fast as a history with one.
 class FindingLog {
  public:
-  // Counts an occurrence. Returns its finding to be completed if it is the first, else null.
+  // Counts an occurrence of `anomaly`. If it is the first, returns the new `Finding` for the caller
+  // to complete; otherwise returns null.
   Finding* add(Anomaly anomaly, std::initializer_list<TxnId> transactions = {},
                std::uint32_t key = kNone, WriteId write = kNone, WriteId other_write = kNone) {
     if (counts_[static_cast<std::size_t>(anomaly)]++ > 0) return nullptr;
@@ -61,6 +63,7 @@ class FindingLog {
     for (const TxnId txn : transactions) involve(finding, txn);
     return &finding;
   }
+  // Like `add()`, for an anomaly that is shown by `cycle`.
   Finding* add_cycle(Anomaly anomaly, const std::vector<DependencyStep>& cycle) {
     Finding* finding = add(anomaly);
     if (finding == nullptr) return nullptr;

@@ -10,18 +10,19 @@
 namespace ordeal::checkers {
 namespace {
 
-constexpr std::size_t kMissesMax = 16;  // compared to find a short explanation
+constexpr std::size_t kMissesMax = 16;  // candidates compared to find a short explanation
 
-// A reader depends on a writer of the key that it reads.
+// A dependency of a reader on a transaction that writes the key being read.
 struct KnownWrite {
   TxnId writer = kNone;
-  std::uint32_t read = 0;          // its index among all reads
-  std::uint32_t known_by = kNone;  // another read that observed the writer, if that is how
-  WriteId observed = kNone;        // the write that it observed
+  std::uint32_t read = 0;  // index among all reads
+  std::uint32_t known_by = kNone;  // another read that observed the writer, if any
+  WriteId observed = kNone;  // the write that `known_by` observed
 };
 
-// Finds known writes in a graph of reads and process order. Keeps those that the reader certainly
-// missed, and those that would have to precede the version read.
+// Finds known writes in the graph of wr dependencies and process order. Collects the writes that
+// the reader certainly missed (`missed_`) and those that must precede the version read
+// (`forcing_`).
 class KnownWrites {
  public:
   KnownWrites(const TransactionFacts& facts, bool sessions)
@@ -31,21 +32,23 @@ class KnownWrites {
         met_by_(table_.size()),
         chain_of_(table_.history().process_count(), kNone) {}
 
-  // Turns to a part of the dependency graph, whose transactions come first. Returns a topological
-  // order of its reads and process order; it is empty if they form a cycle.
+  // Selects `part` of the dependency graph for the following calls; its transaction nodes must come
+  // first. Returns a topological order of its wr and process-order edges, or an empty vector if
+  // they form a cycle.
   const std::vector<NodeId>& look_at(const Subgraph& part) {
     const EdgeKinds process = sessions_ ? bit(EdgeKind::kProcess) : 0;
     const EdgeKinds kinds = bit(EdgeKind::kWr) | bit(EdgeKind::kChain) | process;
     original_ = part.original;
     members_ = {original_.begin(), std::ranges::lower_bound(original_, table_.size())};
-    // Only lists are known through auxiliary nodes.
+    // Only lists have wr dependencies that pass through auxiliary nodes.
     const std::size_t size = facts_.has_lists() ? original_.size() : members_.size();
     known_ = Digraph(static_cast<NodeId>(size), part.graph.edges(kinds));
     order_ = topological_order(known_).value_or(std::vector<NodeId>());
     return order_;
   }
 
-  // Finds the writes that are known in the way of this anomaly. Returns whether one was missed.
+  // Finds the known writes under the dependencies that define `anomaly`. If a reader missed one,
+  // logs the anomaly and returns true.
   bool log_miss(Anomaly anomaly, FindingLog& log) {
     missed_.clear();
     forcing_.clear();
@@ -61,8 +64,9 @@ class KnownWrites {
     return !missed_.empty();
   }
 
-  // Adds the version orders that the known writes of log_miss() force, and the assumed ones.
-  // Returns an order that keeps them, or logs their cycle. Requires: the part is the whole graph.
+  // Adds the version orders forced by the known writes from `log_miss()`, and the assumed version
+  // orders. Returns an order that respects them, or logs their cycle and returns an empty vector.
+  // REQUIRES: the selected part is the whole graph.
   std::vector<NodeId> force_orders(Anomaly anomaly, FindingLog& log) {
     std::vector<Edge> edges = known_.edges(kAllEdges);
     for (const Edge& edge : version_edges(facts_)) edges.push_back(edge);
@@ -71,7 +75,8 @@ class KnownWrites {
     }
     const Digraph graph(known_.size(), edges);
     if (auto order = topological_order(graph)) return std::move(*order);
-    // It is plainer to say that the reader missed the writer that replaced what it read.
+    // Prefer the simpler explanation: the reader missed the transaction that overwrote the version
+    // that it read.
     for (const KnownWrite& known : forcing_) {
       if (missed_.size() < kMissesMax && facts_.replaces(known.writer, read_of(known)))
         missed_.push_back(known);
@@ -89,18 +94,18 @@ class KnownWrites {
   }
 
  private:
-  // A writer of a key, and a reader.
+  // `Writer` and `Reader` each describe one access to a key, for `know_by_chains()`.
   struct Writer {
     std::uint32_t key = 0;
     std::uint32_t chain = 0;
-    std::uint32_t index = 0;  // in its chain
+    std::uint32_t index = 0;  // within the chain
     NodeId node = 0;
   };
   struct Reader {
     std::uint32_t key = 0;
     std::uint32_t read = 0;
     NodeId node = 0;
-    NodeId source = kNone;  // of a register: there the part is the whole graph
+    NodeId source = kNone;  // registers only, where the part is the whole graph
   };
 
   NodeId node_of(TxnId txn) const {
@@ -112,7 +117,8 @@ class KnownWrites {
   }
   TxnId source_of(const KnownWrite& known) const { return facts_.source_of(read_of(known)); }
 
-  // Requires: the known writer writes the key of the read.
+  // Adds `known` to `missed_` or `forcing_`, if it belongs to either.
+  // REQUIRES: the known writer writes the key of the read.
   void note(const KnownWrite& known) {
     const ExternalRead& read = read_of(known);
     if (facts_.has_lists()) {
@@ -143,10 +149,11 @@ class KnownWrites {
     }
   }
 
-  // Visits the reads of the keys that the known transaction wrote; the shorter list is the outer.
+  // Records a known write for each read of a key that `writer` wrote. Iterates over the shorter of
+  // the two lists.
   void know(TxnId writer, const ExternalRead& by, WriteId observed, bool is_atomic) {
     const auto visit = [&](const ExternalRead* read) {
-      // What two reads of one list disagree about was logged by examine_lists().
+      // Disagreements between two reads of the same list were logged by `examine_lists()`.
       const bool is_same_list = facts_.has_lists() && read->key == by.key;
       if (is_same_list || !(is_atomic || read->last_at > by.first_at)) return;
       note({writer, facts_.reads.index_of(*read), facts_.reads.index_of(by), observed});
@@ -164,14 +171,16 @@ class KnownWrites {
     }
   }
 
-  // Looks only at the latest earlier writer of each key in the process; it implies the others.
+  // Finds the writes known through process order. Only the process's latest earlier writer of each
+  // key matters, since it implies the others.
   void know_by_processes() {
     each_read_after_own_process(facts_, [&](const ExternalRead& read, TxnId writer) {
       note({writer, facts_.reads.index_of(read)});
     });
   }
 
-  // The same for every process, by vector clocks. One key after the other keeps its writers cached.
+  // Finds the latest causally preceding writer of each key in every process, using vector clocks.
+  // Proceeds key by key to keep the writers in the CPU cache.
   void know_by_chains() {
     const Chains chains = chains_of_processes();
     std::vector<Writer> writers;
@@ -211,13 +220,14 @@ class KnownWrites {
     }
   }
 
-  // `writers`: those of the key in one process, of whose transactions the reader has `heard` some.
+  // Records the latest of `writers` on which `reader` depends. `writers` are one process's writers
+  // of the key, and the reader depends on the first `heard` transactions of that process.
   void know_latest(const Reader& reader, std::span<const Writer> writers,
                    const SessionClocks& clocks, std::uint32_t heard) {
-    if (writers.back().index >= heard) {  // most readers depend on the last one
+    if (writers.back().index >= heard) {  // most readers depend on the last writer
       writers = {writers.begin(), std::ranges::lower_bound(writers, heard, {}, &Writer::index)};
     }
-    // The reader itself may have written the key after it read it.
+    // The reader itself may have written the key after reading it.
     if (!writers.empty() && writers.back().node == reader.node)
       writers = writers.first(writers.size() - 1);
     if (writers.empty() ||
@@ -244,7 +254,7 @@ class KnownWrites {
     return chains;
   }
 
-  // The steps by which the reader depends on the writer.
+  // Returns the dependency path from the known writer to the reader.
   std::vector<DependencyStep> path_of(const KnownWrite& known, Anomaly anomaly) const {
     const TxnId reader = read_of(known).txn;
     if (anomaly != Anomaly::kCausalityViolation) {
@@ -252,7 +262,8 @@ class KnownWrites {
           {known.writer, reader, known.known_by != kNone ? Dependency::kWr : Dependency::kProcess}};
     }
     auto path = shortest_path(known_, node_of(known.writer), node_of(reader), {});
-    for (PathStep& step : path) {  // steps within a process become one, even if they are reads
+    // Relabel steps within a process, even wr steps, so that they merge into one.
+    for (PathStep& step : path) {
       const bool is_direct = step.from < step.to && step.to < members_.size();
       if (is_direct && table_.process(members_[step.from]) == table_.process(members_[step.to])) {
         step.kind = EdgeKind::kProcess;
@@ -278,7 +289,7 @@ class KnownWrites {
     finding.write = best->observed;
     finding.other_write = facts_.final_write(best->writer, read_of(*best).key);
     finding.evidence = {
-        facts_.source_of(facts_.reads.all()[best->known_by])};  // shows what is ahead in a list
+        facts_.source_of(facts_.reads.all()[best->known_by])};  // shows the order within a list
   }
 
   void add_forced_steps(Finding& finding) const {
@@ -296,16 +307,16 @@ class KnownWrites {
   const TransactionTable& table_;
   bool sessions_;
   std::span<const NodeId> original_;  // by node of the part
-  std::span<const TxnId> members_;    // its beginning: the transactions
+  std::span<const TxnId> members_;  // the prefix of `original_` that holds transactions
   Digraph known_;
   std::vector<NodeId> order_;
   std::vector<KnownWrite> missed_;
   std::vector<KnownWrite> forcing_;
-  // These are reused, so that a small part costs little.
+  // Scratch space, reused so that small parts are cheap.
   std::uint32_t round_ = 0;
-  std::vector<std::pair<std::uint32_t, TxnId>> met_by_;  // by writer: the latest round and reader
-  std::vector<const ExternalRead*> by_key_;              // the reads of one transaction
-  std::vector<std::uint32_t> chain_of_;                  // by process
+  std::vector<std::pair<std::uint32_t, TxnId>> met_by_;  // by writer: latest (round, reader)
+  std::vector<const ExternalRead*> by_key_;  // the reads of one transaction
+  std::vector<std::uint32_t> chain_of_;  // by process
 };
 
 }  // namespace
@@ -344,7 +355,7 @@ std::vector<TxnId> force_version_orders(const TransactionFacts& facts, const Sub
   using enum Anomaly;
   KnownWrites known(facts, sessions);
   const std::vector<NodeId>& by_reads = known.look_at(dependencies);
-  if (by_reads.empty()) return {};  // G1c was logged
+  if (by_reads.empty()) return {};  // G1c was already logged
   for (const Anomaly anomaly : {kCausalityViolation, kFracturedRead, kNonMonotonicRead}) {
     if (anomaly == kCausalityViolation && !sessions) continue;
     if (known.log_miss(anomaly, log)) continue;

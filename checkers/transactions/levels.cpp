@@ -43,13 +43,13 @@ constexpr std::array<LevelRow, kLevelCount> kLevelRows = {{
      "serializable in an order that keeps the order of real time"},
 }};
 
-// The anomalies that each level forbids, including those of the weaker levels. Two levels also
-// forbid anomalies of predicates and cursors. No history here can show these, but they keep the
-// levels apart.
+// The anomalies that each level forbids, including those that weaker levels forbid. `kPredicates`
+// and `kCursors` are placeholders for the predicate and cursor anomalies that two levels also
+// forbid. No supported history can exhibit them, but they keep the levels distinct.
 constexpr AnomalySet kPredicates = AnomalySet(static_cast<Anomaly>(63));
 constexpr AnomalySet kCursors = AnomalySet(static_cast<Anomaly>(62));
-// At every level a transaction observes its own writes (Adya 1999, 4.2). Elle requires that only
-// from read atomic on.
+// At every level, a transaction observes its own writes (Adya 1999, section 4.2). Elle requires
+// this only for read atomic and stronger levels.
 constexpr AnomalySet kRu = kG0 | kDuplicateElements | kCyclicVersions | kOwnWriteMissed;
 constexpr AnomalySet kRc =
     kRu | kG1a | kG1b | kG1c | kDirtyUpdate | kIncompatibleOrder | kGarbageRead | kFutureRead;
@@ -77,7 +77,7 @@ constexpr std::array<AnomalySet, kLevelCount> kForbidden = {
     kRu, kRc,  kMav, kCs,   kRa,       kUa,  kCc,    kCv,    kPc,
     kRr, kPsi, kSi,  kSsSi, kStrongSi, kSer, kSsSer, kStrict};
 
-// What each level forbids where process order binds it.
+// The anomalies that each level forbids when process order applies to it.
 constexpr auto kForbiddenInSessions = [] {
   std::array<AnomalySet, kLevelCount> sets = kForbidden;
   for (AnomalySet& set : sets) {

@@ -8,7 +8,8 @@
 
 namespace ordeal::checkers {
 
-// Isolation levels and stronger ones, weakest first: no level implies a later one.
+// The isolation levels and stronger consistency models, weakest first: no level implies a later
+// one.
 enum class Level : std::uint8_t {
   kReadUncommitted,
   kReadCommitted,
@@ -30,43 +31,47 @@ enum class Level : std::uint8_t {
 };
 inline constexpr std::size_t kLevelCount = 17;
 
+// Describes a level: its name and a one-line description for users.
 struct LevelRow {
   Level level;
+  // For example, `snapshot-isolation`.
   std::string_view name;
   std::string_view about;
 };
 
+// Returns the descriptors of all levels, in enum order.
 std::span<const LevelRow> levels();
 const LevelRow& row_of(Level level);
 
-// The anomalies that the level forbids. With `sessions`, process order binds every level (Biswas
-// and Enea 2019); without, only causal and the strong-session and strong levels (Adya, Elle).
+// Returns the anomalies that `level` forbids. If `sessions` is true, process order applies to every
+// level (Biswas and Enea 2019). Otherwise it applies only to the causal, strong-session and strong
+// levels (Adya, Elle).
 AnomalySet forbidden_by(Level level, bool sessions);
 
-// Whether every history that satisfies `a` satisfies `b`.
+// Returns true if every history that satisfies `a` also satisfies `b`.
 bool implies(Level a, Level b, bool sessions);
 
-// Whether the level needs an order of the transactions. Where the version order is unknown, such a
-// level can be violated without any named anomaly.
+// Returns true if `level` requires an order of the transactions. When the version order is unknown,
+// such a level can be violated without any named anomaly.
 bool asks_for_order(Level level);
 
-// Whether reads may be stale. An order of commits proves such a level.
+// Returns true if `level` allows stale reads. A commit order proves such a level.
 constexpr bool reads_what_is_old(Level level) { return level <= Level::kCausal; }
 
-// Whether a transaction observes all that it overwrites, while transactions may disagree about the
-// order of other writes.
+// Returns true for the levels at which a transaction observes every write that it overwrites, but
+// transactions may disagree on the order of other writes.
 constexpr bool sees_what_it_overwrites(Level level) {
   return level == Level::kConsistentView || level == Level::kParallelSnapshotIsolation;
 }
 
-// Whether process order binds this level even where it does not bind all.
+// Returns true if process order applies to `level` even when it does not apply to all levels.
 constexpr bool is_about_sessions(Level level) {
   return level == Level::kCausal || level == Level::kStrongSessionSnapshotIsolation ||
          level == Level::kStrongSnapshotIsolation || level == Level::kStrongSessionSerializable ||
          level == Level::kStrictSerializable;
 }
 
-// Whether the level needs real-time order; see History::has_real_time().
+// Returns true if `level` needs real-time order; see `History::has_real_time()`.
 constexpr bool needs_real_time(Level level) {
   return level == Level::kStrictSerializable || level == Level::kStrongSnapshotIsolation;
 }

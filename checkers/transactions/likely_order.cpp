@@ -9,17 +9,19 @@
 namespace ordeal::checkers {
 namespace {
 
-constexpr std::size_t kLooksMax = 64;   // processes whose next transaction is considered
-constexpr std::size_t kChoicesMax = 8;  // candidates that are kept to choose from
-// The budget for backtracking: what each further transaction adds, and the most there is.
+constexpr std::size_t kLooksMax = 64;  // processes whose next transaction is considered
+constexpr std::size_t kChoicesMax = 8;  // candidates kept per choice point
+// The backtracking budget: the steps earned per newly ordered transaction, and the cap.
 constexpr std::size_t kStepsEach = 2;
 constexpr std::size_t kStepsAtOnce = 10'000;
 
-// Interleaves the processes. A transaction can come next if its reads are explained and it
-// overwrites no value that is still to be read: by anybody or, if the value will be written again,
-// by the next transaction of a process. If none can, it backtracks. The set of transactions done
-// tells whether a state is a known dead end (S. Biswas and C. Enea, "On the complexity of checking
-// transactional consistency", 2019).
+// Builds an order by greedily interleaving the processes, with bounded backtracking.
+//
+// A transaction can come next if its reads are explained and it overwrites no value that is still
+// to be read. If the value will be written again, only reads by the next transaction of each
+// process count. If no transaction qualifies, the search backtracks. Dead ends are memoized by the
+// set of ordered transactions (S. Biswas and C. Enea, "On the complexity of checking transactional
+// consistency", 2019).
 class SideBySide {
  public:
   explicit SideBySide(const TransactionFacts& facts)
@@ -63,16 +65,16 @@ class SideBySide {
   }
 
  private:
-  using Due = std::pair<std::uint64_t, std::size_t>;  // when its next one is due, and the process
+  using Due = std::pair<std::uint64_t, std::size_t>;  // (due time of next transaction, process)
 
-  // The reads of a value that are still to come: all, and those whose turn it is in their process.
+  // Counts the remaining reads of a value: in total, and in the next transaction of each process.
   struct Readers {
     int all = 0;
     int next = 0;
   };
   struct Choice {
     std::size_t done = 0;
-    std::vector<TxnId> others;  // the last is tried next
+    std::vector<TxnId> others;  // untried candidates; the last is tried next
   };
 
   Readers& readers_of(const ExternalRead& read) {
@@ -80,8 +82,9 @@ class SideBySide {
   }
   std::size_t process_of(TxnId txn) const { return static_cast<std::size_t>(table_.process(txn)); }
 
-  // By completion time; without real time, by the share of its process that is done. Transactions
-  // in doubt wait until a read needs them.
+  // Returns the priority of the process's next transaction: its completion time or, without real
+  // time, the fraction of the process that is done. Indeterminate transactions wait until a read
+  // needs them.
   Due due(std::size_t process) const {
     const std::vector<TxnId>& queue = queues_[process];
     const TxnId txn = queue[done_[process]];
@@ -108,8 +111,8 @@ class SideBySide {
     return std::lower_bound(next_.begin(), next_.end(), due, std::greater<>());
   }
 
-  // Visits the next transactions of the processes until `visit` returns false, except those that
-  // began after another of them had completed.
+  // Calls `visit` on the next transaction of each process until it returns false. Skips
+  // transactions that began after another of these had completed.
   template <class Visit>
   void each_next(Visit&& visit) {
     const std::uint64_t first_end = next_.back().first;
@@ -121,7 +124,8 @@ class SideBySide {
     }
   }
 
-  // The transactions that can come next, the best last. One that cannot be wrong is the only one.
+  // Returns the transactions that can come next, best last. If a candidate is certainly safe,
+  // returns only that candidate.
   std::vector<TxnId> find_candidates() {
     std::vector<TxnId> candidates;
     each_next([&](std::size_t process, TxnId txn) {
@@ -150,8 +154,8 @@ class SideBySide {
     return best;
   }
 
-  // The number of reads that would fail if the transaction came now.
-  static constexpr int kMisses = 1'000'000;  // its own reads are not explained
+  // `harm_of()` returns the number of reads that would become unexplainable if `txn` came next.
+  static constexpr int kMisses = 1'000'000;  // returned if its own reads are not explained
   int harm_of(std::size_t process, TxnId txn) {
     // A read whose value is overwritten for good has failed already. Waiting for it would hold up
     // its process while the others run ahead, and so make ever more reads fail.
@@ -212,8 +216,8 @@ class SideBySide {
     print_ ^= mix64(txn);
   }
 
-  // Backtracks to the latest choice with an alternative, and takes that. False if there is none, or
-  // the budget is used up.
+  // Backtracks to the latest choice point and takes its next alternative. Returns false if there is
+  // none or the budget is exhausted.
   bool go_back() {
     if (choices_.empty()) return false;
     Choice& choice = choices_.back();
@@ -231,25 +235,25 @@ class SideBySide {
     return true;
   }
 
-  // Whether the same set of transactions was a dead end before.
+  // Returns true if the current set of ordered transactions is a known dead end.
   bool was_here() { return dead_end() == print_ && !order_.empty(); }
   std::uint64_t& dead_end() { return dead_[print_ & (dead_.size() - 1)]; }
 
   const TransactionFacts& facts_;
   const TransactionTable& table_;
-  std::vector<Readers> readers_;             // by WriteId
-  std::vector<std::uint32_t> writers_;       // by WriteId: writes still to come
+  std::vector<Readers> readers_;  // by `WriteId`
+  std::vector<std::uint32_t> writers_;  // by `WriteId`: remaining writes
   std::vector<Readers> readers_of_initial_;  // by key
-  std::vector<WriteId> latest_;              // by key
-  std::vector<std::vector<TxnId>> queues_;   // by process
-  std::vector<std::size_t> done_;            // by process
-  std::vector<ExternalRead> awaited_;        // by process: the read that last held it up
-  std::vector<Due> next_;                    // the earliest last
+  std::vector<WriteId> latest_;  // by key
+  std::vector<std::vector<TxnId>> queues_;  // by process
+  std::vector<std::size_t> done_;  // by process
+  std::vector<ExternalRead> awaited_;  // by process: the read that last blocked it
+  std::vector<Due> next_;  // sorted, earliest last
   std::vector<TxnId> order_;
-  std::vector<WriteId> lost_;  // what each write replaced
+  std::vector<WriteId> lost_;  // undo log: the version that each write replaced
   std::vector<Choice> choices_;
-  std::uint64_t print_ = 0;          // hash of the set of transactions done
-  std::vector<std::uint64_t> dead_;  // hashes of recent dead ends, each at the place it names
+  std::uint64_t print_ = 0;  // hash of the set of ordered transactions
+  std::vector<std::uint64_t> dead_;  // direct-mapped cache of dead-end hashes
   std::size_t furthest_ = 0;
   std::size_t steps_left_ = 0;
 };

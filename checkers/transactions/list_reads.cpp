@@ -31,12 +31,13 @@ class ListReads {
   }
 
  private:
-  // What the current transaction has done to a key so far.
+  // The current transaction's accesses to a key so far.
   struct Touch {
-    TxnId txn = kNone;             // entries of another transaction are stale
-    std::uint32_t latest = kNone;  // its latest micro-operation
-    WriteId own = kNone;           // its latest append
-    std::uint32_t read = kNone;    // the latest fact that fits the key's order, in the open row
+    TxnId txn = kNone;  // the entry is stale if this is another transaction
+    std::uint32_t latest = kNone;  // latest micro-operation on the key
+    WriteId own = kNone;  // latest append to the key
+    // Index in the open row of the latest external read that fits the version order.
+    std::uint32_t read = kNone;
   };
 
   Elements elements_of(const MicroOperation& read) const {
@@ -57,7 +58,8 @@ class ListReads {
     }
   }
 
-  // Logs an element that no transaction appended, or a failed one. Otherwise its writer happened.
+  // Logs a garbage or aborted read if the element has no writer or its writer failed. Otherwise
+  // marks the writer as committed.
   void examine_element(TxnId reader, WriteId write) {
     const auto [writer, key, value] = table_.write(write);
     if (table_.is_written(write)) {
@@ -97,7 +99,7 @@ class ListReads {
     }
   }
 
-  // Finds appends of one transaction to one list that the list shows in another order.
+  // Logs appends by one transaction to one list that appear in the list out of program order.
   void find_turned_appends() {
     for (WriteId write = 0; write < facts_.place.size(); ++write) {
       const auto [writer, key, value] = table_.write(write);
@@ -144,7 +146,8 @@ class ListReads {
     const auto all = table_.micro_operations(txn);
     const std::uint32_t key = all[at].key;
     const Elements elements = elements_of(all[at]);
-    const bool fits = elements.data() == longest_[key].data() ||  // versions share their elements
+    // Fast path: versions of a list share their storage.
+    const bool fits = elements.data() == longest_[key].data() ||
                       std::equal(elements.begin(), elements.end(), longest_[key].begin());
     if (!fits) report_misfit(txn, key, elements);
     if (!agrees_with_itself(all, at)) {
@@ -164,7 +167,7 @@ class ListReads {
   void note(const ExternalRead& read, Touch& touch) {
     const TxnId source = facts_.source_of(read);
     if (source == read.txn) {
-      // An earlier append in this place is there twice or out of order, which is logged elsewhere.
+      // An earlier append at this position is duplicated or out of order; that is logged elsewhere.
       const bool is_future = shows_later_append(table_.micro_operations(read.txn), read.first_at);
       if (is_future) log_.add(Anomaly::kFutureRead, {read.txn}, read.key);
       return;
@@ -184,7 +187,8 @@ class ListReads {
     }
   }
 
-  // Whether a read returns the list that the transaction read before, then its appends since.
+  // Returns true if the read is internally consistent: it returns the transaction's previous read
+  // of the list, followed by its appends since then.
   bool agrees_with_itself(std::span<const MicroOperation> all, std::uint32_t read) const {
     Elements rest = elements_of(all[read]);
     std::uint32_t at = previous_[read];
@@ -213,7 +217,8 @@ class ListReads {
     });
   }
 
-  // Logs a read that contradicts its transaction. True if it still shows what others appended.
+  // Logs the anomalies of an internally inconsistent read. Returns true if the read is still usable
+  // as evidence of other transactions' appends.
   bool examine_contradiction(TxnId txn, std::uint32_t at, const Touch& touch) {
     const auto all = table_.micro_operations(txn);
     const std::uint32_t key = all[at].key;
@@ -242,9 +247,9 @@ class ListReads {
   TransactionTable& table_;
   FindingLog& log_;
   TransactionFacts facts_;
-  std::vector<Elements> longest_;        // by key
-  std::vector<Touch> touches_;           // by key
-  std::vector<std::uint32_t> previous_;  // by micro-operation: the one before it on its key
+  std::vector<Elements> longest_;  // by key
+  std::vector<Touch> touches_;  // by key
+  std::vector<std::uint32_t> previous_;  // by micro-operation: the previous one on its key
 };
 
 }  // namespace

@@ -34,7 +34,8 @@ Subgraph split_moments(const Subgraph& part, const OrderRule& rule) {
       if (!arrow.is_in(kinds)) continue;
       split_edge(node, arrow, rule.moments, [&](const Edge& edge) { edges.push_back(edge); });
     }
-    // As the last edge, it makes topological_order() write as soon after the read as possible.
+    // Adding this edge last makes `topological_order()` put the write as soon after the read as
+    // possible.
     edges.push_back({2 * node, Arrow(2 * node + 1, EdgeKind::kGate)});
     split.original.insert(split.original.end(), 2, part.original[node]);
   }

@@ -8,71 +8,78 @@
 
 namespace ordeal::checkers {
 
-// When a transaction reads and writes. The levels that need an order differ in this, and in
-// whether the order keeps process order and real time.
+// The points in an order ("moments") at which a transaction reads and writes. The levels that
+// require an order differ in this, and in whether the order respects process order and real time.
 enum class Moments : std::uint8_t {
-  kOne,  // serializability: it reads and writes at once
-  // Snapshot isolation: it reads at one moment and writes at a later one, and of two writers of a
-  // key the first writes before the second reads.
+  kOne,  // serializability: reads and writes happen at a single point
+  // Snapshot isolation: a transaction reads at its snapshot and writes at its later commit. Of two
+  // writers of a key, the first commits before the second takes its snapshot.
   kSnapshots,
-  kPrefix,  // prefix consistency: the same, but writers of a key may overlap
-  // Parallel snapshots: it has only its commit. It depends on the transactions that it reads from
-  // or overwrites, and on all that these depend on; it misses none of their writes.
+  kPrefix,  // prefix consistency: like `kSnapshots`, but writers of a key may overlap
+  // Parallel snapshot isolation: a transaction has only a commit point. It depends, transitively,
+  // on the transactions that it reads from or overwrites, and misses none of their writes.
   kParallel,
 };
 
-// Whose writes a reader must not miss. With kByMoments the moments alone say that.
+// The transactions whose writes a reader must observe. With `kByMoments`, `Moments` alone
+// determines them.
 enum class Knowledge : std::uint8_t {
   kByMoments,
-  kNothing,       // read committed
-  kEarlierReads,  // monotonic atomic view: those whom it has read from so far
-  kAllReads,      // read atomic: all whom it reads from, and the earlier ones of its process
+  kNothing,  // read committed
+  kEarlierReads,  // monotonic atomic view: the sources of its earlier reads
+  kAllReads,  // read atomic: all its sources, and earlier transactions of its process
 };
 
-// What an order of the transactions must satisfy.
+// The constraints that an order of the transactions must satisfy.
 struct OrderRule {
   Moments moments = Moments::kOne;
-  bool sessions = false;  // it keeps process order
-  bool realtime = false;  // it keeps real-time order
+  bool sessions = false;  // the order respects process order
+  bool realtime = false;  // the order respects real-time order
   Knowledge knowledge = Knowledge::kByMoments;
 
   auto operator<=>(const OrderRule&) const = default;
   bool has_two_moments() const {
     return moments == Moments::kSnapshots || moments == Moments::kPrefix;
   }
-  // Whether the second of two writers of a key must observe the first, though not all it reads.
+  // Returns true if the second of two writers of a key must observe the first, although the level
+  // is weaker than serializability.
   bool separates_writers() const {
     return moments == Moments::kSnapshots || moments == Moments::kParallel;
   }
   bool allows_stale_reads() const {
     return moments == Moments::kParallel || knowledge != Knowledge::kByMoments;
   }
-  // The edges of a dependency graph that bind the order.
+  // Returns the kinds of dependency graph edges that constrain the order.
   EdgeKinds kinds() const;
 };
 
-// Whether a level allows stale reads, and what one reader observed binds no other.
+// Returns true if `level` allows stale reads and one reader's observations do not constrain other
+// readers.
 constexpr bool binds_each_reader_alone(Level level) {
   return level == Level::kReadCommitted || level == Level::kMonotonicAtomicView ||
          level == Level::kReadAtomic;
 }
 
-// The rule of an order that proves the level. `sessions`: process order binds every level.
+// Returns the constraints on an order that proves `level`. If `sessions` is true, process order
+// applies to every level.
 OrderRule rule_of(Level level, bool sessions);
 
-//   T1 -rw-> T2 -rw-> T1 is write skew. Split: reads(T1) -> writes(T2), reads(T2) -> writes(T1).
-//   That is no cycle, so snapshot isolation allows it.
+// Returns a graph whose cycles are exactly the cycles of `part` that `rule` forbids, so that a
+// topological order of it satisfies the rule (Cerone and Gotsman 2016; Cerone, Gotsman and Yang
+// 2017 for `kPrefix`).
 //
-// Splits node n into 2n, where it reads, and 2n + 1, where it writes, with a gate edge between. An
-// anti-dependency leads from a read to a write, any other edge from a write to a read; with kPrefix
-// ww leads to a write. Then the cycles are those that the rule forbids, and a topological order
-// satisfies it (Cerone and Gotsman 2016; Cerone, Gotsman and Yang 2017 for kPrefix).
+// Node n is split into a read node 2n and a write node 2n + 1, joined by a gate edge. An
+// anti-dependency leads from a read node to a write node, and any other edge from a write node to a
+// read node; with `kPrefix`, ww edges lead to a write node.
 //
-// With kParallel, 2n is reached without an anti-dependency and 2n + 1 with at most one. A forbidden
-// cycle is then a path from 2n to 2n + 1 that passes another node.
+// For example, the write skew T1 -rw-> T2 -rw-> T1 becomes reads(T1) -> writes(T2) and reads(T2) ->
+// writes(T1). This is not a cycle, so snapshot isolation allows it.
+//
+// With `kParallel`, 2n is instead reached by paths without an anti-dependency, and 2n + 1 by paths
+// with at most one. A forbidden cycle is then a path from 2n to 2n + 1 through another node.
 Subgraph split_moments(const Subgraph& part, const OrderRule& rule);
 
-// Calls `add` with the edges that stand for this one in such a graph.
+// Calls `add` with each edge that represents the given edge in the graph of `split_moments()`.
 template <class Add>
 void split_edge(NodeId from, Arrow arrow, Moments moments, const Add& add) {
   const EdgeKind kind = arrow.kind();

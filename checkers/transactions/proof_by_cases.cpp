@@ -11,8 +11,8 @@
 namespace ordeal::checkers {
 namespace {
 
-// Orders one pair of writers after the other, in a graph of split moments. An order that closes a
-// cycle is excluded and the other one is taken; a pair that stays open is tried both ways.
+// Orders pairs of writers one at a time in the graph of `split_moments()`. If one order of a pair
+// closes a cycle, the other order is forced; if neither does, the search branches on both.
 class CaseSearch {
  public:
   CaseSearch(const TransactionFacts& facts, const Subgraph& split, Moments moments,
@@ -43,12 +43,13 @@ class CaseSearch {
   }
 
  private:
-  using Pair = std::pair<TxnId, TxnId>;  // two writers of a key, in the order supposed
+  using Pair = std::pair<TxnId, TxnId>;  // two writers of a key, in the assumed order
   struct Proof {
     std::vector<CertifiedCase> cases;
     std::set<Pair> rests_on;
   };
-  // A pair that is ordered, and the step by which the other order closes a cycle; none for a guess.
+  // An ordered pair. `otherwise` is the step with which the opposite order closes a cycle, or
+  // nullopt if the order is a guess.
   struct Taken {
     Pair pair;
     std::optional<PathStep> otherwise;
@@ -56,7 +57,8 @@ class CaseSearch {
 
   static Pair turned(Pair pair) { return {pair.second, pair.first}; }
 
-  // The first overwrites the second, and so what the readers of the first have read.
+  // Returns the edges implied if `pair.second` overwrites `pair.first`: the ww edge, and rw edges
+  // from the readers of the first to the second.
   std::vector<PathStep> steps_of(Pair pair) const {
     std::vector<PathStep> steps = {{pair.first, pair.second, EdgeKind::kWw}};
     for (const ExternalRead& read : readers_[pair.first]) {
@@ -66,7 +68,7 @@ class CaseSearch {
     return steps;
   }
 
-  // The ends of a path that makes a forbidden cycle with the step.
+  // Returns the endpoints of a path that would form a forbidden cycle with `step`.
   std::pair<NodeId, NodeId> way_back(const PathStep& step) const {
     std::pair<NodeId, NodeId> ends;
     split_edge(step.from, Arrow(step.to, step.kind), moments_, [&](const Edge& edge) {
@@ -85,12 +87,12 @@ class CaseSearch {
     return std::nullopt;
   }
 
-  // The cycle that this order of a pair closes with the pairs that are taken now.
+  // Returns a one-case proof: the cycle that `pair` closes with the currently ordered pairs.
   Proof contradiction(Pair pair, const PathStep& step) const {
     Proof proof{{}, {pair}};
     const auto [from, to] = way_back(step);
     std::vector<PathStep> cycle = {{to, from, step.kind}};
-    // The closure still has the edges of pairs that were taken back.
+    // The closure still contains edges of pairs that were undone, so exclude those.
     const auto end = static_cast<std::uint32_t>(taken_.size()) + 1;
     for (const auto& [edge, rests_on] : closure_.way(from, to, end)) {
       if (rests_on > 0) proof.rests_on.insert(taken_[rests_on - 1].pair);
@@ -100,7 +102,8 @@ class CaseSearch {
     return proof;
   }
 
-  // Combines the proofs against both orders of a pair. One that does not rest on it is enough.
+  // Combines the refutations of both orders of `pair`. If one of them does not depend on the pair,
+  // it suffices alone.
   static Proof of_both(Pair pair, Proof proof, Proof other) {
     if (proof.rests_on.erase(pair) == 0) return proof;
     if (other.rests_on.erase(turned(pair)) == 0) return other;
@@ -110,7 +113,8 @@ class CaseSearch {
     return proof;
   }
 
-  // Returns a proof that the open pairs have no order, and leaves them open; or nothing.
+  // Returns a proof that the open pairs cannot be ordered, leaving them open. Returns nullopt if
+  // they can be ordered or the budget runs out.
   std::optional<Proof> refute() {
     const std::size_t mark = taken_.size();
     for (std::size_t before = open_.size() + 1; open_.size() < before;) {
@@ -128,7 +132,7 @@ class CaseSearch {
       }
     }
     if (open_.empty()) return std::nullopt;
-    // Most depends on the order of the pair with the most readers.
+    // Branch on the pair with the most readers, whose order has the most consequences.
     const Pair pair = *std::ranges::max_element(open_, {}, [&](const Pair& each) {
       return readers_[each.first].size() + readers_[each.second].size();
     });
@@ -167,8 +171,8 @@ class CaseSearch {
     return taken;
   }
 
-  // Reopens the pairs taken since `mark`. If the proof rests on one, adds the cycle that excluded
-  // its other order.
+  // Reopens the pairs ordered since `mark`. For each pair on which `proof` depends, adds the cycle
+  // that excluded the opposite order.
   Proof take_back(std::size_t mark, Proof proof) {
     while (taken_.size() > mark) {
       const auto [pair, otherwise] = take_back_last();
@@ -181,9 +185,9 @@ class CaseSearch {
   const TransactionFacts& facts_;
   const Subgraph& split_;
   Moments moments_;
-  GrowingClosure closure_;          // of the dependencies, and what follows from the taken pairs
-  FlatRows<ExternalRead> readers_;  // by writer of a register: the reads that observed it
-  std::set<Pair> open_;             // each ascending
+  GrowingClosure closure_;  // dependencies plus the edges of ordered pairs
+  FlatRows<ExternalRead> readers_;  // by register writer: the reads that observed it
+  std::set<Pair> open_;  // unordered pairs, smaller id first
   std::vector<Taken> taken_;
   std::uint64_t steps_left_;
   StopPoll stop_;

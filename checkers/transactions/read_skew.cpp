@@ -10,7 +10,7 @@ namespace {
 
 constexpr std::size_t kBatch = 64;
 
-// Computes reachability for 64 anti-dependencies at a time, a bit for each.
+// Computes reachability for 64 anti-dependencies at a time, using one bit for each.
 class SkewSearch {
  public:
   SkewSearch(const Digraph& graph, EdgeKinds kinds)
@@ -20,8 +20,8 @@ class SkewSearch {
         order_(components_.in_order()),
         reached_(components_.count, 0) {}
 
-  // The anti-dependencies of a reader that can lead back. Gates are followed to the writers behind
-  // them, since the path back must end at the reader itself.
+  // Appends the anti-dependencies of `reader` that may lie on a cycle. Follows gate nodes through
+  // to the writers, because the return path must end at the reader itself.
   void add_candidates(NodeId reader, std::vector<PathStep>& candidates) const {
     for (std::vector<NodeId> open = {reader}; !open.empty();) {
       const NodeId node = open.back();
@@ -34,10 +34,11 @@ class SkewSearch {
     }
   }
 
-  // The place of a node's component in topological order.
+  // Returns the index of the node's component in topological order.
   std::uint32_t rank(NodeId node) const { return components_.count - 1 - components_.of[node]; }
 
-  // Requires: the batch is ascending by the rank of its writers.
+  // Returns the anti-dependencies in `batch` whose writer reaches their reader.
+  // REQUIRES: `batch` is sorted by the rank of its writers.
   std::vector<PathStep> skews_of(std::span<const PathStep> batch, std::uint64_t& steps_left) {
     std::uint32_t last = 0;
     for (std::size_t i = 0; i < batch.size(); ++i) {
@@ -67,7 +68,7 @@ class SkewSearch {
   EdgeKinds kinds_;
   Components components_;
   std::vector<NodeId> order_;
-  std::vector<std::uint64_t> reached_;  // by rank: the candidates whose writers lead there
+  std::vector<std::uint64_t> reached_;  // by rank: mask of candidates whose writer reaches it
 };
 
 }  // namespace

@@ -10,7 +10,8 @@ class RegisterReads {
   RegisterReads(const TransactionTable& table, const Semantics& semantics,
                 const SelectedFrom* selected, FindingLog& log)
       : table_(table), selected_(selected), log_(log), facts_{table}, keys_(table.key_count()) {
-    // Recorders that tell no times begin with a transaction that writes the initial values.
+    // Histories recorded without timestamps start with a transaction that writes the initial
+    // values.
     facts_.takes_initial_as_written =
         selected != nullptr ? selected->whole.takes_initial_as_written
                             : !table.history().has_real_time() && table.duplicate_writes().empty();
@@ -39,11 +40,11 @@ class RegisterReads {
   struct Key {
     Value initial;
     WriteId write_of_nil = kNone;
-    // What the current transaction has done to the key so far.
-    TxnId txn = kNone;           // entries of another transaction are stale
-    WriteId version = kNone;     // what a read must return now
-    bool is_own = false;         // the transaction wrote that version itself
-    std::uint32_t read = kNone;  // the fact of its latest read, in the open row
+    // The current transaction's accesses to the key so far.
+    TxnId txn = kNone;  // the entry is stale if this is another transaction
+    WriteId version = kNone;  // the version that a read must return now
+    bool is_own = false;  // the transaction wrote that version itself
+    std::uint32_t read = kNone;  // index of its latest external read in the open row
   };
 
   void gather_writers_of_values() {
@@ -120,13 +121,13 @@ class RegisterReads {
            });
   }
 
-  // Logs a read of a value that no other transaction left in the key. Returns whether the read
-  // still shows that its transaction depends on the writer.
+  // Logs an anomaly if the value read is not another transaction's final write. Returns true if the
+  // read is still usable as a dependency on its source.
   bool examine_source(const ExternalRead& read) {
     const auto is_other = [&](TxnId source) { return source != read.txn; };
     if (read.may_be_initial || std::ranges::any_of(facts_.sources_of(read), is_other)) return true;
     const TxnId writer = table_.writer(read.version);
-    if (writer == read.txn && is_written_before(read)) return false;  // a missed own write
+    if (writer == read.txn && is_written_before(read)) return false;  // own write missed
     const Anomaly anomaly = writer == kNone            ? Anomaly::kGarbageRead
                             : writer == read.txn       ? Anomaly::kFutureRead
                             : table_.is_failed(writer) ? Anomaly::kG1a

@@ -45,7 +45,7 @@ std::vector<TxnId> StaleReads::unexplained() {
 bool StaleReads::has_sources(TxnId reader) {
   const auto reads = facts_.reads[reader];
   std::vector<TxnId> sources(reads.size());
-  std::vector<std::uint32_t> next(reads.size());  // by read: its source after this one
+  std::vector<std::uint32_t> next(reads.size());  // by read: the next older candidate source
   const auto take = [&](std::size_t at, std::uint32_t write) {
     sources[at] = write == kNone ? kNone : committed_[write].writer;
     if (write != kNone) next[at] = committed_[write].earlier;
@@ -85,7 +85,7 @@ std::vector<StaleReads::Miss> StaleReads::misses(TxnId reader, std::span<const T
     }
     const TxnId writer = sources[by];
     if (writer == kNone) continue;
-    // The shorter of the two lists is the outer one.
+    // Iterate over the shorter of the two lists.
     const auto writes = facts_.writes[writer];
     steps_ += std::min(writes.size(), reads.size());
     if (reads.size() <= writes.size()) {

@@ -13,37 +13,40 @@ namespace ordeal::checkers {
 // Returns the transactions that the read may have observed; kNone stands for the initial version.
 std::vector<TxnId> possible_sources(const TransactionFacts& facts, const ExternalRead& read);
 
-//   T1: write x=1     T2: write x=1, write y=2     T3: read x -> 1, read y -> nil
-//   T3 missed the y of T2, so under read atomic it read the x of T1.
+// Checks whether a commit order explains reads that may be stale and may have several possible
+// sources.
 //
-// Tells whether an order of commits explains reads that may be stale and have several possible
-// sources. A reader misses no write of a transaction that it knows of (known_writes.hpp), and here
-// that depends on its own reads alone. Each read begins with its latest source. A source whose
-// write another read missed gives way to the one before it. Sources only get older, so what was
-// missed stays missed, and this finds a choice if there is one.
+// A reader must miss no write of a known writer (known_writes.hpp); at these levels, the known
+// writers do not depend on other readers. Each read starts with its latest possible source. If
+// another read of the same transaction missed a write of that source, the source is replaced by the
+// next older candidate. Sources only get older, so a missed write stays missed, and this finds a
+// valid assignment if one exists.
+//   T1: write x=1     T2: write x=1, write y=2     T3: read x -> 1, read y -> nil
+// T3 missed T2's write of y, so under read atomic it must have read x from T1.
 class StaleReads {
  public:
-  // Requires: the facts are of registers, and both they and the solver outlive this. The solver's
-  // first nodes are the transactions; its line is the order of commits.
+  // The solver's first nodes must be the transactions; its `line()` is the commit order.
+  // REQUIRES: `facts` describes a register history, and `facts` and `solver` outlive this object.
   StaleReads(const TransactionFacts& facts, const OrderRule& rule, const OrderSolver& solver);
 
-  // The transactions whose reads have no such sources in the present line.
+  // Returns the transactions whose reads have no valid sources in the current commit order.
   std::vector<TxnId> unexplained();
 
-  // The reader knows of a writer that came after the source of one of its reads.
+  // A known writer that committed after the source of one of the reader's reads of its keys.
   struct Miss {
     TxnId writer = kNone;
-    std::uint32_t read = 0;          // counts the reads of the transaction
-    std::uint32_t known_by = kNone;  // the read that observed the writer; kNone: process order
+    std::uint32_t read = 0;  // index among the transaction's reads
+    std::uint32_t known_by = kNone;  // the read that observed the writer; `kNone` for process order
   };
-  // All misses if the reads have these sources; kNone stands for the initial version.
+  // Returns all misses of `reader` if its reads have the given `sources`, where `kNone` stands for
+  // the initial version.
   std::vector<Miss> misses(TxnId reader, std::span<const TxnId> sources);
 
-  // Reads and writes visited so far.
+  // Returns the number of reads and writes visited so far.
   std::uint64_t steps() const { return steps_; }
 
  private:
-  // A final write that has committed, and the one of the same key and value before it.
+  // A committed final write, linked to the previous write of the same key and value.
   struct Committed {
     TxnId writer = kNone;
     std::uint32_t earlier = kNone;
@@ -54,10 +57,10 @@ class StaleReads {
   const TransactionFacts& facts_;
   const OrderSolver& solver_;
   Knowledge knowledge_;
-  std::vector<TxnId> own_writer_;      // by read: the latest writer of its key in its process
-  std::vector<std::uint32_t> by_key_;  // the reads of each transaction, ascending by key
-  std::vector<Committed> committed_;   // in the order of the line
-  std::vector<std::uint32_t> latest_;  // by WriteId: in committed_
+  std::vector<TxnId> own_writer_;  // by read: the latest writer of its key in its process
+  std::vector<std::uint32_t> by_key_;  // the reads of each transaction, sorted by key
+  std::vector<Committed> committed_;  // in commit order
+  std::vector<std::uint32_t> latest_;  // by `WriteId`: index into `committed_`
   std::uint64_t steps_ = 0;
 };
 

@@ -5,9 +5,9 @@
 namespace ordeal::checkers {
 namespace {
 
-// Keeps eight consecutive values of a key next to each other in the index, as values mostly count
-// up and are asked for in that order. The low bits of the upper half are the place: see
-// InternIndex.
+// Hashes a write so that eight consecutive values of a key are adjacent in the index, because
+// values usually increase and are looked up in that order. The low bits of the upper half of the
+// hash select the slot; see `InternIndex`.
 std::uint64_t hash_of_write(std::uint32_t key, Value value) {
   if (!value.is_integer()) return mix64(value.hash() + key);
   constexpr std::uint64_t kInRow = 7;
@@ -16,7 +16,7 @@ std::uint64_t hash_of_write(std::uint32_t key, Value value) {
   return (row & ~(kInRow << 32)) | (number & kInRow) << 32;
 }
 
-// Whether a read returned a list, which tells the model of a history without writes.
+// Returns true if some read returned a list. This determines the model of a history without writes.
 bool reads_lists(const History& history) {
   const ValuePool& pool = history.values();
   const auto is_list = [&](Value micro) {
@@ -144,7 +144,7 @@ void TransactionTable::read_write(TxnId txn, MicroOperation& micro, Value value)
   micro.kind = MicroKind::kWrite;
   micro.what = write_of(micro.key, value);
   WriteRow& write = writes_[micro.what];
-  // A value written again after its first writer failed is a retry: the later writer counts.
+  // A value written again after its first writer failed is a retry, so the later writer counts.
   if (write.writer == kNone || is_failed(write.writer)) {
     write.writer = txn;
   } else if (!is_failed(txn)) {

@@ -20,42 +20,43 @@ inline constexpr std::uint32_t kNone = kNoNode;
 using WriteId = std::uint32_t;
 using ListId = std::uint32_t;
 
-// How the versions of a key arise: by appends to a list, whose reads show all earlier versions too,
-// or by writes to a register.
+// The data type of the keys: append-only lists, whose reads also reveal all earlier versions, or
+// read-write registers.
 enum class TxnModel : std::uint8_t { kListAppend, kRegister };
 
 enum class MicroKind : std::uint8_t {
-  kRead,         // the result is known
-  kUnknownRead,  // the transaction is not ok, or recorded no result
-  kWrite,        // a write or an append
+  kRead,  // the result is known
+  kUnknownRead,  // the transaction is not ok, or no result was recorded
+  kWrite,  // a write or an append
 };
 
-// One micro-operation. `what` is the WriteId of a write. Of a read it is the WriteId (register) or
-// the ListId (list-append) that was returned, or kNone for the initial version.
+// One read, write or append within a transaction. For a write, `what` is its `WriteId`. For a read,
+// it is the `WriteId` (register) or `ListId` (list-append) of the result, or `kNone` for the
+// initial version.
 struct MicroOperation {
   std::uint32_t key = 0;
   std::uint32_t what = kNone;
   MicroKind kind = MicroKind::kRead;
 };
 
-// One value of a key and its writer; kNone if it was read but not written.
+// One value of a key and its writer. `writer` is `kNone` if the value was read but never written.
 struct WriteRow {
   TxnId writer = kNone;
   std::uint32_t key = 0;
   Value value;
 };
 
-// The transactions of a history in columns. Keys, writes and micro-operations are numbered by first
-// appearance; nothing is allocated per transaction.
+// A columnar representation of the transactions in a history. Keys, writes and micro-operations are
+// numbered in order of first appearance, and there are no per-transaction allocations. Uses 20
+// bytes per transaction, 12 per micro-operation and 33 per write.
 //
-// Requires: the history outlives this, and all its operations are Function::kTxn. Memory: 20 bytes
-// a transaction, 12 a micro-operation, 33 a write.
+// REQUIRES: the history outlives this object, and all its operations are `Function::kTxn`.
 class TransactionTable {
  public:
-  // Reads a history. A micro-operation is a list ["r" KEY RESULT], ["w" KEY VALUE] or ["append" KEY
-  // VALUE]; those of an ok transaction are in its output, those of others in the input. If one is
-  // malformed, refusal() says where, and the table must not be used. `fail`: whether failed
-  // transactions are in doubt.
+  // Parses `history`. A micro-operation is a list `["r" KEY RESULT]`, `["w" KEY VALUE]` or
+  // `["append" KEY VALUE]`, taken from the output of an ok transaction and from the input of any
+  // other. If one is malformed, `refusal()` describes the error and the table must not be used.
+  // `fail` selects whether failed transactions are treated as indeterminate.
   TransactionTable(const History& history, TxnModel model,
                    FailMeaning fail = FailMeaning::kNeverHappened);
 
@@ -75,35 +76,39 @@ class TransactionTable {
     const std::uint32_t end = txn + 1 < size() ? rows_[txn + 1].first : micro_end();
     return {micro_.data() + rows_[txn].first, end - rows_[txn].first};
   }
+  // Returns the total number of micro-operations.
   std::uint32_t micro_end() const { return static_cast<std::uint32_t>(micro_.size()); }
 
   Value key_value(std::uint32_t key) const { return keys_.value_of(key); }
   std::uint32_t write_count() const { return static_cast<std::uint32_t>(writes_.size()); }
   const WriteRow& write(WriteId id) const { return writes_[id]; }
   TxnId writer(WriteId id) const { return writes_[id].writer; }
-  // Whether a transaction that did not fail wrote it.
+  // Returns true if a transaction that did not fail wrote this value.
   bool is_written(WriteId id) const {
     return is_final(id) || (writer(id) != kNone && !is_failed(writer(id)));
   }
-  // Whether it is besides the last write of its transaction to its key.
+  // Returns true if `is_written(id)` and the write is its transaction's last write to the key.
   bool is_final(WriteId id) const { return final_[id]; }
-  // The write of this value to this key. Adds one without a writer if there is none.
+  // Returns the id of the write of `value` to `key`, adding one without a writer if none exists.
   WriteId write_of(std::uint32_t key, Value value);
-  // A list that was read, and its elements. Requires: `what` of a read of a list, not kNone.
+  // These return a list that was read, as a value or as its elements.
+  // REQUIRES: `list` is the `what` of a list read, and is not `kNone`.
   Value list_value(ListId list) const { return lists_[list]; }
   std::span<const Value> elements(ListId list) const {
     return history_->values().elements_of(lists_[list]);
   }
 
+  // A write of a value that had already been written to the same key. `again` is the repeating
+  // transaction.
   struct DuplicateWrite {
-    WriteId write;  // its first occurrence
+    WriteId write;  // the first occurrence
     TxnId again;
   };
   const std::vector<DuplicateWrite>& duplicate_writes() const { return duplicates_; }
 
  private:
   struct Row {
-    std::uint32_t first = 0;  // micro-operation
+    std::uint32_t first = 0;  // index of the first micro-operation
     ProcessId process{};
     EventNumber invoked = 0;
     EventNumber completed = kNever;
@@ -127,7 +132,7 @@ class TransactionTable {
   const History* history_;
   TxnModel model_;
   FailMeaning fail_;
-  std::vector<Spelling> spellings_;  // those met so far
+  std::vector<Spelling> spellings_;  // cache of the operation names seen so far
   std::string refusal_;
   std::vector<Row> rows_;
   std::vector<MicroOperation> micro_;
@@ -137,13 +142,15 @@ class TransactionTable {
   std::vector<DuplicateWrite> duplicates_;
   ValueIndex keys_;
   InternIndex write_index_;
-  std::vector<TxnId> last_writer_;  // by key, while reading: the latest writer
+  std::vector<TxnId> last_writer_;  // by key: the latest writer, during parsing
 };
 
-// The model that the history's writes imply: list-append if it has an append.
+// Infers the model from the history's first write: list-append if it is an append. Without writes,
+// returns list-append if some read returned a list.
 TxnModel txn_model_of(const History& history);
 
-// "list-append" or "rw-register", and the model of such a name, if there is one.
+// These convert between a model and its name, `list-append` or `rw-register`. `txn_model_named()`
+// returns nullopt for any other name.
 std::string_view name_of(TxnModel model);
 std::optional<TxnModel> txn_model_named(std::string_view name);
 

@@ -13,14 +13,15 @@ inline std::string key_text(const TransactionTable& table, std::uint32_t key) {
   return table.history().values().plain(table.key_value(key));
 }
 
-// "9 to key 233", "\"a\" to key \"x\"".
+// Formats a write, e.g. `9 to key 233` or `"a" to key "x"`.
 inline std::string write_text(const TransactionTable& table, WriteId write) {
   return table.history().value_text(table.write(write).value) + " to key " +
          key_text(table, table.write(write).key);
 }
 
-// The words of which an explanation is made. It calls a transaction T1, T2, ... once that has been
-// introduced. Requires: the facts outlive this.
+// A base class with formatting helpers for explanations. Transactions are named T1, T2, ... in the
+// order in which they are passed to `introduce()`, which must precede any use of the name.
+// REQUIRES: the facts outlive this object.
 class TransactionWords {
  protected:
   explicit TransactionWords(const TransactionFacts& facts)
@@ -31,13 +32,14 @@ class TransactionWords {
   std::string value(WriteId id) const { return history_.value_text(table_.write(id).value); }
   std::string verb() const { return facts_.has_lists() ? "append" : "write"; }
   std::string written(WriteId id) const { return verb() + " of " + write_text(table_, id); }
-  // "T2's write of 1 to key x".
+  // Formats a write with its writer, e.g. "T2's write of 1 to key x".
   std::string whose(WriteId id) const { return name(table_.writer(id)) + "'s " + written(id); }
   std::string whose(TxnId txn, std::uint32_t of_key) const {
     return name(txn) + "'s " + written(facts_.final_write(txn, of_key));
   }
 
-  // "T1 is operation 12, by c3: append 5 to key 4, read key 233 -> [1 2]".
+  // Names `txn`, unless it is already named, and adds a sentence such as "T1 is operation 12, by
+  // c3: append 5 to key 4, read key 233 -> [1 2]".
   void introduce(TxnId txn) {
     if (!numbers_.emplace(txn, numbers_.size() + 1).second) return;
     told_.named.push_back(txn);
@@ -57,7 +59,7 @@ class TransactionWords {
   Explanation told_;
 
  private:
-  static constexpr std::size_t kMicroOperationsMax = 8;  // shown of a transaction
+  static constexpr std::size_t kMicroOperationsMax = 8;  // printed per transaction
 
   std::string text_of(const MicroOperation& micro) const {
     if (micro.kind == MicroKind::kWrite) return verb() + ' ' + write_text(table_, micro.what);
@@ -69,7 +71,7 @@ class TransactionWords {
            (micro.what == kNone ? "[]" : short_text(history_, table_.list_value(micro.what)));
   }
 
-  std::map<TxnId, std::size_t> numbers_;  // 1 for T1, ...
+  std::map<TxnId, std::size_t> numbers_;  // 1 for T1, and so on
 };
 
 }  // namespace ordeal::checkers

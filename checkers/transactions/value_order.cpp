@@ -15,8 +15,8 @@ namespace {
 
 using Statement = OrderSolver::Statement;
 
-// A transaction has one node, or two at which it reads and writes. Each key has a node behind
-// these, which precedes all its writers.
+// Each transaction has either one solver node, or a read node and a write node. These are followed
+// by one node per key, which is ordered before all writers of the key.
 class LazySearch final : public ValueOrderSearch {
  public:
   LazySearch(const TransactionFacts& facts, const OrderRule& rule, std::span<const Edge> versions,
@@ -53,12 +53,12 @@ class LazySearch final : public ValueOrderSearch {
 
   NodeId reading(TxnId txn) const { return moments_ * txn; }
   NodeId writing(TxnId txn) const { return moments_ * txn + moments_ - 1; }
-  // Earlier writers of the transaction's keys must have written before this node.
+  // Returns the node of `txn` before which earlier writers of its keys must have committed.
   NodeId beginning_to_write(TxnId txn) const {
     return rule_.moments == Moments::kPrefix ? writing(txn) : reading(txn);
   }
   NodeId before_key(std::uint32_t key) const { return moments_ * table_.size() + key; }
-  // The transaction of a node; kNone for a key, or if it did not happen.
+  // Returns the transaction of `node`, or `kNone` for a key node or an uncommitted transaction.
   TxnId txn_of(NodeId node) const {
     return node < before_key(0) && facts_.happened[node / moments_] ? node / moments_ : kNone;
   }
@@ -71,7 +71,7 @@ class LazySearch final : public ValueOrderSearch {
     return transactions;
   }
 
-  // The nodes of these transactions in this order, each key's node ahead of its first writer.
+  // Returns all nodes, arranged to follow `order`, with each key's node before its first writer.
   std::vector<NodeId> line_of(const std::vector<TxnId>& order) const {
     std::vector<NodeId> line;
     std::vector<bool> is_placed(before_key(table_.key_count()));
@@ -88,7 +88,7 @@ class LazySearch final : public ValueOrderSearch {
     return line;
   }
 
-  // States what is known.
+  // Gives the solver the known edges and starts it.
   void begin(std::span<const Edge> versions) {
     std::vector<TxnId> members;
     std::vector<TxnId> latest(table_.history().process_count(), kNone);
@@ -110,11 +110,11 @@ class LazySearch final : public ValueOrderSearch {
       solver_.know(writing(edge.from), beginning_to_write(edge.arrow.to()));
     }
     solver_.begin();
-    if (stale_) return;  // few of their reads ever need a choice
+    if (stale_) return;  // with stale reads, few reads ever need a choice of source
     for (const ExternalRead* read : open) choose_source(*read);
   }
 
-  // Returns the reads with several sources.
+  // Adds the edges implied by reads with a single source. Returns the reads with several sources.
   std::vector<const ExternalRead*> know_reads() {
     std::vector<const ExternalRead*> open;
     std::vector<bool> is_read_at_first(table_.key_count());
@@ -133,7 +133,8 @@ class LazySearch final : public ValueOrderSearch {
     return open;
   }
 
-  // A reader of the initial version precedes all writers, one by one if it writes at the same node.
+  // Orders a reader of the initial version before all writers of the key. If the reader writes the
+  // key at the same node, it needs a separate edge to each other writer.
   void know_initial(const ExternalRead& read) {
     if (facts_.writers[read.key].empty() || rule_.allows_stale_reads()) return;
     if (moments_ == 2 || facts_.final_write(read.txn, read.key) == kNone) {
@@ -144,7 +145,7 @@ class LazySearch final : public ValueOrderSearch {
     }
   }
 
-  // Requires that the read observed one of its sources, which then precedes it.
+  // Adds clauses stating that `read` observed one of its sources, and that this source precedes it.
   void choose_source(const ExternalRead& read) {
     const std::vector<TxnId> sources = possible_sources(facts_, read);
     std::vector<Statement>& choices = choices_[facts_.reads.index_of(read)];
@@ -211,20 +212,22 @@ class LazySearch final : public ValueOrderSearch {
   void play_reads(TxnId txn) {
     for (const ExternalRead& read : facts_.reads[txn]) {
       ++played_;
-      // With parallel snapshots the reader depends on the writer, so it matters which one it was.
+      // Under parallel snapshot isolation the reader depends on its source, so the choice matters.
       const bool is_open = is_parallel_ && choices_.contains(facts_.reads.index_of(read));
       if (!read.sees(keys_[read.key].version) || is_open) wrong_.push_back(&read);
     }
   }
 
-  // With snapshots a writer holds its keys from its read to its write.
+  // Detects write-write conflicts. Under snapshot isolation, a writer holds its keys from its
+  // snapshot to its commit.
   void hold(TxnId& holder, TxnId txn, bool is_over) {
     if (!is_over && holder != kNone) overlapping_.emplace_back(holder, txn);
     if (!is_over || holder == txn) holder = is_over ? kNone : txn;
   }
 
-  // Requires one of these orders, or of `unless`, and supposes the one that changes the line least.
-  // `known`: the ends of the known edges from which the requirement follows.
+  // Adds the clause that one of `orders` or `unless` holds, and assumes the order that changes the
+  // current line least. `known` lists the endpoints of the known edges from which the clause
+  // follows.
   void keep_one(const std::vector<Statement>& orders, std::initializer_list<Statement> unless,
                 std::vector<NodeId> known = {}) {
     is_right_ = false;
@@ -248,13 +251,14 @@ class LazySearch final : public ValueOrderSearch {
     keep_one({solver_.before(writing(a), reading(b)), solver_.before(writing(b), reading(a))}, {});
   }
 
-  // The source that a read is taken to have observed, and the statement that it is another one.
+  // The assumed source of a read. `unless` is the statement that the read has a different source.
   struct Source {
     TxnId txn = kNone;
     Statement unless = kNothing;
   };
 
-  // Supposes the nearest source if none is chosen yet. Nullopt if that fails, or there is none.
+  // Returns the chosen source of `read`, assuming the nearest one if none is chosen yet. Returns
+  // nullopt if the assumption fails or the read has no source.
   std::optional<Source> supposed_source(const ExternalRead& read) {
     const std::vector<TxnId> sources = possible_sources(facts_, read);
     if (sources.size() < 2)
@@ -264,7 +268,7 @@ class LazySearch final : public ValueOrderSearch {
     const auto source = [&](std::size_t i) {
       return Source{sources[i], OrderSolver::negation(choices[i])};
     };
-    constexpr std::int64_t kDetour = 4;  // a later writer would have to be moved
+    constexpr std::int64_t kDetour = 4;  // penalty: a later writer would have to be moved
     std::optional<std::size_t> nearest;
     std::int64_t least = 0;
     const std::int64_t here = solver_.place(reading(read.txn));
@@ -282,7 +286,8 @@ class LazySearch final : public ValueOrderSearch {
                                                        : std::nullopt;
   }
 
-  // An unexplained read requires that any other writer comes before its source or after the read.
+  // Adds clauses for an unexplained read: every other writer of the key comes before the source or
+  // after the read.
   void explain(const ExternalRead& read) {
     const std::optional<Source> supposed = supposed_source(read);
     if (!supposed) return;
@@ -303,7 +308,8 @@ class LazySearch final : public ValueOrderSearch {
     }
   }
 
-  // A writer that the reader knows of must come before the source of each read of its keys.
+  // Adds clauses for a reader with stale reads: each known writer comes before the source of every
+  // read of a key that it wrote.
   void explain_stale(TxnId reader) {
     std::vector<TxnId> sources;
     std::vector<Statement> unless;
@@ -320,8 +326,8 @@ class LazySearch final : public ValueOrderSearch {
     }
   }
 
-  // With parallel snapshots a node is a transaction. The reader of a version must not depend on the
-  // writer of the next one, but may come after it.
+  // Adds a clause for parallel snapshot isolation, where each node is a transaction. The reader of
+  // a version may follow the writer of the next version, but must not depend on it.
   void keep_independent(const ExternalRead& read, TxnId source, Statement unless) {
     TxnId next = kNone;
     for (const TxnId other : facts_.writers[read.key]) {
@@ -332,7 +338,7 @@ class LazySearch final : public ValueOrderSearch {
     const auto came_from = dependents_of(next, read.txn);
     if (!came_from.contains(read.txn)) return;
     std::vector<NodeId> path = {read.txn};
-    std::vector<Statement> breaks;  // one of them must hold
+    std::vector<Statement> breaks;  // at least one must hold
     while (path.back() != next) {
       const auto [before, because] = came_from.at(path.back());
       if (because == kWroteOver) breaks.push_back(solver_.before(path.back(), before));
@@ -343,11 +349,12 @@ class LazySearch final : public ValueOrderSearch {
     keep_one(breaks, {unless}, std::move(path));
   }
 
-  // The transactions up to `last` that depend on `first`, each with the edge that leads to it. A
-  // writer depends on the one that it overwrites.
+  // `dependents_of()` returns the transactions up to `last` that depend on `first`, each with the
+  // edge that reaches it. `kWroteOver` labels a ww edge: a writer depends on the transaction that
+  // it overwrites.
   static constexpr Statement kWroteOver = OrderSolver::kKnown - 1;
   std::unordered_map<NodeId, OrderSolver::Neighbour> dependents_of(TxnId first, TxnId last) {
-    std::unordered_map<NodeId, OrderSolver::Neighbour> came_from;  // only looked up
+    std::unordered_map<NodeId, OrderSolver::Neighbour> came_from;  // never iterated
     std::vector<NodeId> reached = {first};
     for (std::size_t i = 0; i < reached.size() && !came_from.contains(last); ++i) {
       const NodeId node = reached[i];
@@ -371,17 +378,17 @@ class LazySearch final : public ValueOrderSearch {
   const TransactionTable& table_;
   OrderRule rule_;
   bool is_parallel_;
-  std::uint32_t moments_;  // nodes of a transaction
+  std::uint32_t moments_;  // nodes per transaction
   OrderSolver solver_;
-  std::optional<StaleReads> stale_;  // if the rule tells what a reader knows
+  std::optional<StaleReads> stale_;  // set unless the rule has `Knowledge::kByMoments`
   // By index of a read with several sources: a statement for each possible source. Only looked up.
   std::unordered_map<std::uint32_t, std::vector<Statement>> choices_;
-  // What the latest replay found.
+  // Results of the latest replay.
   ReplayedKeys keys_;
-  std::vector<TxnId> next_writer_;                    // by index of a write: the next of its key
-  std::vector<const ExternalRead*> wrong_;            // reads that the line does not explain
-  std::vector<std::pair<TxnId, TxnId>> overlapping_;  // writers of one key
-  bool is_right_ = false;                             // nothing had to be changed so far
+  std::vector<TxnId> next_writer_;  // by write index: next writer of its key
+  std::vector<const ExternalRead*> wrong_;  // reads that the order does not explain
+  std::vector<std::pair<TxnId, TxnId>> overlapping_;  // concurrent writers of a key
+  bool is_right_ = false;  // no repair was needed in this round
   std::uint32_t next_place_ = 0;                      // the replay has covered the line up to here
   std::uint32_t first_violation_ = kNone;             // its place
   std::uint64_t rounds_ = 0;

@@ -10,12 +10,12 @@
 namespace ordeal::checkers {
 namespace {
 
-constexpr std::size_t kSuspectsMax = 1000;  // of a cycle: the most that shrinking starts from
-constexpr int kTriesMax = 2000;             // smaller witnesses that are tried
-constexpr std::uint64_t kStepsPerTry = 2'000'000;  // a try that needs more has failed
-constexpr std::size_t kFewTransactions = 64;       // their cases are sought to be told
+constexpr std::size_t kSuspectsMax = 1000;  // larger witnesses of a cycle are not shrunk
+constexpr int kTriesMax = 2000;  // limit on attempts to shrink a witness
+constexpr std::uint64_t kStepsPerTry = 2'000'000;  // a longer attempt counts as failed
+constexpr std::size_t kFewTransactions = 64;  // up to this size, a proof by cases is sought
 
-// Some transactions of a history, examined by themselves.
+// A subset of a history's transactions, analyzed as a history of its own.
 struct Selection {
   Selection(const TransactionExamination& whole, const std::vector<TxnId>& ids,
             const CheckOptions& options)
@@ -28,8 +28,9 @@ struct Selection {
   TransactionExamination examination;
 };
 
-// Adds what the suspects need to show anything by themselves: the sources of their reads, readers
-// of their appends, and readers of those in doubt, as only these show that they happened.
+// Adds the transactions that `suspects` needs to exhibit an anomaly on its own: the sources of
+// their reads, the readers of their appends, and the readers of indeterminate suspects, which are
+// the only evidence that those committed.
 void add_context(const TransactionFacts& facts, bool has_no_order, std::vector<TxnId>& suspects) {
   std::erase(suspects, kNone);
   std::vector<bool> is_doubtful(facts.table.size());
@@ -56,7 +57,7 @@ void add_context(const TransactionFacts& facts, bool has_no_order, std::vector<T
   suspects.erase(std::unique(suspects.begin(), suspects.end()), suspects.end());
 }
 
-// The class of cycles that includes those of all cases.
+// Returns a cycle class that covers the cycles of all `cases`.
 Anomaly anomaly_of(const std::vector<CertifiedCase>& cases) {
   Anomaly plain = Anomaly::kGSingle;
   CycleVariant variant = CycleVariant::kPlain;
@@ -89,7 +90,7 @@ TransactionWitness shrink_to_witness(const TransactionExamination& whole, Level 
     const LevelJudgement judged = Selection(whole, ids, brief).examination.judged_by(level, brief);
     return has_no_order ? !judged.core.empty() : judged.log.found().has(anomaly);
   };
-  if (!shows_it(suspects)) {  // the anomaly needs more than the finding names
+  if (!shows_it(suspects)) {  // the anomaly needs further transactions
     if (whole.facts().table.size() > kSuspectsMax) return {std::move(suspects), false};
     suspects.resize(whole.facts().table.size());
     std::iota(suspects.begin(), suspects.end(), TxnId{0});
@@ -124,7 +125,8 @@ std::shared_ptr<Certificate> certificate_of(const TransactionFacts& facts, const
                                             std::vector<TxnId> evidence) {
   using enum Anomaly;
   auto proof = std::make_shared<Certificate>();
-  // Each forced order is a case: otherwise its reader missed a write on which it depends.
+  // Each forced order becomes a case: in the opposite order, its reader misses a write on which it
+  // depends.
   for (const ForcedOrder& order : finding.forced) {
     proof->cases.push_back({order.to, order.from, {}});
     proof->cases.push_back({0, 0, {{order.reader, order.from, Dependency::kRw}}});
@@ -141,7 +143,7 @@ std::shared_ptr<Certificate> certificate_of(const TransactionFacts& facts, const
     proof->cycle = finding.cycle;
   } else if (facts.is_ambiguous &&
              (kG1a | kG1b | kFutureRead | kGarbageRead).has(finding.anomaly)) {
-    proof->part = {finding.transactions.front()};  // no transaction can have left what it read
+    proof->part = {finding.transactions.front()};  // no transaction can have committed that value
   } else {
     proof->anomaly = row_of(finding.anomaly).name;
     proof->shown_by = finding.transactions;

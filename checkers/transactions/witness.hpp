@@ -7,26 +7,28 @@
 
 namespace ordeal::checkers {
 
-// Transactions that show an anomaly by themselves, ascending. `is_minimal`: without any one of them
-// they do not, or only by cases where they showed a cycle. It is false if there were too many to
-// try.
+// A sorted set of transactions that exhibits an anomaly on its own. `is_minimal` is true if, after
+// removing any one of them, the rest no longer exhibit it, or do so only by case analysis instead
+// of by a cycle. It is false if there were too many subsets to try.
 struct TransactionWitness {
   std::vector<TxnId> transactions;
   bool is_minimal = false;
 };
 
-// Leaves out of `suspects` the transactions that the anomaly does not need. The suspects are those
-// of a finding with its evidence, or the core of a judgement; they may be unsorted and repeat.
+// Returns a witness for `anomaly` by removing unneeded transactions from `suspects`. The suspects
+// are the transactions and evidence of a `Finding`, or the `core` of a `LevelJudgement`; they may
+// be unsorted and contain duplicates.
 TransactionWitness shrink_to_witness(const TransactionExamination& whole, Level level,
                                      Anomaly anomaly, std::vector<TxnId> suspects,
                                      const CheckOptions& options);
 
-// Adds the finding that a witness has no order to the log, with a proof by cases if it is small or
-// CheckOptions::keep_order asks for one. Of lists, the cycles of the cases name the anomaly.
+// Logs that `witness` has no valid order. Includes a proof by cases if the witness is small or
+// `CheckOptions::keep_order` is set. For lists, the anomaly is named after the cycles in the cases.
 void log_no_order(const TransactionExamination& whole, Level level,
                   const std::vector<TxnId>& witness, const CheckOptions& options, FindingLog& log);
 
-// The certificate of a finding; null if it has none. `evidence`: that of its explanation.
+// Returns a certificate for `finding`, or null if there is none. `evidence` comes from the
+// `Explanation` of the finding.
 std::shared_ptr<Certificate> certificate_of(const TransactionFacts& facts, const Finding& finding,
                                             std::vector<TxnId> evidence);
 

@@ -10,62 +10,68 @@
 
 namespace ordeal::checkers {
 
-// A node of a proof by cases, in preorder. A leaf has a cycle. Otherwise `first` and `second` have
-// both written to a register, or appended to a list: the proof for the case that `first` did so
-// first comes next, then the one for the other case.
+// A node of a proof by cases; the nodes are stored in preorder. A leaf has a `cycle`. In an inner
+// node, `first` and `second` both wrote the same register or appended to the same list. It is
+// followed by the subproof for the version order in which `first` comes first, and then by the
+// subproof for the opposite order.
 struct CertifiedCase {
   OperationId first = 0;
   OperationId second = 0;
   std::vector<DependencyStep> cycle;
 };
 
-// The proof of a verdict. verify.hpp says which fields prove what.
+// The proof of a verdict, which the verifier checks independently of the checker. verify.hpp
+// describes what each kind of certificate proves.
 struct Certificate {
-  // Valid: orders in which the operations can have taken effect, one for each key. Operations that
-  // did not happen are left out.
+  // For a valid verdict: orders in which the operations can have taken effect, one per key.
+  // Operations that did not take effect are omitted.
   std::vector<std::vector<OperationId>> orders;
-  // Sessions, valid: there is one order for each process, which explains the reads of that process;
-  // a cas is in it twice, where it reads and where it writes. Otherwise one order explains all.
+  // For a valid session verdict: if true, there is one order per process, which explains the reads
+  // of that process. A cas appears twice, for its read and for its write. If false, a single order
+  // explains all reads.
   bool is_by_process = false;
-  // Or one order of all operations that keeps the causal order; a cas is in it once.
+  // Alternatively, there is a single order of all operations that respects the causal order. A cas
+  // appears once.
   bool is_causal_order = false;
-  // Or the history alone is enough: the model is a condition on single reads.
+  // Alternatively, no order is needed, because the model is a condition on individual reads.
   bool is_by_definition = false;
-  // The orders or the part are about objects of a model: see verify_linearizability().
+  // True if `orders` or `part` refers to objects of a model; see `verify_linearizability()`.
   bool is_of_objects = false;
-  // Sessions, valid: reads with several possible sources, each with its source; ~0 for the initial
-  // value. Needed where the orders do not show it.
+  // For a valid session verdict: (read, source) pairs for the reads with several possible sources,
+  // with ~0 for the initial value. Needed when the orders do not determine the source.
   std::vector<std::pair<OperationId, OperationId>> sources;
 
-  // Invalid: operations, ascending, that no order explains, with all that could explain them. What
-  // began after `until` is left out; what was not over by then may have happened or not. That is
-  // sound because every beginning of a history with an order has one.
+  // For an invalid verdict: a sorted sub-history that no order explains, including every operation
+  // that could explain one of its members. Operations invoked after `until` are omitted, and those
+  // still pending at `until` are treated as indeterminate. This is sound because every prefix of a
+  // history with a valid order also has one.
   std::vector<OperationId> part;
   EventNumber until = kNever;
 
-  // Transactions, valid: a single order. With `has_snapshots` each transaction is in it twice,
-  // where it reads and where it writes.
+  // For a valid transactional verdict, `orders` holds a single order. If `has_snapshots` is true,
+  // each transaction appears twice: at its snapshot and at its commit.
   bool has_snapshots = false;
-  // Or the order in which they commit, if the level allows stale reads.
+  // Alternatively, the order is the commit order; for levels that allow stale reads.
   bool is_commit_order = false;
-  // Transactions, invalid: a cycle, in which each transaction precedes the next.
+  // For an invalid transactional verdict: a dependency cycle, in which each transaction precedes
+  // the next.
   std::vector<DependencyStep> cycle;
-  std::vector<CertifiedCase> cases;   // or a proof by cases with such cycles
-  std::vector<OperationId> evidence;  // others whose reads of lists show the version order
-  // Or an anomaly that needs no cycle, and its transactions: the reader first; of a dirty update
-  // the one that failed, the one that built on it, and the reader.
+  std::vector<CertifiedCase> cases;  // or a proof by cases, made of such cycles
+  std::vector<OperationId> evidence;  // other transactions whose list reads show the version order
+  // Alternatively, the name of a non-cycle anomaly and its transactions, reader first. For a dirty
+  // update they are the aborted transaction, the transaction that built on it, and the reader.
   std::string anomaly;
   std::vector<OperationId> shown_by;
 };
 
-// The largest part that is tried in all orders.
+// The size of the largest `part` whose orders the verifier enumerates.
 inline constexpr std::size_t kPartMax = 1'000;
 
-// The verifier's answer to a certificate.
+// The result of checking a certificate.
 struct Verification {
   enum class Outcome : std::uint8_t { kVerified, kRefused, kNotVerified };
   Outcome outcome = Outcome::kNotVerified;
-  std::string why;  // refused: what is wrong; not verified: why that was not tried
+  std::string why;  // why the certificate was refused, or why it was not checked
 };
 
 }  // namespace ordeal::checkers

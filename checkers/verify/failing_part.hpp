@@ -9,20 +9,25 @@
 
 namespace ordeal::checkers {
 
-//   c0: write x=1     c1: read x -> 0, after the write was over
-//   write, read is not possible, and read, write is against real time: no order explains the part.
+// Verifies by exhaustive search that a sub-history (`part`) has no legal order that respects real
+// time or, if `is_sequential` is true, process order.
 //
-// Tries the operations of a part in every order that keeps real time, or process order. A World has
-// the states of all objects: perform(id) changes them, and is false if they cannot do that.
-// `end_of` tells when an operation had certainly happened; kNever if it may be left out.
+// A `World` holds the states of all objects. Its `perform(id)` applies an operation and returns
+// false if that is illegal. `end_of(id)` returns the event by which the operation had certainly
+// taken effect, or `kNever` if it may be omitted.
+//
+// For example, if c1 reads x -> 0 after c0's write x=1 has completed, then "write, read" is illegal
+// and "read, write" violates real time, so no order explains the two operations.
 template <class World, class EndOf>
 class FailingPart {
  public:
-  // Requires: the part is ascending, and all arguments outlive this.
+  // REQUIRES: `part` is sorted, and all arguments outlive this object.
   FailingPart(const History& history, const std::vector<OperationId>& part, bool is_sequential,
               const EndOf& end_of)
       : history_(history), part_(part), is_sequential_(is_sequential), end_of_(end_of) {}
 
+  // Searches from the initial state `begin`. Returns `kVerified` if no order exists, `kRefused` if
+  // one does, and `kNotVerified` if there are too many orders to try.
   Verification verify(const World& begin) {
     if (is_explained({std::vector<bool>(part_.size()), begin})) {
       return refused("an order explains the part");
@@ -33,9 +38,10 @@ class FailingPart {
 
  private:
   static constexpr std::size_t kTriesMax = 200'000;
-  using Place = std::pair<std::vector<bool>, World>;  // which members happened, and the objects
+  using Place = std::pair<std::vector<bool>, World>;  // (completed members, object states)
 
-  // Whether the part can go on from here to its end. Worlds that can be compared are tried once.
+  // Returns true if the order can be completed from `place`. If `World` is comparable, each
+  // configuration is explored only once.
   bool is_explained(const Place& place) {
     if (tries_ >= kTriesMax) return false;
     if constexpr (requires { place < place; }) {
@@ -57,7 +63,7 @@ class FailingPart {
     return false;
   }
 
-  // Those that must happen and have not.
+  // Returns the members that must take effect and have not yet done so.
   std::vector<std::size_t> members_left(const std::vector<bool>& is_done) const {
     std::vector<std::size_t> left;
     for (std::size_t at = 0; at < part_.size(); ++at) {
@@ -66,10 +72,11 @@ class FailingPart {
     return left;
   }
 
-  // Those that can come next: what must precede them has come, and what must follow them has not.
+  // Returns the members that can come next: all their required predecessors are done, and none of
+  // their successors is.
   std::vector<std::size_t> next_members(const std::vector<bool>& is_done) const {
     std::vector<std::size_t> next;
-    std::set<ProcessId> waiting;  // processes with an operation that must come first
+    std::set<ProcessId> waiting;  // processes with an earlier required operation
     EventNumber first_end = kNever;
     for (std::size_t at = 0; at < part_.size(); ++at) {
       const ProcessId process = history_.operation(part_[at]).process;

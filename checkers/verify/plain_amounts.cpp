@@ -30,8 +30,8 @@ std::optional<ExactSum> sum_of(const Balances& balances) {
   return sum;
 }
 
-// Amounts of one sign, each with the event from which it counts. After sum_up(), before() returns
-// their sum up to an event.
+// Prefix sums over amounts of one sign, each counted from a given event. After `sum_up()`,
+// `before()` returns the sum of the amounts before an event.
 class Amounts {
  public:
   void add(EventNumber event, ExactSum amount) { rows_.emplace_back(event, amount); }
@@ -50,7 +50,8 @@ class Amounts {
   std::vector<std::pair<EventNumber, ExactSum>> rows_;
 };
 
-// The final reads of a counter: in the model "eventual" only these have to know all adds.
+// Identifies the final reads of a counter. In the `eventual` model, only these must reflect all
+// adds.
 struct FinalReads {
   explicit FinalReads(const History& history) {
     std::map<ProcessId, EventNumber> last;
@@ -82,8 +83,9 @@ ExactSum amount_added(const Operation& operation) {
   return function == Function::kDecrement ? -amount : amount;
 }
 
-// Every read adds up to the total, and has only accounts that the first such read or a transfer
-// names. If no total was set, it is that of most reads; of several such sums, the one read first.
+// Every read must sum to the total, and may contain only accounts that appear in a transfer or in
+// the first read with the correct sum. If no total was configured, the most frequent sum is used;
+// ties go to the sum that was read first.
 Judgement judge_bank(const History& history, const Claim& claim) {
   std::vector<Balances> reads;
   std::set<Value> accounts;
@@ -122,8 +124,8 @@ Judgement judge_bank(const History& history, const Claim& claim) {
   }));
 }
 
-// Whether the number is not the sum of the certain amounts and some of those in doubt. False if
-// there are too many sums to try.
+// Returns true if `missing` is not the sum of the certain adds plus some subset of the
+// indeterminate adds. Returns false if there are too many sums to try.
 bool is_no_sum(const History& history, const Claim& claim, const Operation& read,
                ExactSum missing) {
   std::set<ExactSum> sums = {0};
@@ -142,9 +144,9 @@ bool is_no_sum(const History& history, const Claim& claim, const Operation& read
   return !sums.contains(missing);
 }
 
-// A read returns at least what was certainly added before it began, and at most what may have been
-// added before it was over; for negative amounts the other way. In the model "eventual" a read that
-// is not final may have missed any add.
+// A read must return at least the sum of the adds that completed before it began, and at most the
+// sum of the adds that may have taken effect before it completed; for negative amounts the bounds
+// are swapped. In the `eventual` model, a non-final read may miss any add.
 Judgement judge_counter(const History& history, const Claim& claim) {
   struct Counter {
     Amounts certain_up, certain_down, possible_up, possible_down;

@@ -11,13 +11,13 @@ bool is_drain(const History& history, const Operation& operation) {
   return is_called(history, operation, "drain");
 }
 
-// One element of one set.
+// The history of one element of one set.
 struct Member {
   bool was_added = false;
-  EventNumber first_try = kNever;  // when the first add began
-  EventNumber known = kNever;      // since when it was certainly in the set
+  EventNumber first_try = kNever;  // invocation of the first add
+  EventNumber known = kNever;  // event after which it is certainly in the set
   EventNumber first_seen = kNever;
-  std::vector<EventNumber> seen_by;  // when the reads that saw it began
+  std::vector<EventNumber> seen_by;  // invocations of the reads that returned it
 };
 
 struct Set {
@@ -28,7 +28,7 @@ struct Set {
 
   ValueIndex index;
   std::vector<Member> members;
-  std::vector<EventNumber> reads;  // when they began
+  std::vector<EventNumber> reads;  // invocation events
   bool has_twice = false;
 };
 
@@ -47,7 +47,7 @@ bool is_broken(const Set& set, const Member& member, bool forbids_staleness) {
   const bool was_seen = !member.seen_by.empty();
   if (!member.was_added) return was_seen;
   if (member.first_seen < member.first_try) return true;
-  // The last read began after the element was known, and missed it.
+  // The element is lost if the last read began after it was known to be present, but missed it.
   const EventNumber last = set.reads.empty() ? 0 : set.reads.back();
   if (last > member.known && (!was_seen || member.seen_by.back() < last)) return true;
   const auto later = [&](EventNumber begun) { return begun > member.known; };
@@ -55,16 +55,16 @@ bool is_broken(const Set& set, const Member& member, bool forbids_staleness) {
          std::ranges::count_if(set.reads, later) != std::ranges::count_if(member.seen_by, later);
 }
 
-// One element of one queue.
+// The history of one element of one queue.
 struct Item {
-  std::vector<EventNumber> in;   // when the enqueues began that may have happened
-  std::vector<EventNumber> out;  // when the dequeues were over
-  std::uint64_t certain = 0;     // enqueues that did happen
+  std::vector<EventNumber> in;  // invocations of the enqueues that may have taken effect
+  std::vector<EventNumber> out;  // completions of the dequeues
+  std::uint64_t certain = 0;  // number of ok enqueues
 };
 
 struct Queue {
   std::map<Value, Item> items;
-  std::uint64_t in_doubt = 0;  // dequeues
+  std::uint64_t in_doubt = 0;  // number of indeterminate dequeues
   bool has_doubtful_drain = false;
 };
 
@@ -89,7 +89,8 @@ void note(const History& history, const Claim& claim, const Operation& operation
   }
 }
 
-// Whether it came out for the i-th time before i enqueues of it had begun.
+// Returns true if, for some i, the item was dequeued for the i-th time before i enqueues of it had
+// begun.
 bool came_too_soon(Item& item, bool has_real_time, bool may_come_twice) {
   if (item.out.size() > item.in.size()) return !may_come_twice || item.in.empty();
   std::ranges::sort(item.out);
@@ -101,8 +102,9 @@ bool came_too_soon(Item& item, bool has_real_time, bool may_come_twice) {
 
 }  // namespace
 
-// What was added stays. It is lost if the last read began after it was known to be there, and
-// missed it. Nothing is read that nobody added, and nothing twice.
+// An added element must stay in the set. It is lost if the last read began after the element was
+// known to be present, but missed it. No read may return an element that was never added, or the
+// same element twice.
 Judgement judge_set(const History& history, const Claim& claim) {
   std::map<KeyId, Set> sets;
   std::map<KeyId, OperationId> last_read;
@@ -138,8 +140,9 @@ Judgement judge_set(const History& history, const Claim& claim) {
   }));
 }
 
-// What comes out went in before, and at least as often. From a total queue all comes out that went
-// in, except what dequeues in doubt may have taken.
+// Every dequeued element must have been enqueued earlier, and at least as often. For `total-queue`,
+// every enqueued element must also be dequeued, unless an indeterminate dequeue may have removed
+// it.
 Judgement judge_queue(const History& history, const Claim& claim) {
   const bool may_come_twice =
       claim.checker != "queue" && claim.switches.duplicates == Duplicates::kAllowed;

@@ -7,12 +7,12 @@
 namespace ordeal::checkers {
 namespace {
 
-// The updates of one key.
+// A summary of the updates to one key.
 struct Replicas {
-  EventNumber settled = 0;    // when the last update was over, or one without an end had begun
-  std::set<Value> in_doubt;   // what updates in doubt may still bring
-  bool has_numbers = false;   // reads of it are sums, to which anything may be added
-  bool has_doubtful = false;  // an update in doubt that may change it by more than its input
+  EventNumber settled = 0;  // latest update completion (invocation, if pending)
+  std::set<Value> in_doubt;  // inputs of the indeterminate updates
+  bool has_numbers = false;  // reads return sums, which any add changes
+  bool has_doubtful = false;  // an indeterminate update may change more than its own input
 };
 
 std::multiset<Value> seen_by(const History& history, const Operation& read) {
@@ -21,7 +21,7 @@ std::multiset<Value> seen_by(const History& history, const Operation& read) {
   return {elements.begin(), elements.end()};
 }
 
-// Whether two reads differ in a way that no update in doubt explains.
+// Returns true if two reads differ in a way that no indeterminate update explains.
 bool differ(const std::multiset<Value>& one, const std::multiset<Value>& other,
             const std::set<Value>& in_doubt) {
   if (one == other) return false;
@@ -34,7 +34,7 @@ bool differ(const std::multiset<Value>& one, const std::multiset<Value>& other,
 
 }  // namespace
 
-// Whether reads disagree that began after all updates of their key were over.
+// Compares only reads that began after all updates of their key had completed.
 bool has_diverged(const History& history, const Claim& claim, const Members& members) {
   std::map<KeyId, Replicas> keys;
   for (const Operation& operation : history.operations()) {

@@ -4,29 +4,30 @@
 
 namespace ordeal::checkers {
 
-// An isolation level, defined a second time for the verifier alone.
+// The verifier's own definition of an isolation level, independent of the checker's.
 struct PlainLevel {
-  // The largest class of dependency cycles that it forbids, with all smaller ones.
+  // The widest class of dependency cycles that the level forbids; each class includes the earlier
+  // ones. In order: G0, G1c, G-single, G-nonadjacent and G2.
   enum class Cycle { kWrites, kFlow, kOneMiss, kMissesApart, kAny };
-  // The order that it keeps besides dependencies.
+  // The order that the level respects in addition to the dependencies.
   enum class Order { kFree, kProcess, kRealtime };
-  // Where a transaction stands in an order.
+  // The points at which a transaction appears in an order.
   enum class Moments {
-    kOne,          // where it reads and writes
-    kTwo,          // where it reads, and later where it writes
-    kOverlapping,  // the same, and others may write its keys in between
-    kCommit,       // where it commits; its reads may be stale
-    kVersions,     // where its writes take effect, whatever it read
+    kOne,  // one point for its reads and writes
+    kTwo,  // a snapshot and a later commit
+    kOverlapping,  // like `kTwo`, but others may write its keys in between
+    kCommit,  // only its commit; reads may be stale
+    kVersions,  // only its writes; reads are unconstrained
   };
-  // Families of anomalies that need no cycle; verify_anomaly.cpp has their members.
+  // Families of non-cycle anomalies; verify_anomaly.cpp lists their members.
   enum Family : unsigned {
-    kShape = 1,         // the versions of a key make no sense, or an own write is missed
-    kDirty = 2,         // a read of what was never committed
-    kNonMonotonic = 4,  // a later read is older
-    kFractured = 8,     // two reads disagree about another transaction
+    kShape = 1,  // inconsistent version order, or a missed own write
+    kDirty = 2,  // a read of uncommitted data
+    kNonMonotonic = 4,  // a later read observes an older state
+    kFractured = 8,  // two reads disagree about another transaction
     kInternal = 16,
     kLostUpdate = 32,
-    kCausal = 64,  // a write is missed on which the reader depends by reads and process order
+    kCausal = 64,  // a read misses a write that precedes it by wr and process order
   };
 
   std::string_view name;
@@ -42,7 +43,7 @@ struct PlainLevel {
   }
 };
 
-// Null if there is no such level.
+// Returns the level called `name`, or null if there is none.
 const PlainLevel* plain_level(std::string_view name);
 
 }  // namespace ordeal::checkers

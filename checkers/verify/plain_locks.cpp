@@ -8,8 +8,9 @@
 namespace ordeal::checkers {
 namespace {
 
-// Locks, with or without fencing tokens. All operations count for who certainly holds a lock; only
-// members for who holds it as well, and for tokens that go back.
+// Checks locks, with or without fencing tokens. All operations are used to track the certain
+// holders of a lock, but only members can form a violation: two simultaneous holders, or a token
+// that goes backwards.
 class PlainLocks {
  public:
   PlainLocks(const History& history, const Claim& claim, const Members& members)
@@ -32,8 +33,8 @@ class PlainLocks {
   using Token = std::optional<std::int64_t>;
   struct Lock {
     std::vector<OperationId> holders;  // acquires of the certain holders
-    Token granted, written;            // the greatest tokens of members so far
-    std::set<std::int64_t> tokens;     // granted to members
+    Token granted, written;  // highest tokens of members so far
+    std::set<std::int64_t> tokens;  // tokens granted to members
   };
 
   const Operation& operation(OperationId id) const { return history_.operation(id); }
@@ -48,7 +49,8 @@ class PlainLocks {
     return token.is_integer() ? Token(token.as_integer()) : std::nullopt;
   }
 
-  // A release may take effect as soon as it begins.
+  // Handles an invocation and returns true on a violation. A release may take effect as soon as it
+  // is invoked.
   bool begins(OperationId id) {
     const Operation& one = operation(id);
     Lock& lock = locks_[one.key];
@@ -87,7 +89,7 @@ class PlainLocks {
   const Claim& claim_;
   const Members& members_;
   std::map<KeyId, Lock> locks_;
-  std::map<OperationId, Token> before_;  // the greatest token when it began
+  std::map<OperationId, Token> before_;  // highest token at each invocation
 };
 
 }  // namespace

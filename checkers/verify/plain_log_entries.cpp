@@ -5,8 +5,11 @@
 namespace ordeal::checkers {
 namespace {
 
-// ["send" key value], ["send" key [offset value]], ["poll" [[key [[offset value] ...]] ...]],
-// ["rebalanced" key ...]
+// Parses one micro-operation into `entries`. The accepted forms are:
+//   ["send" key value]
+//   ["send" key [offset value]]
+//   ["poll" [[key [[offset value] ...]] ...]]
+//   ["rebalanced" key ...]
 void read_log_part(const History& history, OperationId id, Value part, PlainEntries& entries) {
   const auto words = elements_in(history, part);
   if (words.empty() || !words[0].is_string()) return;

@@ -9,9 +9,9 @@
 
 namespace ordeal::checkers {
 
-// A message as one operation knows it: sent or polled, with its offset if the operation was told.
+// One message as sent or polled by one operation, with its offset if the operation learned it.
 struct PlainEntry {
-  using Name = std::pair<Value, Value>;  // of a message: its key and its value
+  using Name = std::pair<Value, Value>;  // identifies a message: (key, value)
 
   Name name() const { return {key, value}; }
 
@@ -22,16 +22,17 @@ struct PlainEntry {
   bool is_poll = false;
 };
 
-// The messages that the operations of a history sent and polled, as far as they got.
+// The messages that the operations of a history sent and polled, including those of operations that
+// completed only partly.
 struct PlainEntries {
   PlainEntries(const History& history, const Claim& claim, const Members& members);
 
-  std::vector<PlainEntry> all;        // in the order of the operations
-  std::set<PlainEntry::Name> sent;    // by an operation that may have happened
+  std::vector<PlainEntry> all;  // in operation order
+  std::set<PlainEntry::Name> sent;  // by an operation that may have taken effect
   std::set<PlainEntry::Name> polled;  // by an ok operation
-  // The members whose sends took effect: they were ok, or an ok member polled one of the sends.
+  // The members whose sends took effect: the member is ok, or an ok member polled one of its sends.
   std::set<OperationId> committed;
-  // The logs that a consumer was given, or lost, during an operation.
+  // (operation, key) pairs for the logs that a consumer gained or lost during the operation.
   std::set<std::pair<OperationId, Value>> rebalanced;
 };
 

@@ -10,8 +10,8 @@
 namespace ordeal::checkers {
 namespace {
 
-// Logs with offsets. Only members can contradict each other; whether a message was sent or polled
-// at all, all operations tell.
+// Checks Kafka-style logs with offsets. Only members can contradict each other, but all operations
+// are used to determine whether a message was sent or polled at all.
 class PlainLogs {
  public:
   PlainLogs(const History& history, const Claim& claim, const Members& members)
@@ -40,7 +40,7 @@ class PlainLogs {
     return one.offset && (one.is_poll || entries_.committed.contains(one.id));
   }
 
-  // Whether an offset has two values, or a value two offsets.
+  // Returns true if an offset has two values, or a value has two offsets.
   bool disagree() const {
     std::map<std::pair<Value, std::int64_t>, Value> values;
     std::map<Name, std::int64_t> offsets;
@@ -52,8 +52,8 @@ class PlainLogs {
     });
   }
 
-  // Whether a member polled what it sent itself, what nobody sent or, if it is ok, what only failed
-  // operations sent.
+  // Returns true if a member polled a message that it sent itself or that was never sent, or if an
+  // ok member polled a message that only failed operations sent.
   bool is_made_up() const {
     return std::ranges::any_of(entries_.all, [&](const PlainEntry& one) {
       if (!counts(one) || !one.is_poll) return false;
@@ -63,8 +63,8 @@ class PlainLogs {
     });
   }
 
-  // Whether nobody polled a committed message, though some poll got beyond its offset; or an
-  // acknowledged one, where that is forbidden.
+  // Returns true if a committed message was never polled although a poll passed its offset. If
+  // unseen messages are forbidden, any acknowledged message that was never polled counts too.
   bool loses() const {
     std::map<Value, std::int64_t> furthest;
     for (const PlainEntry& one : entries_.all) {
@@ -85,8 +85,9 @@ class PlainLogs {
     });
   }
 
-  // Whether a process goes back in a log, or its polls skip a message that is known to be there,
-  // though its consumer was not moved. After a failed operation it goes on from the old position.
+  // Returns true if a process moves backwards in a log, or its polls skip a message known to exist,
+  // without its consumer having been reassigned. After a failed operation, the process continues
+  // from its previous position.
   bool jump() const {
     std::vector<std::map<std::pair<Value, bool>, PlainEntry>> latest(history_.process_count());
     auto next = entries_.all.begin();
@@ -138,10 +139,12 @@ class PlainLogs {
            });
   }
 
-  // Whether polls and the order of time form a cycle of members: operations that nothing precedes
-  // are removed, and some are left in the end. Requires: nothing is made up.
+  // Returns true if the wr dependencies of polls and the time order form a cycle among the members.
+  // Repeatedly removes operations without predecessors; any that remain imply a cycle.
+  // REQUIRES: `is_made_up()` is false.
   bool is_circular() const {
-    std::map<OperationId, std::vector<OperationId>> left;  // each with those that it polled from
+    // Maps each remaining operation to the senders of the messages that it polled.
+    std::map<OperationId, std::vector<OperationId>> left;
     for (const PlainEntry& one : entries_.all) {
       if (!counts(one)) continue;
       left[one.id];
@@ -150,7 +153,7 @@ class PlainLogs {
       const bool is_told = from.size() == 1 && !history_.operation(*from.begin()).is_fail();
       if (is_told) left[one.id].push_back(*from.begin());
     }
-    // Without real time, each process has a clock of its own.
+    // Without real time, events are comparable only within a process.
     std::map<ProcessId, std::set<EventNumber>> ends;
     const auto ends_beside = [&](OperationId id) -> std::set<EventNumber>& {
       return ends[history_.has_real_time() ? ProcessId{} : history_.operation(id).process];
@@ -178,7 +181,7 @@ class PlainLogs {
   bool forbids_unseen_;
   bool has_subscribe_ = false;
   std::map<Name, std::int64_t> places_;
-  std::map<Name, std::set<OperationId>> senders_;  // all that tried
+  std::map<Name, std::set<OperationId>> senders_;  // including failed senders
 };
 
 }  // namespace

@@ -6,7 +6,7 @@
 namespace ordeal::checkers {
 namespace {
 
-// The value that was added, taken or asked for; nil if it is unknown.
+// Returns the value that `operation` added, removed or queried, or nil if it is unknown.
 Value value_of(const Operation& operation) {
   const Function function = operation.function;
   return function == Function::kDequeue || function == Function::kPop ? operation.output
@@ -45,7 +45,8 @@ std::vector<OperationId> PlainNeeds::missing() const {
   return all;
 }
 
-// Groups what each process did with a lock, up to a release that certainly happened.
+// Splits each process's operations on a lock into groups, each ending with a release that certainly
+// took effect.
 void PlainNeeds::find_wholes() {
   std::map<std::pair<ProcessId, KeyId>, std::size_t> count;
   for (const Operation& operation : history_.operations()) {
@@ -62,9 +63,11 @@ EventNumber PlainNeeds::end_of(const Operation& operation) const {
   return happened && operation.complete_event <= until_ ? operation.complete_event : kNever;
 }
 
-// Whether the part needs an operation. Values that come and go by themselves: if a member has its
-// value. Lock: if a member is of its group. Registers or a text: if a member may have observed it.
-// Counter: always.
+// Returns true if the sub-history must include operation `id`. The rule depends on the object:
+// - Collections of independent values: a member has the same value.
+// - Locks: a member is in the same group.
+// - Registers and strings: a member may have observed the operation.
+// - Counters: always.
 bool PlainNeeds::is_needed(OperationId id) const {
   const Operation& other = history_.operation(id);
   if (rules_.has_separate_values()) {
@@ -78,10 +81,10 @@ bool PlainNeeds::is_needed(OperationId id) const {
   return !rules_.is_written_over() || std::ranges::any_of(members_, may_see);
 }
 
-// Whether a transaction may have read what another wrote to some register.
+// Returns true if the transaction `observer` may have read a register value written by `writer`.
 bool PlainNeeds::saw_some(const Operation& observer, const Operation& writer) const {
   if (!observer.is_ok() || writer.invoke_event >= end_of(observer)) return false;
-  std::set<Value> own;  // keys that it had written before
+  std::set<Value> own;  // keys that the observer has already written
   return std::ranges::any_of(rules_.elements(observer.output), [&](Value part) {
     const auto read = rules_.elements(part);
     if (read.size() == 3 && !rules_.is_read(part)) own.insert(read[1]);
@@ -95,7 +98,8 @@ bool PlainNeeds::saw_some(const Operation& observer, const Operation& writer) co
   });
 }
 
-// Whether it leaves that value in the key, or any value.
+// Returns true if the final write of `operation` to `key` is `value` or, if `value` is nullopt, if
+// it writes `key` at all.
 bool PlainNeeds::writes(const Operation& operation, Value key, std::optional<Value> value) const {
   std::optional<Value> last;
   for (const Value part : rules_.elements(operation.input)) {

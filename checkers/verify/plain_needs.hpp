@@ -11,21 +11,24 @@
 
 namespace ordeal::checkers {
 
-//   c0: write x=1     c1: read x -> 1
-//   The read alone has no order and proves nothing: the write is missing from the part.
+// Finds the operations that a sub-history (`certificate.part`) must also contain before it can
+// refute the full history: those that could explain one of its members.
 //
-// Finds what a part of an object's history lacks before it proves anything of the whole: operations
-// that could explain a member. Requires: the part is not empty; the arguments outlive this.
+// For example, if c0 writes x=1 and c1 reads x -> 1, the read alone has no legal order, but this
+// proves nothing because the write is missing from the sub-history.
+//
+// REQUIRES: the sub-history is not empty, and the constructor's arguments outlive this object.
 class PlainNeeds {
  public:
-  // The part is judged in real time, or else by process order alone.
+  // Uses process order alone if `is_sequential` is true, and real-time order otherwise.
   PlainNeeds(const History& history, const PlainRules& rules, const Certificate& certificate,
              bool is_sequential);
 
-  // The missing operations, ascending.
+  // Returns the missing operations, sorted.
   std::vector<OperationId> missing() const;
 
-  // When the operation had certainly happened, as far as the part goes; otherwise kNever.
+  // Returns the event by which `operation` had certainly taken effect, or `kNever` if it had not
+  // done so by the end of the sub-history.
   EventNumber end_of(const Operation& operation) const;
 
  private:
@@ -43,11 +46,12 @@ class PlainNeeds {
   const std::vector<OperationId>& part_;
   EventNumber until_ = 0;
   std::vector<const Operation*> members_;
-  std::set<KeyId> keys_;         // of members
-  std::vector<Whole> whole_of_;  // for a lock: the group of each operation; below, those of members
+  std::set<KeyId> keys_;  // keys of the members
+  // For locks: the group of each operation (see `find_wholes()`). `held_` has the members' groups.
+  std::vector<Whole> whole_of_;
   std::set<Whole> held_;
-  std::set<Value> values_;    // of members, with the elements of lists that they read
-  EventNumber last_end_ = 0;  // what begins after it explains nothing
+  std::set<Value> values_;  // values of the members, including list elements read
+  EventNumber last_end_ = 0;  // operations invoked later cannot explain a member
 };
 
 }  // namespace ordeal::checkers

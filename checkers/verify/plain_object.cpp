@@ -127,7 +127,7 @@ bool PlainObject::perform(const PlainRules& rules, const Operation& operation) {
   }
 }
 
-// Takes or puts. Containers differ in which value comes out next.
+// Applies a put or a take. The container types differ only in which value is removed next.
 bool PlainObject::take(const PlainRules& rules, const Operation& operation) {
   const bool is_heap = rules.shape() == kHeap;
   if (operation.function == Function::kEnqueue || operation.function == Function::kPush) {

@@ -19,13 +19,14 @@ namespace ordeal::checkers {
 // The type of sums: no sum of the 64-bit integers of a history overflows it.
 __extension__ using ExactSum = __int128;
 
+// Whether an operation certainly took effect, may have taken effect, or can be ignored.
 enum class Fate : std::uint8_t { kHappened, kMayHave, kSaysNothing };
 
-// The meaning of a model's operations, defined a second time for the verifier alone, in the
-// plainest code there is.
+// The verifier's own definition of the operations of an object model. It is independent of the
+// checker's models and is kept as simple as possible.
 class PlainRules {
  public:
-  // Requires: the history outlives this.
+  // REQUIRES: `history` outlives this object.
   PlainRules(const History& history, std::string_view model, Semantics switches);
 
   enum class Shape {
@@ -41,34 +42,41 @@ class PlainRules {
     kLock,
     kRegisters
   };
-  Shape shape() const { return shape_; }  // kUnknown: there is no such model
+  Shape shape() const { return shape_; }  // `kUnknown` if there is no such model
+  // Returns true if the model supports `function`.
   bool has(Function function) const;
   Fate fate(const Operation& operation) const;
-  // Whether it is a cas that failed because the value was another one, where that counts.
+  // Returns true if `operation` is a failed cas that counts as evidence that the register held a
+  // different value.
   bool shows_difference(const Operation& operation) const;
-  // Whether values come and go by themselves, so that all operations on one can be left out.
+  // Returns true if the object is a collection of independent values, so that all operations on one
+  // value can be omitted together.
   bool has_separate_values() const;
-  // Whether an operation may change the object; whether it replaces all that was there.
+  // `changes()` returns true if `operation` may modify the object, and `replaces()` if it
+  // overwrites the entire contents.
   bool changes(const Operation& operation) const;
   bool replaces(const Operation& operation) const;
-  // Whether an operation on a counter returned the number.
+  // Returns true if a counter operation returned the counter's value.
   static bool tells_number(const Operation& operation) {
     const bool reads = operation.function == Function::kRead;
     return operation.is_ok() && (reads || !operation.output.is_nil());
   }
-  // Whether a write is visible until another one overwrites it: registers, or a text.
+  // Returns true if a write stays visible until another write overwrites it, as for registers and
+  // strings.
   bool is_written_over() const {
     return shape_ == Shape::kRegister || shape_ == Shape::kRegisters || shape_ == Shape::kText;
   }
-  // Whether a part of a transaction reads; whether a nil may mean that the result is unknown.
+  // `is_read()` returns true if the micro-operation `part` is a read. `may_be_unread()` returns
+  // true if a nil result may mean that the result is unknown.
   bool is_read(Value part) const;
   bool may_be_unread() const { return switches_.nil_read == NilRead::kMatchesAnything; }
-  // Whether the value that was written may be the one that was read, or a part of it.
+  // Returns true if `written` equals `read` or, for strings, is a substring of it.
   bool shows(Value read, Value written) const;
   template <class Key>
   Value initial_of(Key key) const {
     return switches_.initial_of(key);
   }
+  // Returns the elements of `value`, or an empty span if it is not a list.
   std::span<const Value> elements(Value value) const;
   std::string text(Value value) const;
 
@@ -79,10 +87,10 @@ class PlainRules {
   std::string_view functions_;
 };
 
-// The amount that an operation adds to a counter; 0 for a read.
+// Returns the amount that `operation` adds to a counter, or 0 for a read.
 ExactSum amount_added(const Operation& operation);
 
-// The state of one object. Which member is used depends on the model.
+// The state of one object. The model determines which data members are used.
 class PlainObject {
  public:
   PlainObject(const PlainRules& rules, KeyId key) : line_(1, rules.initial_of(key)) {
@@ -90,9 +98,10 @@ class PlainObject {
     if (counts && line_.front().is_integer()) number_ = line_.front().as_integer();
     if (rules.shape() != PlainRules::Shape::kRegister) line_.clear();
   }
-  // Performs the operation. False if the object cannot do it, or would have answered otherwise.
+  // Applies `operation`. Returns false if it is illegal in this state or would have returned a
+  // different result.
   bool perform(const PlainRules& rules, const Operation& operation);
-  // Whether a list that only grows may still become that one.
+  // Returns true if this append-only list is a prefix of `list`.
   bool may_become(std::span<const Value> list) const {
     return line_.size() <= list.size() && std::equal(line_.begin(), line_.end(), list.begin());
   }
@@ -105,12 +114,12 @@ class PlainObject {
   bool perform_on_lock(const Operation& operation);
   bool perform_on_registers(const PlainRules& rules, const Operation& operation);
 
-  std::deque<Value> line_;     // the value of a register; what is in a queue, a stack, a list
-  std::multiset<Value> heap_;  // what is in a set, a priority queue
-  std::string text_;           // of kv
+  std::deque<Value> line_;  // a register's value, or a queue, stack or list
+  std::multiset<Value> heap_;  // a set or priority queue
+  std::string text_;  // the string of the `kv` model
   std::map<Value, Value> registers_;
-  ExactSum number_ = 0;  // of a counter; who holds a lock, counted from 1, or 0
-  std::int64_t token_ = std::numeric_limits<std::int64_t>::min();  // the latest of a lock
+  ExactSum number_ = 0;  // a counter's value, or the lock holder plus 1 (0 if free)
+  std::int64_t token_ = std::numeric_limits<std::int64_t>::min();  // latest fencing token
 };
 
 }  // namespace ordeal::checkers

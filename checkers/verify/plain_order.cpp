@@ -9,7 +9,7 @@ Problem problem_with_places(const History& history, const std::vector<OperationI
                             const std::vector<Turns>& turns, KeptOrder kept) {
   std::vector<std::size_t> had(turns.size());
   std::vector<OperationId> latest(history.process_count(), kNoOne);
-  std::vector<EventNumber> begun(history.key_count());  // the latest invocation so far
+  std::vector<EventNumber> begun(history.key_count());  // by key: latest invocation so far
   for (const OperationId id : order) {
     if (id >= turns.size()) return name(id) + " does not exist";
     if (turns[id].count == 0) return name(id) + " did not happen";

@@ -10,11 +10,13 @@
 
 namespace ordeal::checkers {
 
-// What all verifiers check of an order or a part, whatever the operations are, and their answers.
+// This header holds the result helpers and the structural checks of orders and sub-histories that
+// all verifiers share.
 
-using Problem = std::optional<std::string>;  // what is wrong; nullopt if nothing is
+using Problem = std::optional<std::string>;  // an error message, or nullopt on success
 
-// No operation, such as the writer of an initial value. The searches have a name of their own.
+// Stands for no operation, e.g. the writer of an initial value. The checkers use a separate
+// constant.
 inline constexpr OperationId kNoOne = ~OperationId{0};
 
 inline std::string name(OperationId id) { return "operation " + std::to_string(id); }
@@ -24,28 +26,32 @@ inline Verification refused(std::string why) {
 inline Verification not_tried(std::string why) {
   return {Verification::Outcome::kNotVerified, std::move(why)};
 }
+// Returns `kVerified` if `problem` is nullopt, and otherwise `kRefused` with its message.
 inline Verification verified_unless(Problem problem) {
   if (problem) return refused(std::move(*problem));
   return {Verification::Outcome::kVerified, {}};
 }
 
-// How often an operation has to be in an order: `count` times, or not at all if it need not be.
+// How often an operation must appear in an order: exactly `count` times or, unless `must` is true,
+// not at all.
 struct Turns {
-  std::size_t count = 1;  // 0: it did not happen, or says nothing
+  std::size_t count = 1;  // 0 if it did not take effect or is uninformative
   bool must = false;
 };
+// The orders that a certificate's order must respect.
 struct KeptOrder {
   bool of_processes = false;
-  bool of_real_time = false;  // of each key
+  bool of_real_time = false;  // checked per key
 };
 
-// Checks that each operation is in the order as often as it has to be, and that process order, or
-// real-time order, is kept: the first of two has its last turn before the other has its first.
-// Requires: `turns` has an entry for every operation.
+// Checks that each operation appears in `order` as often as `turns` requires, and that the orders
+// in `kept` are respected: the last occurrence of the earlier operation precedes the first
+// occurrence of the later one.
+// REQUIRES: `turns` has an entry for every operation.
 Problem problem_with_places(const History& history, const std::vector<OperationId>& order,
                             const std::vector<Turns>& turns, KeptOrder kept);
 
-// Checks that a part is not empty, ascending, and of operations of the history.
+// Checks that `part` is non-empty, strictly ascending, and contains only operations of `history`.
 Problem problem_with_members(const History& history, const std::vector<OperationId>& part);
 
 }  // namespace ordeal::checkers

@@ -30,7 +30,7 @@ std::optional<std::vector<OperationId>> PlainSteps::sources(const PlainStep& rea
     values.clear();
   }
   std::vector<OperationId> all;
-  bool is_whole = true;  // the last writer did not overwrite it
+  bool is_whole = true;  // the last value is its writer's final write
   for (const Value value : values) {
     const auto only = writer(read.key, value);
     if (!only || *only == kNoOne) return std::nullopt;
@@ -63,7 +63,7 @@ std::vector<OperationId> PlainSteps::writers(Value key, Value value) const {
 
 std::optional<OperationId> PlainSteps::writer(Value key, Value value) const {
   if (is_initial({false, key, value})) return kNoOne;
-  // A value that is initial and was also written is taken to be the written one.
+  // A value that equals the initial value but was also written is attributed to the write.
   std::optional<OperationId> only;
   for (const OperationId id : writers(key, value)) {
     if (never_happened(id)) continue;

@@ -20,7 +20,7 @@ bool PlainState::explains(OperationId id) const {
   return true;
 }
 
-// The latest writes are the transaction's own, which it did before the read.
+// `before` holds the transaction's earlier steps; its own writes take precedence over the state.
 bool PlainState::explains(const PlainStep& read, std::span<const PlainStep> before) const {
   auto list = steps_.elements(read.value);
   for (std::size_t i = before.size(); i-- > 0;) {
@@ -42,7 +42,8 @@ bool misses_own(const PlainSteps& steps, OperationId id) {
   return std::ranges::any_of(steps.reads(id), &PlainStep::misses_own);
 }
 
-// Whether a list that a transaction read does not end with all that it had appended there.
+// Returns true if a list that the transaction read does not end with all its earlier appends to
+// that list.
 bool lacks_own_append(const PlainSteps& steps, OperationId id) {
   std::map<Value, std::size_t> appended;  // by key
   for (const PlainStep& step : steps.steps(id)) {
@@ -52,7 +53,7 @@ bool lacks_own_append(const PlainSteps& steps, OperationId id) {
   return false;
 }
 
-// Each transaction once, by its last turn: where it has two moments, it writes at the second.
+// Returns `order` with only the last occurrence of each transaction, which is its commit.
 std::vector<OperationId> as_they_write(const std::vector<OperationId>& order) {
   std::vector<OperationId> latest_first;
   std::set<OperationId> met;

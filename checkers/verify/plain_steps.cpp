@@ -123,7 +123,8 @@ void PlainSteps::add_steps(OperationId id) {
   }
 }
 
-// Compares each read with what the transaction wrote to the key before, the latest first.
+// Sets `own` and `misses_own` by comparing each read with the transaction's earlier writes to its
+// key, latest first.
 void PlainSteps::mark_own(std::span<PlainStep> all) const {
   for (std::size_t at = 0; at < all.size(); ++at) {
     PlainStep& read = all[at];

@@ -14,33 +14,36 @@
 
 namespace ordeal::checkers {
 
+// A single read, write or append of one key.
 struct PlainStep {
-  bool writes = false;  // or appends
+  bool writes = false;  // true for a write or an append
   Value key;
-  Value value;  // written or read
-  // A read that does not show what its transaction had written to the key.
+  Value value;  // the value written or read
+  // True for a read that does not observe its transaction's earlier write to the key.
   bool misses_own = false;
-  std::size_t own = 0;  // number of the reader's appends at the end of the list
+  std::size_t own = 0;  // number of the reader's own appends at the end of the list
 };
 
-// What operations do to registers and lists, step by step: defined a second time, for the verifier
-// alone. A read or a write of a register is one step, a cas two, and a transaction as many as it
-// has micro-operations.
+// The verifier's own decomposition of operations into steps on registers and lists, independent of
+// the checker's. A register read or write is one step, a cas is two, and a transaction has one step
+// per micro-operation.
 class PlainSteps {
  public:
   enum class Kind { kRegisters, kTransactions, kListTransactions };
 
-  // Requires: the history outlives this.
+  // REQUIRES: `history` outlives this object.
   PlainSteps(const History& history, Semantics switches, Kind kind);
-  // For a part of a history, which has become one of its own. All of it happened, and a read counts
-  // only if its source is known and in the part. So an order of the whole, restricted to the part,
-  // is one of the part. Requires: `whole` knows the part as `part`.
+  // Constructs the steps of `alone`, a sub-history that has been extracted as a history of its own.
+  // All its operations count as having taken effect, and a read counts only if its source is known
+  // and in the sub-history. Any valid order of the full history thus restricts to a valid order of
+  // the sub-history.
+  // REQUIRES: `part` lists the ids that the operations of `alone` have in `whole`.
   PlainSteps(const History& alone, const PlainSteps& whole, const std::vector<OperationId>& part);
-  // The same for registers with supposed sources of reads; kNoOne for the initial value. A read
-  // without one does not count.
+  // Like the constructor above, but for registers with given `sources` of reads (`kNoOne` for the
+  // initial value). Reads without an entry are ignored.
   PlainSteps(const History& alone, const PlainSteps& whole,
              std::map<OperationId, OperationId> sources);
-  // Sets the sources of reads of registers that have several possible ones.
+  // Sets the assumed sources of register reads that have several possible sources.
   void suppose(const std::vector<std::pair<OperationId, OperationId>>& sources) {
     sources_ = {sources.begin(), sources.end()};
   }
@@ -48,7 +51,8 @@ class PlainSteps {
   const History& history() const { return history_; }
   Value initial_of(Value key) const { return switches_.initial_of(key); }
   bool are_lists() const { return kind_ == Kind::kListTransactions; }
-  // Whether every isolation level keeps process order, and the order of a transaction's reads.
+  // Returns true if every isolation level must respect process order and the order of a
+  // transaction's reads.
   bool bind_every_level() const {
     return !are_lists() && switches_.sessions == Sessions::kBindEveryLevel;
   }
@@ -58,53 +62,57 @@ class PlainSteps {
     return static_cast<std::size_t>(operation(id).process);
   }
   bool is_part() const { return is_part_; }
-  bool writes_follow_reads() const { return switches_.wfr_keys == Assumed::kYes; }  // of a key
-  bool are_known() const;  // every operation is of the kind
+  bool writes_follow_reads() const { return switches_.wfr_keys == Assumed::kYes; }  // per key
+  bool are_known() const;  // true if every operation matches the `Kind`
   bool never_happened(OperationId id) const;
-  // Whether it is ok, or in doubt and observed by an operation that happened. O(n) if it is in
-  // doubt.
+  // Returns true if the operation is ok, or is indeterminate and was observed by an operation that
+  // took effect. Takes O(n) time for an indeterminate operation.
   bool happened(OperationId id) const {
     std::set<OperationId> asked;
     return is_seen_by_any(id, asked);
   }
 
-  // How often each operation has to be in an order: `count` times if it happened.
+  // Returns how often each operation must appear in an order: `count` times if it took effect.
   std::vector<Turns> turns(std::size_t count) const;
 
-  // Includes the reads with a known result.
+  // Returns the steps of operation `id`. Reads are included only if their result is known.
   std::span<const PlainStep> steps(OperationId id) const {
     return std::span(all_).subspan(first_[id], first_[id + std::size_t{1}] - first_[id]);
   }
   std::vector<PlainStep> writes(OperationId id) const { return steps(id, true); }
   std::vector<PlainStep> reads(OperationId id) const { return steps(id, false); }
-  // The reads that show what others wrote: all reads of lists, and those of registers ahead of the
-  // operation's own writes.
+  // Returns the external reads, which observe other operations' writes: all list reads, and
+  // register reads that precede the operation's own write to the key.
   std::vector<PlainStep> reads_of_others(OperationId id) const;
   std::span<const Value> elements(Value list) const;
+  // Returns true if `read` returned `value` or, for lists, a list that contains it.
   bool sees(const PlainStep& read, Value value) const;
-  bool shows_twice(const PlainStep& read) const;  // whether a list has an element twice
-  // The writers of what a read shows, in order; the last one is its source. Empty for the initial
-  // version; nullopt if one of them is unknown, or the source overwrote what was read.
+  bool shows_twice(const PlainStep& read) const;  // true if a list has a duplicate element
+  // Returns the writers of the values that `read` observed, in order; the last is its source.
+  // Returns an empty vector for the initial version, and nullopt if a writer is unknown or the read
+  // is an intermediate read.
   std::optional<std::vector<OperationId>> sources(const PlainStep& read) const;
-  // The elements of a list without the reader's own.
+  // Returns the elements of a list read without the reader's own appends.
   std::span<const Value> elements_of_others(const PlainStep& read) const {
     const auto list = elements(read.value);
     return list.first(list.size() - read.own);
   }
 
-  // All that wrote, or tried to write, this value to a key, once for each write.
+  // Returns all operations that wrote or tried to write `value` to `key`, once per write.
   std::vector<OperationId> writers(Value key, Value value) const;
-  // Transactions: the only possible writer; kNoOne for the initial value. Nullopt if there are
-  // several, or none.
+  // For transactions: returns the only possible writer of `value`, or `kNoOne` for the initial
+  // value. Returns nullopt if there are several writers or none.
   std::optional<OperationId> writer(Value key, Value value) const;
-  // Registers: all possible sources of a read, whenever they wrote; kNoOne for the initial value. A
-  // later write of the reader itself is one only if there is no other.
+  // For registers: returns all possible sources of `read`, regardless of real time, with `kNoOne`
+  // for the initial value. A later write by the reading process is included only if there is no
+  // other source.
   std::vector<OperationId> candidates(OperationId reader, const PlainStep& read) const;
-  // The supposed source of a read, or else the only possible one.
+  // Returns the assumed source of `read` if one was set, and otherwise its only possible source.
+  // Returns nullopt if the assumed source is impossible or the source is not unique.
   std::optional<OperationId> source(OperationId reader, const PlainStep& read) const;
   std::optional<Value> last_write(OperationId id, Value key) const;
   bool writes_key(OperationId id, Value key) const { return last_write(id, key).has_value(); }
-  // Whether the read shows the initial value, and nobody wrote that.
+  // Returns true if `read` returned the initial value and no operation can have written that value.
   bool is_initial(const PlainStep& read) const;
 
  private:
@@ -116,7 +124,7 @@ class PlainSteps {
   };
   bool is_seen_by_any(OperationId id, std::set<OperationId>& asked) const;
   std::vector<PlainStep> steps(OperationId id, bool that_write) const;
-  const std::vector<Written>& written() const;  // ascending; made when it is first asked for
+  const std::vector<Written>& written() const;  // sorted; built on first use
   void note_steps();
   void add_steps(OperationId id);
   void mark_own(std::span<PlainStep> all) const;
@@ -125,12 +133,13 @@ class PlainSteps {
   Semantics switches_;
   Kind kind_;
   bool is_part_ = false;
-  std::vector<PlainStep> all_;                // of one operation after the other
-  std::vector<std::size_t> first_ = {0};      // by operation; one more at the end
-  std::set<std::pair<Value, Value>> untold_;  // in a part: keys and values whose reads do not count
+  std::vector<PlainStep> all_;  // the steps of all operations, concatenated
+  std::vector<std::size_t> first_ = {0};  // by operation: offset into `all_`, then the end
+  // In a sub-history: the (key, value) pairs whose reads are ignored.
+  std::set<std::pair<Value, Value>> untold_;
   mutable std::optional<std::vector<Written>> written_;
-  std::map<OperationId, OperationId> sources_;  // supposed sources of reads of registers
-  bool has_all_sources_ = false;                // reads without a source there do not count
+  std::map<OperationId, OperationId> sources_;  // assumed sources of register reads
+  bool has_all_sources_ = false;  // reads missing from `sources_` are ignored
 };
 
 }  // namespace ordeal::checkers

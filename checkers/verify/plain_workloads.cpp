@@ -7,7 +7,7 @@
 
 namespace ordeal::checkers {
 
-// No id is given twice.
+// No id may be generated twice.
 Judgement judge_unique_ids(const History& history, const Claim&) {
   std::set<Value> given;
   return broken_if(std::ranges::any_of(history.operations(), [&](const Operation& operation) {
@@ -30,7 +30,7 @@ Judgement judge_echo(const History& history, const Claim&) {
   }));
 }
 
-// At most one insert of a pair succeeds.
+// At most one insert of each pair may succeed.
 Judgement judge_write_skew(const History& history, const Claim&) {
   std::set<std::pair<KeyId, Value>> pairs;
   return broken_if(std::ranges::any_of(history.operations(), [&](const Operation& insert) {
@@ -40,12 +40,12 @@ Judgement judge_write_skew(const History& history, const Claim&) {
   }));
 }
 
-// All decisions agree, and before a commit all have voted, and nobody against it.
+// All decisions must agree. A commit requires that all votes precede it and that no vote is "no".
 Judgement judge_atomic_commit(const History& history, const Claim&) {
   struct Transaction {
     bool aborts = false;
-    EventNumber committed = kNever;  // when the first commit was decided
-    EventNumber voted = 0;           // when the last began to vote
+    EventNumber committed = kNever;  // completion of the first commit decision
+    EventNumber voted = 0;  // invocation of the last vote
     bool has_no = false;
   };
   std::map<KeyId, Transaction> transactions;
@@ -71,9 +71,9 @@ Judgement judge_atomic_commit(const History& history, const Claim&) {
   }));
 }
 
-// Of two reads of the same keys, one observed all that the other one did.
+// For any two reads of the same keys, one must observe every write that the other observes.
 Judgement judge_long_fork(const History& history, const Claim&) {
-  std::map<std::vector<Value>, std::set<std::vector<bool>>> views;  // by keys
+  std::map<std::vector<Value>, std::set<std::vector<bool>>> views;  // by set of keys
   for (const Operation& operation : history.operations()) {
     if (!operation.is_ok()) continue;
     std::map<Value, bool> seen;
@@ -92,8 +92,8 @@ Judgement judge_long_fork(const History& history, const Claim&) {
     }
     views[keys].insert(view);
   }
-  // Reads form a chain if no two different ones observed equally many writes, and each observed all
-  // that the smaller ones did.
+  // The reads are totally ordered by inclusion if no two distinct reads observed the same number of
+  // writes, and each includes the next smaller read.
   return broken_if(std::ranges::any_of(views, [](const auto& row) {
     std::map<std::ptrdiff_t, std::vector<bool>> chain;
     for (const std::vector<bool>& view : row.second) {

@@ -8,20 +8,22 @@
 
 namespace ordeal::checkers {
 
-// Whether a history keeps a workload's definition. Open: that cannot be told.
+// Whether a history satisfies a workload's invariants. `kOpen` means that the history does not
+// determine this.
 enum class Judgement : std::uint8_t { kKept, kOpen, kBroken };
 
-// By operation: whether it is in the part that a certificate names.
+// By operation: true if it belongs to the sub-history named by a certificate.
 using Members = std::vector<bool>;
 
-// The definitions of workloads, a second time, for the verifier alone. Each looks at the whole
-// history, in the plainest way. Requires: the checker of that name judged the history.
+// The verifier's reference implementations of the workload checkers, independent of the checkers
+// themselves. Each examines the whole history in the simplest possible way.
+// REQUIRES: the checker of the same name accepted the history as input.
 Judgement judge_unique_ids(const History& history, const Claim& claim);
 Judgement judge_echo(const History& history, const Claim& claim);
 Judgement judge_write_skew(const History& history, const Claim& claim);
 Judgement judge_atomic_commit(const History& history, const Claim& claim);
 Judgement judge_long_fork(const History& history, const Claim& claim);
-// In plain_rows.cpp, plain_amounts.cpp and plain_collections.cpp.
+// These are defined in plain_rows.cpp, plain_amounts.cpp and plain_collections.cpp.
 Judgement judge_causal_reverse(const History& history, const Claim& claim);
 Judgement judge_sequential_inserts(const History& history, const Claim& claim);
 Judgement judge_bank(const History& history, const Claim& claim);
@@ -29,8 +31,9 @@ Judgement judge_counter(const History& history, const Claim& claim);
 Judgement judge_set(const History& history, const Claim& claim);
 Judgement judge_queue(const History& history, const Claim& claim);
 
-// For workloads where a few operations are wrong only beside all the others: whether something is
-// wrong with the members. Logs with offsets, locks, and replicas; in files of their own.
+// Reference implementations for the workloads whose witnesses need the rest of the history as
+// context: Kafka-style logs, locks and replica convergence. Each returns true if `members` exhibits
+// a violation, and has its own source file.
 bool are_logs_broken(const History& history, const Claim& claim, const Members& members);
 bool are_locks_broken(const History& history, const Claim& claim, const Members& members);
 bool has_diverged(const History& history, const Claim& claim, const Members& members);

@@ -13,97 +13,119 @@
 
 namespace ordeal::checkers {
 
-// What a certificate has to prove of a history.
+// The statement about a history that a certificate must prove.
 struct Claim {
-  std::string_view checker;  // "linearizable", "snapshot-isolation", ...
-  std::string_view model;    // "register", "queue", ...
+  std::string_view checker;  // e.g. "linearizable", "snapshot-isolation"
+  std::string_view model;  // e.g. "register", "queue"
   Semantics switches;
-  Verdict verdict = Verdict::kValid;       // never unknown
-  std::optional<std::int64_t> total = {};  // of a bank, if it was set
+  Verdict verdict = Verdict::kValid;  // never `kUnknown`
+  std::optional<std::int64_t> total = {};  // the bank's total balance, if configured
 };
 
-//   c0: write x=1     c1: read x -> 0, after the write was over
-//   Claim: not linearizable. Certificate: the part {write, read}, which no order explains.
+// Verifies a certificate that `history` is, or is not, linearizable, using only the history and the
+// definitions. The verifier shares no code with the checker's search, decision procedures,
+// shrinking, explanations or models (plain_object.hpp redefines the models).
 //
-// Verifies that a history is linearizable, or is not, by the history and the definitions alone. It
-// shares no code with what searches, decides, shrinks or explains, nor the models that these use
-// (plain_object.hpp defines them again).
+// For a valid verdict, it replays every order in O(n log n) time. Each operation that took effect
+// must appear exactly once, no operation that did not may appear, real-time order must be
+// respected, and each result must match the model.
 //
-// Valid: every order is replayed. Each operation that happened is in one of them once, and no
-// other; none precedes one that was over before it began; and each result is what the object would
-// have returned. O(n log n).
-// Invalid: the part is tried in every order, and none explains it. Nothing is missing from it that
-// could explain a member. So an order of the whole, restricted to the part, would be one of the
-// part, and the whole has none either.
+// For an invalid verdict, it tries all orders of the sub-history `certificate.part` and checks that
+// none is legal, and that no operation that could explain a member is missing. A linearization of
+// the full history would restrict to one of the sub-history, so the full history has none either.
+// For example, if c1 reads x -> 0 after c0's write x=1 has completed, the certificate is {write,
+// read}.
 //
-// Promises: verified only if the claim is proved. Not verified: the part has too many orders.
+// Returns `kVerified` only if the claim is proved, `kRefused` if the certificate does not prove it,
+// and `kNotVerified` if the sub-history has too many orders to try.
 Verification verify_linearizability(const History& history, const Claim& claim,
                                     const Certificate& certificate);
 
-// A model of the caller's own, by what it does: the verifier does not know its operations.
+// A user-defined object model, described by callbacks because the verifier does not know its
+// operations.
 struct OwnModel {
-  // Whether its object can do these one after the other, from its initial state.
+  // Returns true if the given operations form a legal sequence from the initial state.
   std::function<bool(std::span<const OperationId>)> can_do;
   std::function<bool(OperationId)> must_happen;
-  std::function<bool(OperationId)> may_happen;  // true if it must happen, too
-  std::function<bool(OperationId)> changes;     // it may change the state of the object
+  std::function<bool(OperationId)> may_happen;  // also true if `must_happen` is
+  std::function<bool(OperationId)> changes;  // true if it may modify the object
 };
 
-// The same for such a model, which replays the orders itself. The orders of a part are tried one
-// after the other, and nothing may be missing from it that changes anything.
+// Like `verify_linearizability()`, but for a user-defined model, which replays the orders itself.
+// The orders of a sub-history are tried one by one, and the sub-history must include every relevant
+// operation that may modify its objects.
 Verification verify_own_model(const History& history, const Claim& claim,
                               const Certificate& certificate, const OwnModel& model);
 
-// The same for an isolation level, of transactions on lists or registers.
+// Verifies a certificate for an isolation level, for transactions on lists or registers. The
+// outcomes are those of `verify_linearizability()`.
 //
-// Valid: one order is replayed. Each transaction reads the current state at one moment (for
-// serializable levels, the one at which it writes), and the order keeps what the level asks for.
-// O(n log n). Below consistent view it may be an order of commits, in which no transaction misses a
-// write that it depends on. O(n log n), for causal times the number of processes.
-// Invalid: a cycle that the level forbids, of which each step is looked up in what the transactions
-// wrote and read, O(n) a step. Or a proof by cases, with such a cycle in each; or an anomaly that
-// needs no cycle; or, if values repeat, a few transactions that are tried in all orders.
+// For a valid verdict, it replays a single order in O(n log n) time. Each transaction must read the
+// current state at one point (for serializable levels, the point at which it writes), and the order
+// must meet the level's constraints. For levels below consistent view, the order may be a commit
+// order in which no transaction misses a write that it depends on. That also takes O(n log n) time,
+// multiplied by the number of processes for causal consistency.
+//
+// For an invalid verdict, the certificate is one of:
+// - a cycle that the level forbids, each edge of which is checked against the transactions' reads
+//   and writes in O(n) time;
+// - a proof by cases, with such a cycle in each case;
+// - a non-cycle anomaly;
+// - if values repeat, a small set of transactions whose orders are all tried.
 Verification verify_isolation(const History& history, const Claim& claim,
                               const Certificate& certificate);
 
-// The same for the session models of registers: sequential consistency, causal consistency and its
-// kin, pram, the session guarantees.
+// Verifies a certificate for a session model of registers: sequential consistency, the causal
+// models, PRAM or a session guarantee. The outcomes are those of `verify_linearizability()`.
 //
-// Valid: an order of all operations is replayed that keeps process order and explains every read,
-// which proves each of these models. Or one for each process, which explains the reads of that
-// process and, for causal memory, causal consistency and writes follow reads, keeps the causal
-// order. O(n log n) an order. Or, for causal convergence and causal consistency, one causal order
-// of all: O(n log n) times the number of processes. A session guarantee needs none: its definition
-// is checked read by read.
-// Invalid: the part is tried in all orders that the definition of the model allows, and none
-// explains it. Process order and reads within the part are those of the whole, so the whole has
-// none either. Reads from outside the part do not count.
+// For a valid verdict, the certificate is one of:
+// - a single order that respects process order and explains every read, which proves all these
+//   models;
+// - one order per process, which explains that process's reads and, for causal memory, causal
+//   consistency and writes follow reads, respects the causal order;
+// - for causal convergence and causal consistency, a single causal order of all operations;
+// - for a session guarantee, no order: the definition is checked read by read.
+//
+// Each order takes O(n log n) time to replay; a single causal order takes that times the number of
+// processes.
+//
+// For an invalid verdict, it tries all orders of the sub-history that the model's definition
+// allows, and checks that none explains it. Process order and wr dependencies within the
+// sub-history are those of the full history, so the full history has no valid order either. Reads
+// whose source may lie outside the sub-history are ignored.
 Verification verify_sessions(const History& history, const Claim& claim,
                              const Certificate& certificate);
 
-// Sequential consistency of objects of any model, all together.
+// Verifies a certificate for sequential consistency of objects of any model, considering all
+// objects together.
 //
-// Valid: one order that keeps process order is replayed. O(n log n).
-// Invalid: the part is tried in every such order, and none explains it. What is left out of it
-// changed nothing, or is of other objects, or wrote to a register what no member observed.
+// For a valid verdict, it replays a single order that respects process order, in O(n log n) time.
+// For an invalid verdict, it tries every such order of the sub-history and checks that none is
+// legal. Each omitted operation must be read-only, belong to another object, or write a register
+// value that no member observed.
 Verification verify_sequential_consistency(const History& history, const Claim& claim,
                                            const Certificate& certificate);
 
-// The same for workloads: unique-ids, write-skew, bank, counter, long-fork, causal-reverse,
-// sequential-inserts, atomic-commit, set, set-full, queue, total-queue, kafka, mutex, convergence.
-// Their definitions need no search. Valid: the history keeps the definition. Invalid: the history
-// breaks it, and so does the part by itself; for the last three, the part beside all the others.
+// Verifies a certificate for a workload checker: `unique-ids`, `write-skew`, `bank`, `counter`,
+// `long-fork`, `causal-reverse`, `sequential-inserts`, `atomic-commit`, `set`, `set-full`, `queue`,
+// `total-queue`, `kafka`, `mutex` or `convergence`. None of these needs a search.
+//
+// For a valid verdict, the history must satisfy the workload's invariants. For an invalid verdict,
+// both the history and the sub-history must violate them. The sub-history is checked on its own,
+// except for the last three workloads, which use the full history as context.
 Verification verify_workload(const History& history, const Claim& claim,
                              const Certificate& certificate);
 
-// Verifies Report::proof by the one of these definitions that the claim names.
+// Verifies a `Report::proof` by calling whichever function above matches the claim.
 Verification verify_proof(const History& history, const Claim& claim, const Certificate& proof);
 
-// Whether the verifier knows this model of an object. If not, see verify_own_model().
+// Returns true if the verifier has its own definition of the object model `model`. For other
+// models, use `verify_own_model()`.
 bool is_plain_object(const History& history, std::string_view model);
 
-// Returns what a part lacks before it proves anything: operations that could explain a member.
-// Ascending. Requires: the part is not empty, its ids are valid, and in real time of one key.
+// Returns, sorted, the operations that `certificate.part` must also contain to prove anything:
+// those that could explain one of its members.
+// REQUIRES: the part is not empty, its ids are valid and, for linearizability, it has a single key.
 std::vector<OperationId> missing_from_part(const History& history, const Claim& claim,
                                            const Certificate& certificate);
 

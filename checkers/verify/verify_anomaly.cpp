@@ -6,7 +6,7 @@
 namespace ordeal::checkers {
 namespace {
 
-// An anomaly that its transactions show by themselves, without a cycle.
+// Checks a non-cycle anomaly against the transactions that the certificate names for it.
 class ShownAnomaly {
  public:
   ShownAnomaly(const PlainSteps& txns, const std::vector<OperationId>& shown_by)
@@ -15,7 +15,8 @@ class ShownAnomaly {
         second_(shown_by[shown_by.size() > 1 ? 1 : 0]),
         third_(shown_by[shown_by.size() > 2 ? 2 : 0]) {}
 
-  // The family of the anomaly, and whether it is there; nullopt if there is no such anomaly.
+  // Returns the family of the anomaly called `name` and whether the transactions exhibit it, or
+  // nullopt if the name is unknown.
   std::optional<std::pair<PlainLevel::Family, bool>> look_for(std::string_view name) const {
     using enum PlainLevel::Family;
     const auto has_twice = [&](const PlainStep& read) { return txns_.shows_twice(read); };
@@ -43,13 +44,14 @@ class ShownAnomaly {
     return std::ranges::any_of(txns_.reads(first_), is_so);
   }
 
-  bool is_written(Value key, Value value, OperationId but_by) const {  // that may have happened
+  // Returns true if a transaction other than `but_by` may have committed `value` to `key`.
+  bool is_written(Value key, Value value, OperationId but_by) const {
     return std::ranges::any_of(txns_.writers(key, value), [&](OperationId id) {
       return id != but_by && !txns_.never_happened(id);
     });
   }
 
-  // Whether the first transaction observed a write that only this one can have done.
+  // Returns true if the first transaction observed a write that only `writer` can have made.
   bool sees_only(OperationId writer) const {
     return std::ranges::any_of(txns_.writes(writer), [&](const PlainStep& write) {
       return !is_written(write.key, write.value, writer) && any_value([&](const PlainStep& read) {
@@ -59,7 +61,7 @@ class ShownAnomaly {
     });
   }
 
-  // Whether the read ends with a write that its own writer replaced.
+  // Returns true if `read` observed an intermediate write of the second transaction.
   bool is_half(const PlainStep& read) const {
     const auto list = txns_.elements_of_others(read);
     const Value last = !txns_.are_lists() ? read.value : list.empty() ? Value() : list.back();
@@ -104,7 +106,8 @@ class ShownAnomaly {
     });
   }
 
-  // The last read of a key that the transaction also wrote; nullopt if there is none.
+  // Returns the transaction's last external read of `key`, or nullopt if there is none or the
+  // transaction did not write the key.
   std::optional<PlainStep> replaced(OperationId id, Value key) const {
     std::optional<PlainStep> last;
     for (const PlainStep& read : txns_.reads_of_others(id)) {
@@ -113,7 +116,7 @@ class ShownAnomaly {
     return txns_.writes_key(id, key) ? last : std::nullopt;
   }
 
-  // Whether both read one version of a key, and both replaced it.
+  // Returns true if both transactions read the same version of a key and both overwrote it.
   bool loses_update() const {
     return first_ != second_ &&
            std::ranges::any_of(txns_.writes(first_), [&](const PlainStep& write) {
@@ -124,7 +127,8 @@ class ShownAnomaly {
            });
   }
 
-  // Whether the third read an append of the second behind one of the first, which failed.
+  // Returns true if the third transaction read a list in which an append of the second follows an
+  // append of the first, which aborted.
   bool builds_on_aborted() const {
     if (!txns_.never_happened(first_) || txns_.never_happened(second_)) return false;
     for (const PlainStep& read : txns_.reads_of_others(third_)) {
@@ -139,7 +143,8 @@ class ShownAnomaly {
     return false;
   }
 
-  // Whether a list has an append of the second without an earlier one of it ahead of that.
+  // Returns true if a list contains an append of the second transaction that is not preceded by one
+  // of that transaction's earlier appends.
   bool turns_appends() const {
     if (!txns_.are_lists() || txns_.never_happened(second_)) return false;
     const auto all = txns_.writes(second_);
@@ -158,7 +163,8 @@ class ShownAnomaly {
     });
   }
 
-  // Whether the first observed one append of the second and missed another, perhaps only later.
+  // Returns true if the first transaction observed one append of the second and missed another. If
+  // `only_later` is true, the miss must occur in a later read.
   bool sees_half(bool only_later) const {
     if (!txns_.are_lists() || first_ == second_) return false;
     bool has_seen = !only_later && sees_only(second_);

@@ -5,8 +5,8 @@
 namespace ordeal::checkers {
 namespace {
 
-// One of two writes to a register, or appends to a list, came first: either case has a cycle, or
-// two cases again.
+// Checks a proof by cases. One of two writes to a register, or appends to a list, came first; each
+// of the two cases must have a forbidden cycle or split into further cases.
 class ProvedCases {
  public:
   ProvedCases(const PlainSteps& txns, const PlainLevel& level, const Certificate& certificate)

@@ -10,11 +10,13 @@ namespace {
 constexpr std::size_t kNowhere = ~std::size_t{0};
 constexpr std::size_t kClocksMax = 100'000'000;
 
-// An order in which transactions commit. Each reads what was committed before, which may be stale,
-// but misses no write of a transaction that it knows of (Biswas and Enea 2019). Under read
-// committed it knows of those that it has read from; under read atomic, of all that it reads from
-// and, where that counts, of the earlier ones of its process; under causal, of all that these know
-// of, too.
+// Checks a commit order (Biswas and Enea 2019). Each transaction reads committed data, which may be
+// stale, but must miss no write of a transaction that it knows of. The known transactions depend on
+// the level:
+// - Read committed: the sources of its earlier reads.
+// - Read atomic: the sources of all its reads and, if process order applies, the earlier
+//   transactions of its process.
+// - Causal: the transitive closure of those.
 class CommitOrder {
  public:
   CommitOrder(const PlainSteps& txns, const PlainLevel& level)
@@ -42,11 +44,11 @@ class CommitOrder {
   }
 
  private:
-  // A read of what others wrote, with the writers; the last one is its source.
+  // An external read, with the writers that it observed (`seen`); the last is its source.
   struct Look {
     PlainStep read;
     std::vector<OperationId> seen;
-    std::vector<std::vector<OperationId>> older;  // what it may have seen instead, oldest first
+    std::vector<std::vector<OperationId>> older;  // alternatives to `seen`, oldest first
   };
 
   std::size_t process_count() const { return txns_.history().process_count(); }
@@ -63,7 +65,8 @@ class CommitOrder {
       looks.push_back({read, all.back(), {all.begin(), all.end() - 1}});
     }
     if (is_causal_) learn(id, looks);
-    // A source whose write another read missed gives way to an older one, and all begins again.
+    // If another read missed a write of some source, replace that source with an older one and
+    // start over.
     for (std::size_t i = 0; i < looks.size();) {
       const std::size_t by = missed_by(id, looks, i++);
       if (by == kNowhere) continue;
@@ -81,7 +84,8 @@ class CommitOrder {
     return std::nullopt;
   }
 
-  // Several only for a register, and where what one transaction saw binds no other.
+  // Returns the possible writer lists of `read`. There are several only for registers, at levels
+  // where one transaction's observations do not constrain others.
   std::vector<std::vector<OperationId>> possible_sources(const PlainStep& read) const {
     if (txns_.are_lists() || is_causal_ || level_.forbids(PlainLevel::kLostUpdate)) {
       const auto only = txns_.sources(read);
@@ -111,14 +115,16 @@ class CommitOrder {
     clock[txns_.process_of(id)] = id + 1;
   }
 
-  // Finds a transaction that is known at this read, wrote its key and committed after its source.
-  // Returns the read by which it is known, or their number if it is known otherwise, or kNowhere.
+  // Looks for a transaction that is known at read `at`, wrote its key and committed after its
+  // source. Returns the index of the read through which it is known, `looks.size()` if it is known
+  // in another way, or `kNowhere` if there is none.
   std::size_t missed_by(OperationId id, const std::vector<Look>& looks, std::size_t at) const {
     const Look& look = looks[at];
     const auto is_newer = [&](OperationId known) {
       return look.seen.empty() || place_[known] > place_[look.seen.back()];
     };
-    // If process order binds only some levels, earlier reads bind from monotonic atomic view on.
+    // Unless process order applies to every level, earlier reads count only for monotonic atomic
+    // view and stronger levels.
     const bool is_free = !txns_.bind_every_level() && !level_.forbids(PlainLevel::kNonMonotonic);
     const std::size_t binding = is_causal_ ? 0 : is_atomic_ ? looks.size() : is_free ? 0 : at;
     for (std::size_t i = 0; i < binding; ++i) {
@@ -138,10 +144,11 @@ class CommitOrder {
     return kNowhere;
   }
 
-  // Whether another transaction read the same version of a key and replaced it, too.
+  // Returns true if the level forbids lost updates and another transaction read and overwrote the
+  // same version of a key.
   bool loses_update(OperationId id, const std::vector<Look>& looks) {
     if (!level_.forbids(PlainLevel::kLostUpdate)) return false;
-    std::map<Value, OperationId> versions;  // by key: the one it read last
+    std::map<Value, OperationId> versions;  // by key: the last version read
     for (const Look& look : looks) {
       const bool replaces = look.read.own == 0 && txns_.writes_key(id, look.read.key);
       if (replaces) versions[look.read.key] = look.seen.empty() ? kNoOne : look.seen.back();
@@ -156,11 +163,11 @@ class CommitOrder {
   bool is_bound_;
   bool is_atomic_;
   bool is_causal_;
-  std::vector<std::size_t> place_;  // of what has committed
-  // By key and process: its writers of the key, in the order of commits.
+  std::vector<std::size_t> place_;  // by transaction: index in the commit order
+  // By key and process: the writers, in commit order.
   std::map<std::pair<Value, std::size_t>, std::vector<OperationId>> writes_;
-  std::map<std::size_t, OperationId> latest_;     // by process
-  std::vector<std::vector<OperationId>> clocks_;  // how much of each process a transaction knows
+  std::map<std::size_t, OperationId> latest_;  // by process
+  std::vector<std::vector<OperationId>> clocks_;  // by transaction: its vector clock
   std::map<std::pair<Value, OperationId>, OperationId> replacers_;  // by key and version
 };
 
@@ -177,7 +184,8 @@ Verification verify_commit_order(const PlainSteps& txns, const PlainLevel& level
   if (level.moments == Moments::kVersions) {
     const Problem problem = problem_with_versions(txns, level, order);
     if (!problem) return verified_unless(problem);
-    // Where values repeat, only read committed chooses among the sources, and it asks for more.
+    // If values repeat, only the read committed check can choose among sources. It is stricter, so
+    // passing it suffices.
     const Verification stronger = CommitOrder(txns, *plain_level("read-committed")).verify(order);
     return stronger.outcome == Verification::Outcome::kVerified ? stronger : refused(*problem);
   }

@@ -5,7 +5,8 @@
 namespace ordeal::checkers {
 namespace {
 
-// A cycle of transactions. Each step is looked up in the history, unless it was taken to hold.
+// Checks a dependency cycle. Each edge is checked against the history, unless the enclosing case
+// assumes it (`taken`).
 class ProvedCycle {
  public:
   ProvedCycle(const PlainSteps& txns, const PlainLevel& level,
@@ -47,7 +48,7 @@ class ProvedCycle {
       is_apart &= cycle_[i].kind != kRw || cycle_[(i + 1) % cycle_.size()].kind != kRw;
     }
     if (level_.moments == PlainLevel::Moments::kOverlapping && is_led_to_misses()) return true;
-    // The reader missed a write that it depends on by reads and process order alone.
+    // The reader missed a write that precedes it by wr dependencies and process order alone.
     if (level_.forbids(PlainLevel::kCausal) && count(kRw) == 1 && count(kWw) == 0) return true;
     if (misses_whom_it_knows()) return true;
     const Cycle cycle = count(kRw) > 1    ? (is_apart ? Cycle::kMissesApart : Cycle::kAny)
@@ -57,7 +58,7 @@ class ProvedCycle {
     return cycle <= level_.cycle;
   }
 
-  // Whether every anti-dependency follows a read or a step of process order.
+  // Returns true if every anti-dependency in the cycle directly follows a wr or process-order edge.
   bool is_led_to_misses() const {
     for (std::size_t i = 0; i < cycle_.size(); ++i) {
       const Dependency led_by = cycle_[(i + cycle_.size() - 1) % cycle_.size()].kind;
@@ -66,8 +67,9 @@ class ProvedCycle {
     return true;
   }
 
-  // For levels with stale reads: whether a transaction missed a write of one that it had read from
-  // by then. From read atomic on, also of one that it reads from at all, or of its own process.
+  // For levels with stale reads: returns true if a transaction missed a write of a transaction that
+  // it had already read from. For read atomic and stronger levels, any transaction that it reads
+  // from, or an earlier one in its process, counts too.
   bool misses_whom_it_knows() const {
     if (cycle_.size() != 2 || level_.cycle < Cycle::kFlow) return false;
     const auto& [reader, missed, kind] = cycle_[cycle_[0].kind == kRw ? 0 : 1];
@@ -135,7 +137,8 @@ class ProvedCycle {
     return txns_.writer(write.key, write.value) == id;
   }
 
-  // Whether a list has an append of `from` ahead of one of `to`, or without it.
+  // Returns true if some list read contains an append of `step.from` that is not preceded by an
+  // append of `step.to` to the same key.
   bool replaces_in_list(const DependencyStep& step) const {
     return std::ranges::any_of(readers_, [&](OperationId reader) {
       return std::ranges::any_of(txns_.reads(reader), [&](const PlainStep& read) {
@@ -160,12 +163,13 @@ class ProvedCycle {
         });
   }
 
-  // Whether the writer replaced the value of a register that was read: that is the initial one; or
-  // the writer read or wrote it before, or is taken to have written after its source.
+  // Returns true if `writer` overwrote the register version that `read` observed. This holds if the
+  // version is the initial one, if the writer had read or written it earlier, or if the current
+  // case orders the writer after the read's source.
   bool is_replaced(const PlainStep& read, OperationId writer) const {
     if (txns_.is_initial(read)) return true;
     const auto source = txns_.writer(read.key, read.value);
-    if (!source) return false;  // the same value may be another version
+    if (!source) return false;  // the value does not identify a version
     if (is_taken({*source, writer, kWw})) return true;
     bool is_known = false;
     for (const PlainStep& other : txns_.reads_of_others(writer)) {
@@ -183,7 +187,7 @@ class ProvedCycle {
   const PlainLevel& level_;
   const std::vector<DependencyStep>& cycle_;
   const std::vector<DependencyStep>& taken_;
-  std::vector<OperationId> readers_;  // their reads of lists show the version order
+  std::vector<OperationId> readers_;  // their list reads show the version order
 };
 
 }  // namespace

@@ -8,9 +8,9 @@
 namespace ordeal::checkers {
 namespace {
 
-// The session guarantees by their definition: each tells which writes a process must know, and the
-// process reads nothing older. A value is older than a write if it is the initial one, or if one
-// process wrote both, the value first.
+// Checks the session guarantees by their definitions. Each guarantee determines which writes a
+// process must know of, and the process must not read anything older. A value is older than a write
+// if it is the initial value, or if the same process wrote the value before that write.
 class PlainGuarantee {
  public:
   PlainGuarantee(const PlainSteps& steps, PlainModel model)
@@ -46,18 +46,19 @@ class PlainGuarantee {
   struct Done {
     bool has_happened = false;
     bool writes = false;
-    std::optional<OperationId> seen;  // if it reads: its source
+    std::optional<OperationId> seen;  // the source, if the operation reads
     std::size_t key = 0;
-    std::size_t series = 0;  // the same for the operations of one process on one key
+    std::size_t series = 0;  // identifies the (process, key) pair
   };
   struct Reader {
-    std::vector<OperationId> known_end;  // by series: one more than the newest write that it knows
+    std::vector<OperationId> known_end;  // by series: id of the newest known write, plus 1
     std::vector<bool> knows_key;
     std::vector<OperationId> last_seen;  // by key
-    std::vector<std::size_t> followed;   // by process: how many of its operations it knows of
+    std::vector<std::size_t> followed;  // by process: number of its operations known
   };
 
-  // What is ok happened, with all that it observed. False if the source of such a read is unknown.
+  // Marks the ok operations, and transitively their sources, as having taken effect. Returns false
+  // if the source of one of their reads is unknown.
   bool find_what_happened() {
     std::vector<OperationId> open;
     for (OperationId id = 0; id < steps_.size(); ++id) {
@@ -112,8 +113,8 @@ class PlainGuarantee {
 
   const PlainSteps& steps_;
   PlainModel model_;
-  std::vector<Done> done_;                          // by operation
-  std::vector<std::vector<OperationId>> sessions_;  // by process: what happened
+  std::vector<Done> done_;  // by operation
+  std::vector<std::vector<OperationId>> sessions_;  // by process: operations that took effect
 };
 
 }  // namespace

@@ -34,8 +34,8 @@ Verification verified(const History& history, const Claim& claim, const Certific
 Verification verify_isolation(const History& history, const Claim& claim,
                               const Certificate& certificate) {
   Verification said = verified(history, claim, certificate);
-  // Assumptions about keys are not verified: an order need not keep them, and a cycle may rest on
-  // them. A cycle that holds without them is one.
+  // Assumptions about keys are not verified: an order may violate them, and a cycle may depend on
+  // them. Only a violation that is proved without them counts as verified.
   const bool assumes =
       claim.model == "rw-register" && (claim.switches.sequential_keys == Assumed::kYes ||
                                        claim.switches.linearizable_keys == Assumed::kYes);

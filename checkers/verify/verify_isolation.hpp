@@ -6,29 +6,36 @@
 
 namespace ordeal::checkers {
 
-// The verifiers of an isolation level's certificates, each in a file of its own. Valid: an order in
-// which transactions take effect, or one in which they commit.
+// The verifiers for each kind of isolation level certificate, each in its own source file.
+//
+// For a valid verdict, these two check an order in which the transactions take effect, and a commit
+// order, respectively.
 Problem problem_with_order(const PlainSteps& txns, const PlainLevel& level,
                            const Certificate& certificate);
 Verification verify_commit_order(const PlainSteps& txns, const PlainLevel& level,
                                  const Certificate& certificate);
-// A commit order for parallel snapshots; called by verify_commit_order().
+// Checks a commit order for parallel snapshot isolation. Called by `verify_commit_order()`.
 Verification verify_parallel_order(const PlainSteps& txns, const PlainLevel& level,
                                    const std::vector<OperationId>& order);
-// An order in which writes take effect, for read uncommitted; called by verify_commit_order().
+// Checks the order in which writes take effect, for read uncommitted. Called by
+// `verify_commit_order()`.
 Problem problem_with_versions(const PlainSteps& txns, const PlainLevel& level,
                               const std::vector<OperationId>& order);
-// Invalid: a cycle, with some writes taken to precede others; a proof by cases; or an anomaly that
-// needs no cycle.
+// Checks that `cycle` exists and that `level` forbids it. `taken` lists the ww dependencies assumed
+// by the enclosing cases, and `evidence` lists further transactions whose list reads show the
+// version order.
 Problem problem_with_cycle(const PlainSteps& txns, const PlainLevel& level,
                            const std::vector<DependencyStep>& cycle,
                            const std::vector<OperationId>& evidence,
                            const std::vector<DependencyStep>& taken);
+// Checks the proof by cases in `certificate.cases`.
 Problem problem_with_cases(const PlainSteps& txns, const PlainLevel& level,
                            const Certificate& certificate);
-// Or, if values repeat, a few transactions that no order explains.
+// Checks by exhaustive search that no order explains the transactions in `part`. Used when values
+// repeat.
 Verification verify_no_order(const PlainSteps& txns, const PlainLevel& level,
                              const std::vector<OperationId>& part);
+// Checks that the non-cycle anomaly in `certificate.anomaly` exists and that `level` forbids it.
 Problem problem_with_anomaly(const PlainSteps& txns, const PlainLevel& level,
                              const Certificate& certificate);
 

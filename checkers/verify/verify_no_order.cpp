@@ -10,8 +10,9 @@ namespace {
 
 constexpr std::size_t kOrdersMax = 500'000;
 
-// A few transactions on registers, tried in all orders that a level allows. Each has one moment, or
-// two: it reads at the first, and its writes take effect at the second.
+// Tries all orders of a small set of register transactions that a level allows. Each transaction
+// occupies either one point, or a snapshot at which it reads and a later commit at which its writes
+// take effect.
 class FewTransactions {
  public:
   FewTransactions(const PlainSteps& txns, const PlainLevel& level,
@@ -67,10 +68,11 @@ class FewTransactions {
   struct Member {
     OperationId id;
     std::vector<PlainStep> reads;
-    std::map<Value, Value> writes;  // its last write to each key
+    std::map<Value, Value> writes;  // final write to each key
   };
 
-  // Whether a read counts: no transaction outside the part can have left its value.
+  // Returns true if `read` constrains the order, i.e. no transaction outside `part` can have
+  // committed its value.
   bool says_something(OperationId reader, const PlainStep& read,
                       const std::vector<OperationId>& part) const {
     return std::ranges::all_of(txns_.writers(read.key, read.value), [&](OperationId writer) {
@@ -94,7 +96,8 @@ class FewTransactions {
       const bool is_first = (are_of_one && other.id < member.id) ||
                             (kept_.of_real_time && earlier.complete_event < one.invoke_event);
       if (earlier.is_ok() && is_first && stage_of(other) != Stage::kIsOver) return false;
-      // One in doubt may be left out, but it cannot overlap or follow the next one of its process.
+      // An indeterminate transaction may be omitted, but cannot overlap or follow the next
+      // transaction of its process.
       const bool is_beside = other.id < member.id && stage_of(other) == Stage::kHasBegun;
       const bool is_behind = other.id > member.id && stage_of(other) != Stage::kWaits;
       if (are_of_one && (is_beside || is_behind)) return false;
@@ -116,9 +119,9 @@ class FewTransactions {
   bool may_overlap_;
   KeptOrder kept_;
   std::vector<Member> members_;
-  bool is_contradictory_ = false;  // one of them reads a key two ways
+  bool is_contradictory_ = false;  // some member is internally inconsistent
   std::vector<Stage> stages_;
-  std::map<Value, Value> state_;  // of the keys that were written
+  std::map<Value, Value> state_;  // only the keys written so far
   std::set<std::pair<std::vector<Stage>, std::map<Value, Value>>> dead_;
   std::size_t tries_ = 0;
 };
@@ -128,7 +131,7 @@ class FewTransactions {
 Verification verify_no_order(const PlainSteps& txns, const PlainLevel& level,
                              const std::vector<OperationId>& part) {
   if (auto problem = problem_with_members(txns.history(), part)) return refused(*problem);
-  // A value that nobody left there cannot be read, whether the level asks for an order or not.
+  // A value that was never committed cannot be read, even if the level does not require an order.
   const bool asks_for_one =
       level.asks_for_order() || (part.size() == 1 && level.forbids(PlainLevel::kDirty));
   if (level.cycle == PlainLevel::Cycle::kOneMiss && !asks_for_one) {

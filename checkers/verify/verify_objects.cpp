@@ -10,7 +10,7 @@
 namespace ordeal::checkers {
 namespace {
 
-// The states of all objects. One without operations has its initial state.
+// The states of all objects. An object without an entry is in its initial state.
 class PlainObjects {
  public:
   PlainObjects(const History& history, const PlainRules& rules)
@@ -20,7 +20,8 @@ class PlainObjects {
     const Operation& operation = history_->operation(id);
     return object_of(operation.key).perform(*rules_, operation);
   }
-  // Whether an operation may still come. A list that has grown is never shorter again.
+  // Returns false if operation `id` can no longer become legal. Only list reads are pruned, since a
+  // list never shrinks.
   bool may_still(OperationId id) const {
     const Operation& operation = history_->operation(id);
     const auto object = held_.find(operation.key);
@@ -38,7 +39,7 @@ class PlainObjects {
   std::map<KeyId, PlainObject> held_;
 };
 
-// Whether each order is of one key, and of another one than the others.
+// Checks that each order covers a single key, and that no two orders share a key.
 Problem problem_with_keys(const History& history,
                           const std::vector<std::vector<OperationId>>& orders) {
   std::set<KeyId> keys;
@@ -74,8 +75,8 @@ Problem problem_with_orders(const History& history, const PlainRules& rules, boo
   return std::nullopt;
 }
 
-// Performs the adds to a counter that were over before anybody was told the number: their order
-// does not matter. They leave the part.
+// Applies the counter adds that completed before any operation that returned the value began, and
+// removes them from `part`. Their relative order does not matter.
 void add_up_what_was_first(const History& history, const PlainRules& rules, const PlainNeeds& needs,
                            std::vector<OperationId>& part, PlainObjects& objects) {
   EventNumber first_told = kNever;

@@ -8,7 +8,7 @@
 namespace ordeal::checkers {
 namespace {
 
-// Whether each object can do its operations in this order.
+// Returns true if `order`, restricted to each key, is legal.
 bool can_do(const History& history, const OwnModel& model, const std::vector<OperationId>& order) {
   std::map<KeyId, std::vector<OperationId>> by_key;
   for (const OperationId id : order) by_key[history.operation(id).key].push_back(id);
@@ -29,7 +29,8 @@ Problem problem_with_own_orders(const History& history, const OwnModel& model, b
   return std::nullopt;
 }
 
-// The objects after some operations. Their states are unknown, so all are replayed each time.
+// The objects after a sequence of operations. Their states are opaque, so each step replays the
+// whole sequence.
 class OwnObjects {
  public:
   OwnObjects(const History& history, const OwnModel& model) : history_(&history), model_(&model) {}
@@ -47,14 +48,15 @@ class OwnObjects {
 Verification verify_own_part(const History& history, const OwnModel& model, bool is_sequential,
                              const Certificate& certificate) {
   const std::vector<OperationId>& part = certificate.part;
-  // When the operation had certainly happened, as far as the part goes; otherwise kNever.
+  // Returns the event by which the operation had certainly taken effect, or `kNever` if it had not
+  // done so by the end of the sub-history.
   const auto end_of = [&](OperationId id) {
     const EventNumber end = history.operation(id).complete_event;
     const bool happened = model.must_happen(id) && (is_sequential || end <= certificate.until);
     return happened ? end : kNever;
   };
   std::set<KeyId> keys;
-  EventNumber last_end = 0;  // in real time, what begins after it explains nothing
+  EventNumber last_end = 0;  // in real time, later invocations cannot explain a member
   for (const OperationId id : part) {
     keys.insert(history.operation(id).key);
     if (end_of(id) != kNever) last_end = std::max(last_end, end_of(id));

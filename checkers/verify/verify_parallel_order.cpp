@@ -11,10 +11,9 @@ namespace {
 constexpr std::size_t kUnplaced = ~std::size_t{0};
 constexpr std::size_t kStepsMax = 50'000'000;
 
-// An order in which transactions with parallel snapshots commit (Cerone, Bernardi and Gotsman
-// 2015). A transaction depends on those that it reads from or overwrites, on the one before it in
-// its process where that counts, and on all that these depend on. It misses no write of any of
-// them.
+// Checks a commit order for parallel snapshot isolation (Cerone, Bernardi and Gotsman 2015). A
+// transaction depends, transitively, on the transactions that it reads from or overwrites and, if
+// process order applies, on its predecessor in its process. It must miss no write of any of them.
 class ParallelOrder {
  public:
   ParallelOrder(const PlainSteps& txns, const PlainLevel& level)
@@ -39,7 +38,7 @@ class ParallelOrder {
  private:
   Problem commit(OperationId id) {
     std::vector<OperationId>& known = known_[id];
-    std::vector<OperationId> missed;  // the first to replace what was read
+    std::vector<OperationId> missed;  // the first overwriter of each version read
     for (const PlainStep& read : txns_.reads_of_others(id)) {
       const auto sources = txns_.sources(read);
       if (!sources) return "nobody can tell whose write " + name(id) + " read";
@@ -47,7 +46,7 @@ class ParallelOrder {
         const bool has_committed = writer != id && place_[writer] != kUnplaced;
         if (!has_committed) return name(id) + " comes before what it read";
       }
-      // Later writers of the key depend on the first one, so that one is enough.
+      // Later writers of the key depend on the first overwriter, so checking that one suffices.
       const auto& all = writers_[read.key];
       const std::size_t first = sources->empty() ? 0 : place_[sources->back()] + 1;
       const auto next = std::ranges::lower_bound(
@@ -85,11 +84,11 @@ class ParallelOrder {
 
   const PlainSteps& txns_;
   bool is_bound_;
-  std::vector<std::size_t> place_;                         // of what has committed
+  std::vector<std::size_t> place_;  // index in the commit order
   std::map<OperationId, std::vector<OperationId>> known_;  // direct dependencies
-  std::map<Value, std::vector<OperationId>> writers_;      // by key, in the order of commits
-  std::map<std::size_t, OperationId> latest_;              // by process
-  std::size_t steps_ = 0;                                  // dependencies that were followed
+  std::map<Value, std::vector<OperationId>> writers_;  // by key, in commit order
+  std::map<std::size_t, OperationId> latest_;  // by process
+  std::size_t steps_ = 0;  // dependencies followed
 };
 
 }  // namespace

@@ -11,10 +11,10 @@ std::string untold(OperationId id) {
   return "nobody can tell who wrote what " + name(id) + " read";
 }
 
-// Replays an order of all that happened, which keeps process order. `reader`: the process whose
-// reads must observe the latest write; nullopt for all processes, and then a cas is one step.
-// `keeps_causes`: every read follows its source, which must be known then. Otherwise the order
-// shows the source.
+// Replays an order of all operations that took effect, which must respect process order. The reads
+// of process `reader` must observe the latest write; if `reader` is nullopt, this applies to all
+// processes and a cas is a single step. If `keeps_causes` is true, every read must have a known
+// source and follow it. Otherwise the order determines the source.
 Problem problem_with_replay(const PlainSteps& steps, const std::vector<OperationId>& order,
                             std::optional<std::size_t> reader, bool keeps_causes) {
   std::vector<Turns> turns;
@@ -24,8 +24,8 @@ Problem problem_with_replay(const PlainSteps& steps, const std::vector<Operation
         {reader ? count : std::min<std::size_t>(count, 1), steps.operation(id).is_ok()});
   }
   if (auto problem = problem_with_places(steps.history(), order, turns, {true})) return problem;
-  std::vector<std::size_t> done(steps.size());                           // steps, by operation
-  std::vector<OperationId> latest(steps.history().key_count(), kNoOne);  // write, by key
+  std::vector<std::size_t> done(steps.size());  // by operation: steps replayed
+  std::vector<OperationId> latest(steps.history().key_count(), kNoOne);  // by key: latest write
   for (const OperationId id : order) {
     OperationId& writer = latest[static_cast<std::size_t>(steps.operation(id).key)];
     const bool is_judged = !reader || *reader == steps.process_of(id);
@@ -49,12 +49,13 @@ Problem problem_with_replay(const PlainSteps& steps, const std::vector<Operation
   return std::nullopt;
 }
 
-// An order that keeps process order and has every read behind its source. An operation knows all
-// that its causes know.
+// Checks a causal order: one that respects process order and puts every read after its source.
+// Vector clocks track the causal past of each operation.
 class CausalOrderOfAll {
  public:
-  // With `converges`, a read observed the last write in this order that it knows of. Otherwise it
-  // knows of no write that itself knew of the one that was read.
+  // If `converges` is true, a read must observe the last write, in this order, among those in its
+  // causal past. Otherwise its causal past must contain no write of the key that causally follows
+  // its source.
   CausalOrderOfAll(const PlainSteps& steps, bool converges)
       : steps_(steps),
         converges_(converges),
@@ -77,7 +78,8 @@ class CausalOrderOfAll {
   }
 
  private:
-  using Known = std::vector<OperationId>;  // by process: its writes before this number are known
+  // vector clock: by process, writes with lower ids are known
+  using Known = std::vector<OperationId>;
 
   Problem take(OperationId id, const PlainStep& step) {
     Known& known = of_process_[steps_.process_of(id)];
@@ -110,16 +112,16 @@ class CausalOrderOfAll {
 
   const PlainSteps& steps_;
   bool converges_;
-  std::vector<std::size_t> place_;  // in the order
-  std::vector<Known> of_write_;     // by operation; empty until it has written
+  std::vector<std::size_t> place_;  // index in the order
+  std::vector<Known> of_write_;  // by operation; empty until it has written
   std::vector<Known> of_process_;
   std::vector<std::map<std::size_t, std::vector<OperationId>>> writes_;  // by key and process
 };
 
 }  // namespace
 
-// One order that explains all reads proves every model. An order for each process proves the weaker
-// ones; some of these need the causal order, too.
+// A single order that explains all reads proves every model. Per-process orders prove only the
+// weaker models, some of which also require the causal order.
 Problem problem_with_session_orders(const PlainSteps& steps, PlainModel model,
                                     const Certificate& certificate) {
   using enum PlainModel;

@@ -11,7 +11,7 @@ namespace {
 
 constexpr std::size_t kPartTriesMax = 200'000;
 
-// Holds a few operations against the definition of a model: all orders are tried.
+// Checks a small sub-history against the definition of a model by trying all orders.
 class FewRegisters {
  public:
   explicit FewRegisters(const PlainSteps& few) {
@@ -37,8 +37,8 @@ class FewRegisters {
     for (std::size_t i = 0; i < steps_.size(); ++i) {
       const Steps own = such_as([&](std::size_t j) { return same_process(i, j); });
       const Steps writes = such_as([&](std::size_t j) { return steps_[j].writes; });
-      // Pram orders all writes for a process. The causal models order the past of a step, for that
-      // step alone or for its whole process.
+      // PRAM orders all writes together with one process's steps. The causal models order the
+      // causal past of a step, and must explain either that step alone or its whole process.
       const Steps chosen =
           model == PlainModel::kPram ? own | writes : Steps(steps_[i].before).set(i);
       if (!has_order(chosen, model == PlainModel::kCausal ? Steps().set(i) : own)) return false;
@@ -55,7 +55,7 @@ class FewRegisters {
     Value key;
     bool writes;
     OperationId source;
-    Steps before = {};  // in process order, or in the causal order
+    Steps before = {};  // predecessors in process order or causal order
   };
 
   bool same_process(std::size_t a, std::size_t b) const {
@@ -69,7 +69,8 @@ class FewRegisters {
     return some;
   }
 
-  // Makes `before` the transitive closure of process order and reads. False if that has a cycle.
+  // Extends `before` to the transitive closure of process order and wr dependencies. Returns false
+  // if that has a cycle.
   bool add_causes() {
     for (Step& read : steps_) {
       read.before |=
@@ -83,7 +84,8 @@ class FewRegisters {
     return such_as([&](std::size_t i) { return bool{steps_[i].before[i]}; }).none();
   }
 
-  // Whether some order of the chosen steps keeps `before` and explains the judged reads.
+  // Returns true if some order of the `chosen` steps respects `before` and explains the `judged`
+  // reads.
   bool has_order(const Steps& chosen, const Steps& judged) {
     dead_.clear();
     return goes_on(chosen, judged, {});
@@ -106,7 +108,8 @@ class FewRegisters {
     return false;
   }
 
-  // Whether, in some order of the writes, each read observed the last one that it depends on.
+  // Returns true if, in some order of the writes, each read observed the last write in its causal
+  // past.
   bool converges() {
     std::vector<std::size_t> writes;
     for (std::size_t i = 0; i < steps_.size(); ++i) {
@@ -130,7 +133,7 @@ class FewRegisters {
     return false;
   }
 
-  std::vector<Step> steps_;  // a cas has two
+  std::vector<Step> steps_;  // a cas has two steps
   bool is_cas_atomic_ = false;
   std::set<std::pair<std::string, Latest>> dead_;
   std::size_t tries_ = 0;

@@ -12,11 +12,12 @@ namespace ordeal::checkers {
 namespace {
 
 constexpr std::size_t kCasesMax = 4096;
-constexpr OperationId kMissing = kNoOne - 1;  // nobody wrote what it read: it did not happen
+constexpr OperationId kMissing = kNoOne - 1;  // source of a value that was never written
 
-// A part of a history, tried with every source that its reads can have. A read counts only if all
-// its possible sources are members, and an operation in doubt only if a member is supposed to have
-// observed it. So an order of the whole, restricted to the part, is one of these cases.
+// Checks a sub-history under every assignment of sources to its reads. A read counts only if all
+// its possible sources are members, and an indeterminate operation counts only if a member is
+// assumed to have observed it. Any valid order of the full history thus restricts to one of these
+// cases.
 class PartInCases {
  public:
   PartInCases(const PlainSteps& whole, PlainModel model, const std::vector<OperationId>& part)
@@ -90,8 +91,9 @@ class PartInCases {
   const PlainSteps& whole_;
   PlainModel model_;
   const std::vector<OperationId>& part_;
-  std::vector<std::pair<OperationId, std::vector<OperationId>>> choices_;  // by read: its sources
-  std::map<OperationId, OperationId> sources_;                             // the chosen ones
+  // (read, possible sources)
+  std::vector<std::pair<OperationId, std::vector<OperationId>>> choices_;
+  std::map<OperationId, OperationId> sources_;  // the current assignment
   std::size_t cases_ = 0;
 };
 

@@ -6,15 +6,15 @@
 namespace ordeal::checkers {
 namespace {
 
-// Replays the transactions one after the other. One with two moments reads at the first and writes
-// at the second, and in between no other one writes its keys (but for prefix consistency, which
-// lets updates be lost).
+// Replays the transactions in `order`. If `has_two_moments` is true, a transaction reads at its
+// first occurrence (snapshot) and writes at its second (commit), and no other transaction may write
+// its keys in between. Prefix consistency, which allows lost updates, drops the last condition.
 Problem problem_when_played(const PlainSteps& txns, const PlainLevel& level,
                             const std::vector<OperationId>& order, bool has_two_moments) {
   PlainState state(txns);
   std::vector<bool> has_begun(txns.size());
-  // By key: a writer between its read and its write.
-  std::unordered_map<Value, OperationId, HashOfValue> holders;  // only looked up
+  // By key: the writer that is currently between its snapshot and its commit.
+  std::unordered_map<Value, OperationId, HashOfValue> holders;  // never iterated
   for (const OperationId id : order) {
     const bool begins = !has_begun[id];
     has_begun[id] = true;
@@ -49,8 +49,8 @@ Problem problem_with_order(const PlainSteps& txns, const PlainLevel& level,
   const auto& order = certificate.orders.front();
   const auto turns = txns.turns(has_two_moments ? 2 : 1);
   if (auto problem = problem_with_places(txns.history(), order, turns, kept)) return problem;
-  // If updates may be lost, others may have appended between a read and an append of one
-  // transaction. What it reads after that would be a list that never was.
+  // If lost updates are allowed, other transactions may append between a transaction's snapshot and
+  // its own append. Its later reads would then return a list that never existed.
   if (has_two_moments && txns.are_lists()) {
     if (auto problem = problem_with_lists(txns, order)) return problem;
   }

@@ -8,7 +8,8 @@
 namespace ordeal::checkers {
 namespace {
 
-// Whether a list shows an element without what its transaction had appended there before.
+// Returns true if `list` contains an element that is not preceded by all its transaction's earlier
+// appends to `key`.
 bool shows_half(const PlainSteps& txns, Value key, std::span<const Value> list) {
   for (auto element = list.begin(); element != list.end(); ++element) {
     const auto writer = txns.writer(key, *element);
@@ -22,9 +23,10 @@ bool shows_half(const PlainSteps& txns, Value key, std::span<const Value> list) 
   return false;
 }
 
-// The longest list that was read of a key, the first of several, shows its version order: without
-// failed appends it is a prefix of what this order appends. If another list contradicts it, only
-// the order of its own elements counts.
+// Checks `order` against the version order of each list. The longest read of a key (the first, in a
+// tie) gives the version order; without its aborted appends, it must be a prefix of the list that
+// `order` produces. If another read is incompatible with it, only the relative order of its own
+// elements is checked.
 Problem problem_with_appends(const PlainSteps& txns, const std::vector<OperationId>& order) {
   PlainState whole(txns);
   for (const OperationId id : order) {
@@ -82,7 +84,7 @@ Problem problem_with_replacements(const PlainSteps& txns, const std::vector<Oper
   return std::nullopt;
 }
 
-// Whatever was read from happened, in doubt or not.
+// Checks that `order` includes every transaction that was read from, even if it is indeterminate.
 Problem problem_with_doubt(const PlainSteps& txns, const std::vector<OperationId>& order) {
   const std::set<OperationId> committed(order.begin(), order.end());
   for (OperationId id = 0; id < txns.size(); ++id) {
@@ -102,9 +104,9 @@ Problem problem_with_doubt(const PlainSteps& txns, const std::vector<OperationId
 
 }  // namespace
 
-// Read uncommitted asks for an order of the transactions that agrees with the version order of each
-// key, as far as reads show it. Reads only have to observe the transaction's own writes (Adya's
-// PL-1).
+// Read uncommitted (Adya's PL-1) requires an order of the transactions that agrees with the version
+// order of each key, as far as reads reveal it. Reads need only observe their transaction's own
+// writes.
 Problem problem_with_versions(const PlainSteps& txns, const PlainLevel& level,
                               const std::vector<OperationId>& order) {
   const KeptOrder kept{level.keeps_processes(txns.bind_every_level())};

@@ -5,7 +5,8 @@
 namespace ordeal::checkers {
 namespace {
 
-// Has one of the two functions: one judges any history, the other the members of a part.
+// A workload's reference implementation. Exactly one function is set: `judge` checks any history,
+// and `is_broken` checks a sub-history in the context of the full history.
 struct PlainWorkload {
   std::string_view checker;
   Judgement (*judge)(const History& history, const Claim& claim) = nullptr;

@@ -1,4 +1,4 @@
-// Atomic commit: the votes and decisions of each transaction (the key).
+// Checks atomic commit from the votes and decisions of each transaction, identified by the key.
 
 #include <optional>
 
@@ -16,11 +16,11 @@ bool is_vote_or_decision(const History& history, const Operation& operation) {
          (!operation.is_ok() || says(operation.output, "commit", "abort"));
 }
 
-// Returns whether anybody decided.
+// Checks the operations of one transaction. Returns true if any process decided.
 bool judge_decisions(const History& history, const std::vector<OperationId>& ids,
                      WorkloadCheck& check) {
   const auto end_of = [&](OperationId id) { return history.operation(id).complete_event; };
-  std::optional<OperationId> commit;  // the one that was over first
+  std::optional<OperationId> commit;  // the earliest to complete
   std::optional<OperationId> abort;
   for (const OperationId id : ids) {
     const Operation& decision = history.operation(id);

@@ -1,4 +1,4 @@
-// A bank: every read of all accounts adds up to the same total.
+// Checks the bank workload: every read of all accounts must sum to the same total.
 
 #include <map>
 #include <optional>
@@ -10,7 +10,8 @@
 namespace ordeal::checkers {
 namespace {
 
-// Whether it is a list of [account balance], where a balance is a number or, if allowed, nil.
+// Returns true if `value` is a list of [account balance] pairs, where each balance is an integer
+// or, if `allows_nil` is true, nil.
 bool is_balances(const History& history, Value value, bool allows_nil) {
   return value.is_list() && std::ranges::all_of(list_items(history, value), [&](Value row) {
            const auto pair = list_items(history, row);
@@ -73,8 +74,9 @@ class BankCheck : WorkloadCheck {
     return total;
   }
 
-  // The total is the one that was set, or else that of most reads; of equals, the earliest. The
-  // accounts are those of the first read that adds up, and those that transfers name.
+  // Determines the expected total and accounts. The total is the configured one, or else the most
+  // frequent sum, with ties going to the earliest. The accounts are those in the first read with
+  // the correct sum, plus those named by transfers.
   void settle_total() {
     std::map<std::optional<WideInteger>, std::uint64_t> votes;
     for (const Read& read : reads_) votes[read.total] += read.total.has_value();
@@ -119,7 +121,8 @@ class BankCheck : WorkloadCheck {
     found(code, shown, {opening(shown.front()) + " is wrong. " + why});
   }
 
-  // If only two reads were shown, the earlier one would decide the total.
+  // Returns a witness: read `id` and a read with the correct total. Adds a second correct read if
+  // `id` would otherwise win the tie for the total by being earlier.
   Ids beside_right_read(OperationId id) const {
     Ids shown = {id, right_reads_[0]};
     const bool is_outvoted = !options_.total && id < right_reads_[0] && right_reads_.size() > 1;
@@ -127,8 +130,8 @@ class BankCheck : WorkloadCheck {
     return shown;
   }
 
-  std::vector<Read> reads_;  // that returned balances
-  Ids right_reads_;          // that add up
+  std::vector<Read> reads_;  // reads that returned balances
+  Ids right_reads_;  // reads with the correct total
   WideInteger total_ = 0;
   std::set<Value> accounts_;
 };

@@ -1,4 +1,4 @@
-// Eventual convergence: the reads of a key that began after its last update agree.
+// Checks eventual convergence: all reads of a key that began after its last update must agree.
 
 #include <iterator>
 #include <optional>
@@ -37,13 +37,13 @@ class ConvergenceCheck : WorkloadCheck {
 
  private:
   struct Updates {
-    EventNumber end = 0;          // of the last one whose end is known
-    std::vector<Value> in_doubt;  // what may still arrive
+    EventNumber end = 0;  // latest completion (invocation, if pending)
+    std::vector<Value> in_doubt;  // inputs of the indeterminate updates
     bool may_do_anything = false;
   };
 
-  // The only effect of a write, an add or an append is that its input is read, unless it adds to a
-  // number.
+  // Summarizes the updates of one key. A write, add or append affects reads only by making its
+  // input visible, unless it adds to a number.
   Updates updates_of(const Ids& ids) const {
     const bool is_number = std::ranges::any_of(ids, [&](OperationId id) {
       const Operation& read = operation(id);
@@ -92,7 +92,8 @@ class ConvergenceCheck : WorkloadCheck {
     if (is_doubtful || !is_compared) verdict = worse(verdict, Verdict::kUnknown);
   }
 
-  // The elements that only one of the two has; a value that is no list is its only element.
+  // Returns the symmetric difference of the elements of `a` and `b`. A value that is not a list
+  // counts as a single element.
   std::vector<Value> difference(Value a, Value b) const {
     const auto sorted = [&](Value value) {
       if (!value.is_list()) return std::vector{value};
@@ -111,7 +112,7 @@ class ConvergenceCheck : WorkloadCheck {
   }
 
   const bool marks_final_reads_ = std::ranges::any_of(history_.operations(), &Operation::is_final);
-  std::uint64_t compared_ = 0;  // keys
+  std::uint64_t compared_ = 0;  // number of keys
   std::uint64_t doubtful_ = 0;
 };
 

@@ -1,4 +1,4 @@
-// Bounds of a counter, in one pass over the events of each key.
+// Checks counter reads against lower and upper bounds, in one pass over the events of each key.
 
 #include "checkers/models/counter.hpp"
 
@@ -60,13 +60,13 @@ class CounterCheck : WorkloadCheck {
   }
 
  private:
-  // Final reads are the marked ones or, if there are none, the last of each process, provided that
-  // it began after the last add was over. Adds that failed or are in doubt count: while they were
-  // tried, the faults may have been at work.
+  // Identifies the final reads: those marked as final or, if there are none, each process's last
+  // read, provided that it began after the last add completed. Failed and indeterminate adds count
+  // too, because faults may still have been active while they ran.
   void find_final_reads() {
     is_final_.resize(history_.operations().size());
     bool is_any_marked = false;
-    EventNumber added = 0;  // when the last add was over
+    EventNumber added = 0;  // completion of the last add
     std::vector<OperationId> last(history_.process_count(), kNoOperation);
     for (OperationId id = 0; id < is_final_.size(); ++id) {
       const Operation& operation = history_.operation(id);
@@ -85,12 +85,12 @@ class CounterCheck : WorkloadCheck {
     }
   }
 
-  // In the model "eventual" a read that is not final may have missed any add.
+  // Returns true for a non-final read in the `eventual` model, which may miss any add.
   bool may_miss_adds(OperationId id) const { return !is_final_.empty() && !is_final_[id]; }
 
   void follow(const Ids& ids) {
-    Sums certain;   // adds that are over
-    Sums possible;  // adds that have begun and may have happened
+    Sums certain;  // adds that have completed
+    Sums possible;  // adds that have begun and may have taken effect
     each_event(ids, [&](OperationId id, bool begins) {
       const Operation& one = operation(id);
       if (begins) {
@@ -107,7 +107,7 @@ class CounterCheck : WorkloadCheck {
     const Operation& operation = history_.operation(id);
     has_final_result_ |= !may_miss_adds(id);
     Sums certain = may_miss_adds(id) ? Sums() : certain_at_[id];
-    // What an add returns includes the add itself.
+    // The result of an add includes the add itself.
     certain.add(Counter::delta_of(operation));
     const WideInteger begin = Counter::number_of(options_.semantics.initial_of(operation.key));
     const Bounds bounds = {begin + certain.up + possible.down, begin + certain.down + possible.up};
@@ -116,7 +116,7 @@ class CounterCheck : WorkloadCheck {
       found(code, [&] { return describe(code, id, bounds); });
     };
     if (!number) {
-      // Nil counts as zero before the first add.
+      // Before the first add, nil counts as zero.
       const bool is_zero = operation.output.is_nil() && bounds.lower <= 0 && bounds.upper >= 0;
       if (!is_zero) report(kCounterNotANumber);
     } else if (*number < bounds.lower || *number > bounds.upper) {
@@ -126,13 +126,13 @@ class CounterCheck : WorkloadCheck {
     }
   }
 
-  // Whether the number is the initial one, plus all certain adds, plus some of those in doubt. True
-  // if these have too many sums to try.
+  // Returns true if `number` equals the initial value plus all certain adds plus some subset of the
+  // indeterminate adds. Also returns true if there are too many subset sums to try.
   bool is_sum_of_adds(OperationId id, WideInteger number) const {
     constexpr std::size_t kSumsMax = 100'000;
     WideInteger certain =
         Counter::number_of(options_.semantics.initial_of(history_.operation(id).key));
-    std::set<WideInteger> sums = {0};  // of adds in doubt
+    std::set<WideInteger> sums = {0};  // subset sums of the indeterminate adds
     each_add_before(id, [&](OperationId add, bool is_certain) {
       const WideInteger delta = Counter::delta_of(history_.operation(add));
       if (is_certain) {
@@ -146,7 +146,8 @@ class CounterCheck : WorkloadCheck {
     return sums.size() > kSumsMax || sums.contains(number - certain);
   }
 
-  // Calls visit(id, is_certain) for all adds that may have happened by then.
+  // Calls `visit(add, is_certain)` for each add that may have taken effect before operation `id`
+  // completed.
   template <class Visit>
   void each_add_before(OperationId id, const Visit& visit) const {
     const Operation& read = history_.operation(id);
@@ -158,8 +159,8 @@ class CounterCheck : WorkloadCheck {
     }
   }
 
-  // Shows every add that may have moved the number towards the result, and enough of those that
-  // certainly moved it away.
+  // Describes a violation. The witness includes every add that may have moved the counter toward
+  // the result, and enough of the adds that certainly moved it away.
   Occurrence describe(std::string_view code, OperationId id, const Bounds& bounds) const {
     const Operation& operation = history_.operation(id);
     Occurrence shown{code, {id}};
@@ -175,7 +176,7 @@ class CounterCheck : WorkloadCheck {
       const bool is_down = Counter::delta_of(history_.operation(add)) < 0;
       if (is_down == too_low || is_no_sum) shown.operations.push_back(add);
     });
-    // Leaving out an add moves the bound; if the result stays beyond it, the add is not needed.
+    // Omitting an add moves the bound; the add is unnecessary if the result still lies beyond it.
     for (const OperationId other : certain) {
       const WideInteger delta = Counter::delta_of(history_.operation(other));
       if ((delta < 0) == too_low || is_no_sum) continue;
@@ -195,8 +196,8 @@ class CounterCheck : WorkloadCheck {
     return shown;
   }
 
-  std::vector<Sums> certain_at_;  // by operation: the certain sums when it began
-  std::vector<bool> is_final_;    // by operation; empty if no read may miss an add
+  std::vector<Sums> certain_at_;  // by operation: the certain sums at its invocation
+  std::vector<bool> is_final_;  // by operation; empty if no read may miss an add
   bool has_final_result_ = false;
 };
 

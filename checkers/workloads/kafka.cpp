@@ -1,5 +1,5 @@
-// Logs with offsets, as in Jepsen's kafka workload; log_table.hpp says what its operations look
-// like. "subscribe" and "assign" move a consumer.
+// Checks logs with offsets, as in Jepsen's kafka workload. log_table.hpp describes the operation
+// format. The `subscribe` and `assign` operations change a consumer's set of logs.
 
 #include <map>
 #include <optional>
@@ -14,10 +14,10 @@
 namespace ordeal::checkers {
 namespace {
 
-// Where a process is in each log: the message it sent or polled last.
+// A process's position in each log: the last message that it sent or polled.
 using Positions = std::map<Value, LogEntry>;
 
-// Any operation may stand beside those of logs, such as a crash of a client.
+// Accepts every operation, since others, such as client crashes, may appear among log operations.
 bool may_be_of_logs(const History& /*history*/, const Operation& /*operation*/) { return true; }
 
 class KafkaCheck : WorkloadCheck {
@@ -57,13 +57,15 @@ class KafkaCheck : WorkloadCheck {
           "after the last send, so they may only be unread. End the workload with final polls, or "
           "pass --unseen-messages allowed");
     }
-    // If every acknowledged message must be polled, this history has none, and nothing to miss.
+    // If unseen messages are forbidden, a history without polls is still conclusive: either it has
+    // no acknowledged message to miss, or a violation was found.
     return finish(table_.polls().empty() && !forbids_unseen_ ? "nothing was polled" : "");
   }
 
  private:
-  // Consumers that subscribe may be moved between any two polls without asking. Then only what a
-  // single operation skips or repeats counts, as in Jepsen's workload.
+  // Configures which anomalies are allowed. A subscribed consumer may be rebalanced between any two
+  // polls without notice, so then only skips and repeats within a single operation are violations,
+  // as in Jepsen's workload.
   void settle_consumers() {
     const bool may_be_moved = std::ranges::any_of(history_.operations(), [&](const Operation& one) {
       return has_function(history_, one, "subscribe");
@@ -80,7 +82,8 @@ class KafkaCheck : WorkloadCheck {
     return "offset " + std::to_string(one.offset.value_or(0)) + " of " + log_of(one);
   }
 
-  // A send in doubt is shown with the poll that proves that it took effect.
+  // Reports an occurrence. For each indeterminate send in the witness, adds the poll that proves
+  // that it took effect.
   void report(Occurrence shown, Value key) {
     found(shown.code, [&] {
       shown.key = history_.values().plain(key);
@@ -94,7 +97,7 @@ class KafkaCheck : WorkloadCheck {
     });
   }
 
-  // Each offset has one value, and each value has one offset.
+  // Checks that each offset has one value and each value has one offset.
   void judge_offsets() {
     const LogEntry* before = nullptr;
     for (const LogEntry& one : table_.sightings()) {
@@ -118,8 +121,8 @@ class KafkaCheck : WorkloadCheck {
     }
   }
 
-  // What is polled was sent by another operation, which did not fail: until a transaction is
-  // committed nobody may poll what it sent, not even the transaction itself.
+  // Checks that every polled message was sent by another operation that did not fail. A
+  // transaction's messages must be invisible until it commits, even to its own polls.
   void judge_polled() {
     std::set<LogTable::Message> judged;
     for (const LogEntry& one : table_.polls()) {
@@ -148,9 +151,10 @@ class KafkaCheck : WorkloadCheck {
     }
   }
 
-  // Finds acknowledged messages that nobody polled, though some poll got beyond their offset.
+  // Reports committed messages that were never polled: as lost if a poll passed their offset, and
+  // otherwise, if they were acknowledged, as unseen.
   void judge_lost() {
-    std::map<Value, LogEntry> furthest;  // by key: the ok poll of the greatest offset
+    std::map<Value, LogEntry> furthest;  // by key: the ok poll with the highest offset
     for (const LogEntry& poll : table_.polls()) {
       const auto* place = table_.place_of(poll);
       if (!place || !history_.operation(poll.id).is_ok()) continue;
@@ -205,7 +209,8 @@ class KafkaCheck : WorkloadCheck {
     }
   }
 
-  // A failed operation may have polled, but the next one goes on from where it began.
+  // Checks the offsets of each process's successive polls and sends. A failed operation may have
+  // polled, but the next operation resumes from the position before it.
   void judge_sequences() {
     std::vector<Positions> polled(history_.process_count());
     std::vector<Positions> sent(history_.process_count());
@@ -228,7 +233,7 @@ class KafkaCheck : WorkloadCheck {
     }
   }
 
-  // A consumer that is moved keeps its positions in the logs that it keeps.
+  // Reassigns a consumer to `keys`. It keeps its positions in the logs that it retains.
   void move(Positions& positions, Value keys) const {
     std::erase_if(positions,
                   [&](const auto& row) { return std::ranges::count(items(keys), row.first) == 0; });
@@ -240,7 +245,8 @@ class KafkaCheck : WorkloadCheck {
     return place ? std::optional(place->first) : std::nullopt;
   }
 
-  // Compares every entry with the position before it. Returns the positions after the operation.
+  // Compares each entry with the preceding position in its log. Returns the new positions in the
+  // logs that `entries` touches.
   Positions follow(std::span<const LogEntry> entries, const Positions& before,
                    std::span<const Value> rebalanced, bool is_poll) {
     Positions now;
@@ -269,7 +275,7 @@ class KafkaCheck : WorkloadCheck {
       const std::string_view code = is_poll  ? within ? kKafkaInternalPollBack : kKafkaPollBack
                                     : within ? kKafkaInternalSendBack
                                              : kKafkaSendBack;
-      for (const LogEntry* one : {&then, &now}) {  // shows their offsets
+      for (const LogEntry* one : {&then, &now}) {  // add evidence of their offsets
         const LogEntry* known = table_.sighting_of(*one, *one->offset);
         if (known != nullptr && !is_poll) shown.push_back(known->id);
       }
@@ -293,10 +299,9 @@ class KafkaCheck : WorkloadCheck {
     }
   }
 
+  // Reports cycles of wr dependencies (send to poll), process order and real-time order.
   //   c0: poll x -> 2, send 1 to y     c1: poll y -> 1, send 2 to x
-  //   Each polled what the other one sent: a cycle.
-  //
-  // Looks for cycles of polls, process order and real-time order.
+  // Each operation polled the message that the other sent, which is a cycle.
   void judge_cycles() {
     std::vector<Edge> edges;
     for (const LogEntry& poll : table_.polls()) {
@@ -313,7 +318,7 @@ class KafkaCheck : WorkloadCheck {
     for (const Subgraph& part : cyclic_parts(Digraph(node_count, edges))) {
       Occurrence shown{kKafkaCycle, {}};
       const auto count = static_cast<NodeId>(happened.size());
-      // Every cycle has a poll, as the other orders are acyclic.
+      // Every cycle contains a wr edge, since the other orders are acyclic.
       const auto polls = edges_on_cycles(part.graph, kAllEdges, bit(EdgeKind::kWr));
       const auto cycle = shortest_cycle(part.graph, polls, {kAllEdges, 0});
       for (const DependencyStep& step : steps_between_operations(cycle, part.original, count)) {
@@ -345,7 +350,8 @@ class KafkaCheck : WorkloadCheck {
   bool lacks_final_polls_ = false;
 };
 
-// The first word of such a list, "send" or "poll"; "" if there is none.
+// Returns the name of the first micro-operation in `parts`, such as "send" or "poll", or an empty
+// string if there is none.
 std::string word_of_first(const History& history, Value parts) {
   for (int depth = 0; depth < 2; ++depth) {
     if (list_items(history, parts).empty()) return {};

@@ -14,7 +14,7 @@ namespace ordeal::checkers {
 
 using LogOffset = std::int64_t;
 
-// A message as one operation knows it; with its offset if the operation was told.
+// One message as sent or polled by one operation, with its offset if the operation learned it.
 struct LogEntry {
   OperationId id = 0;
   Value key;
@@ -22,21 +22,26 @@ struct LogEntry {
   std::optional<LogOffset> offset;
 };
 
-// The sends and polls of one operation, in its order.
+// The sends and polls of one operation, in program order.
 struct LogOperation {
   std::span<const LogEntry> sends;
   std::span<const LogEntry> polls;
-  std::span<const Value> rebalanced;  // keys that were reassigned in the middle
+  std::span<const Value> rebalanced;  // keys reassigned during the operation
 };
 
-// The sends and polls of a history, in the form of Jepsen's kafka workload: "send", "poll" and
-// "txn" have lists of ["send" key value] and ["poll"]. As far as an operation got, these are
-// ["send" key [offset value]] and ["poll" [[key [[offset value] ...]] ...]]. Poll results count
-// however the operation ended; sends in doubt count once an ok poll returned one of them.
+// An index of the sends and polls in a history of Jepsen's kafka workload.
+//
+// The input of a `send`, `poll` or `txn` operation is a list of `["send" key value]` and `["poll"]`
+// micro-operations. Completed micro-operations have the forms
+//   ["send" key [offset value]]
+//   ["poll" [[key [[offset value] ...]] ...]]
+// Poll results count regardless of how the operation ended. The sends of an indeterminate operation
+// count once an ok poll has returned one of them.
 class LogTable {
  public:
-  using Message = std::pair<Value, Value>;  // key and value
+  using Message = std::pair<Value, Value>;  // (key, value)
   enum class Sending : std::uint8_t { kSent, kMaybe, kFailed };
+  // An operation that sent a message. `is_only_one` is false if the message was sent repeatedly.
   struct Sender {
     OperationId id = 0;
     Sending sending = Sending::kFailed;
@@ -49,28 +54,33 @@ class LogTable {
 
   LogTable(const History& history, FailMeaning fail);
 
-  // The first ok operation that is no list of sends and polls, if there is one.
+  // Returns the first ok operation that is not a list of sends and polls, or nullopt if there is
+  // none.
   std::optional<OperationId> misfit() const { return misfit_; }
 
+  // Returns true for `send`, `poll` and `txn` operations.
   bool is_of_logs(const Operation& operation) const;
   LogOperation of(OperationId id) const;
-  // Whether its sends took effect: it was ok, or an ok poll returned one of them.
+  // Returns true if the operation's sends took effect: it is ok, or an ok poll returned one of
+  // them.
   bool is_committed(OperationId id) const { return is_committed_[id]; }
 
   std::span<const LogEntry> sends() const { return sends_; }
   std::span<const LogEntry> polls() const { return polls_; }
-  // The likeliest sender: one that is known to have sent it before one that failed. Null if there
-  // is none.
+  // Returns the most likely sender of the message, preferring ok over indeterminate over failed
+  // operations. Returns null if the message was never sent.
   const Sender* sender_of(const LogEntry& entry) const;
-  // The first ok poll of the message, or null.
+  // Returns the first ok poll of the message, or null if there is none.
   const LogEntry* poll_of(const LogEntry& entry) const;
-  // The first and the last offset at which the message is known to be, or null.
+  // Returns the lowest and highest offsets at which the message was observed, or null if it has no
+  // known offset.
   const Place* place_of(const LogEntry& entry) const;
-  // All messages with a known offset, by key and offset, those of one offset as in the history.
+  // Returns all entries with a known offset, sorted by key, offset and operation id.
   std::span<const LogEntry> sightings() const { return sightings_; }
-  // The entry that shows this message at that offset, or null.
+  // Returns an entry that shows this message at `offset`, or null if there is none.
   const LogEntry* sighting_of(const LogEntry& entry, LogOffset offset) const;
-  // An entry that shows a message between two offsets of a key, or null.
+  // Returns an entry of `key` whose offset is strictly between `from` and `to`, or null if there is
+  // none.
   const LogEntry* known_between(Value key, LogOffset from, LogOffset to) const;
 
   // Returns whether the operation is an "assign" or a "subscribe" that did not fail.
@@ -82,7 +92,7 @@ class LogTable {
 
  private:
   struct Range {
-    std::size_t sends, polls, rebalanced;  // first indices
+    std::size_t sends, polls, rebalanced;  // start indexes
   };
 
   std::span<const Value> elements(Value list) const;
@@ -91,14 +101,14 @@ class LogTable {
   bool read_poll(OperationId id, Value messages);
   void settle_senders(FailMeaning fail);
   void settle_places();
-  // The first of the sightings at that offset or behind it.
+  // Returns the first element of `sightings_` at or after (`key`, `offset`).
   std::vector<LogEntry>::const_iterator first_from(Value key, LogOffset offset) const;
 
   const History& history_;
   std::optional<OperationId> misfit_;
   std::vector<LogEntry> sends_, polls_, sightings_;
   std::vector<Value> rebalanced_;
-  std::vector<Range> ranges_ = {{0, 0, 0}};  // by operation, and one more
+  std::vector<Range> ranges_ = {{0, 0, 0}};  // by operation, plus an end sentinel
   std::vector<bool> is_committed_;
   std::map<Message, Sender> senders_;
   std::map<Message, LogEntry> polled_;

@@ -1,5 +1,5 @@
-// Long fork, as Jepsen's workload of that name asks for it. Every key is written once, so a read
-// observed its write or did not.
+// Checks Jepsen's long-fork workload. Every key is written once, so each read either observed that
+// write or did not.
 
 #include <algorithm>
 #include <map>
@@ -11,7 +11,7 @@
 namespace ordeal::checkers {
 namespace {
 
-// Whether it is [kind key ...].
+// Returns true if `part` has the form [kind key ...].
 bool is_micro_operation(const History& history, Value part, std::string_view kind) {
   const auto words = list_items(history, part);
   return words.size() >= 2 && is_the_word(history, words[0], kind);
@@ -29,7 +29,8 @@ bool reads_or_writes_one(const History& history, const Operation& txn) {
                             : std::ranges::all_of(parts, is_read));
 }
 
-// Why a transaction cannot be judged, or "". Adds the key that it writes to `written`.
+// Returns the reason why `txn` cannot be checked, or an empty string if it can. Adds the key that
+// it writes to `written`.
 std::string fault_of(const History& history, const Operation& txn, std::set<Value>& written) {
   for (const Value part : list_items(history, txn.output)) {
     if (!is_read_or_write(history, part)) return "its parts are no reads or writes";
@@ -42,12 +43,12 @@ std::string fault_of(const History& history, const Operation& txn, std::set<Valu
 
 struct ForkRead {
   OperationId id = 0;
-  std::vector<bool> saw = {};  // by key, ascending: whether it observed the write
-  std::size_t count = 0;       // of the writes that it observed
+  std::vector<bool> saw = {};  // for each key, in sorted order: its write was observed
+  std::size_t count = 0;  // number of writes observed
 };
 
-// Sorted by how many writes they observed, each read must have observed all that the one before it
-// did: so it is enough to compare neighbours.
+// Checks that `reads` is totally ordered by inclusion. After sorting by the number of writes
+// observed, each read must include the previous one, so comparing neighbors suffices.
 void judge_chain(const History& history, const std::vector<Value>& keys,
                  std::vector<ForkRead>& reads, WorkloadCheck& check) {
   std::ranges::stable_sort(reads, {}, &ForkRead::count);
@@ -79,7 +80,7 @@ Report check_long_fork(const History& history, const CheckOptions& options) {
                        "this workload has transactions that read, or write one key",
                        {kLongFork}});
   std::set<Value> written;
-  std::map<std::vector<Value>, std::vector<ForkRead>> groups;  // by the keys that they read
+  std::map<std::vector<Value>, std::vector<ForkRead>> groups;  // by set of keys read
   for (const OperationId id : check.ids()) {
     const Operation& txn = history.operation(id);
     if (const std::string fault = fault_of(history, txn, written); !fault.empty()) {
@@ -89,7 +90,7 @@ Report check_long_fork(const History& history, const CheckOptions& options) {
     }
     const auto parts = check.items(txn.output);
     if (!txn.is_ok() || parts.empty() || !is_micro_operation(history, parts[0], "r")) continue;
-    std::map<Value, bool> view;  // of a key that is read twice, the later read counts
+    std::map<Value, bool> view;  // if a key is read twice, the later read counts
     for (const Value part : parts) {
       const auto words = check.items(part);
       view[words[1]] = words.size() > 2 && !words[2].is_nil();

@@ -1,4 +1,4 @@
-// Mutual exclusion and fencing tokens, in one pass over the events of each lock.
+// Checks mutual exclusion and fencing tokens, in one pass over the events of each lock.
 
 #include <map>
 #include <optional>
@@ -8,7 +8,8 @@
 namespace ordeal::checkers {
 namespace {
 
-// What an acquire returned, or a write brought along.
+// Returns the fencing token that an acquire returned or a write carried, or nullopt if there is
+// none.
 std::optional<std::int64_t> token_of(const History& history, const Operation& operation) {
   const auto parts = list_items(history, operation.input);
   Value token;
@@ -55,8 +56,8 @@ class MutexCheck : WorkloadCheck {
 
  private:
   struct Lock {
-    Ids holders;  // acquires of the processes that certainly hold it
-    // Of acquires and of writes: the finished one with the greatest token.
+    Ids holders;  // acquires of the processes that certainly hold the lock
+    // The completed acquire and the completed write with the highest token.
     std::map<Function, std::optional<OperationId>> greatest;
   };
 
@@ -64,7 +65,8 @@ class MutexCheck : WorkloadCheck {
     return token_of(history_, operation(id));
   }
 
-  // A release may take effect as soon as it begins; one that failed never did.
+  // Handles an invocation. A release may take effect as soon as it is invoked; a failed release has
+  // no effect.
   void begin(OperationId id, Lock& lock) {
     const Operation& release = operation(id);
     greatest_before_[id] = lock.greatest[release.function];
@@ -115,7 +117,8 @@ class MutexCheck : WorkloadCheck {
     }
   }
 
-  std::vector<std::optional<OperationId>> greatest_before_;  // by operation: when it began
+  // By operation: the matching entry of `Lock::greatest` at its invocation.
+  std::vector<std::optional<OperationId>> greatest_before_;
 };
 
 }  // namespace

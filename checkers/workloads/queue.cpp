@@ -1,5 +1,5 @@
-// Queues as multisets: an element comes out at most as often as it went in, and (total-queue)
-// always comes out.
+// Checks queues as multisets, ignoring order. An element may be dequeued at most as often as it was
+// enqueued; for `total-queue`, it must also be dequeued eventually.
 
 #include "checkers/workloads/workload_check.hpp"
 
@@ -43,18 +43,18 @@ class QueueCheck : WorkloadCheck {
   }
 
  private:
-  // One value of one queue; it may be enqueued several times.
+  // The operations on one value of one queue. A value may be enqueued several times.
   struct Element {
     Value value;
-    Ids enqueues;  // that may have happened
+    Ids enqueues;  // enqueues that may have taken effect
     Ids failed;
-    Ids dequeues;               // one entry for each time it came out
-    std::uint64_t certain = 0;  // enqueues that are ok
+    Ids dequeues;  // one entry each time the value was returned
+    std::uint64_t certain = 0;  // number of ok enqueues
   };
 
   void judge_queue(const Ids& ids) {
     ElementTable<Element> elements;
-    std::uint64_t in_doubt = 0;  // dequeues
+    std::uint64_t in_doubt = 0;  // number of indeterminate dequeues
     bool drain_in_doubt = false;
     for (const OperationId id : ids) {
       const Operation& one = operation(id);
@@ -99,7 +99,7 @@ class QueueCheck : WorkloadCheck {
              {value + " came out " + count_text(out, "time") + ".",
               "It was enqueued " + count_text(in, "time") + " at most."});
     }
-    // When an element came out for the i-th time, i enqueues of it had begun.
+    // By the time an element is dequeued for the i-th time, i enqueues of it must have begun.
     for (std::size_t i = 0; i < out && out <= in && history_.has_real_time(); ++i) {
       const OperationId enqueue = element.enqueues[i];
       const OperationId dequeue = element.dequeues[i];

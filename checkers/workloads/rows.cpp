@@ -1,4 +1,5 @@
-// Jepsen's workloads whose writes insert rows: causal-reverse, and sequential (CockroachDB, TiDB).
+// Checks the Jepsen workloads whose writes insert rows: causal-reverse and sequential (from the
+// CockroachDB and TiDB tests).
 
 #include <map>
 
@@ -11,7 +12,7 @@ bool is_flat_list(const History& history, Value list) {
   return list.is_list() && std::ranges::none_of(list_items(history, list), &Value::is_list);
 }
 
-// [key [row ...]]
+// Returns true if `output` has the form [key [row ...]].
 bool is_key_with_rows(const History& history, Value output) {
   const auto pair = list_items(history, output);
   return pair.size() == 2 && !pair[0].is_list() && !pair[0].is_nil() &&
@@ -22,7 +23,8 @@ bool has_read_rows(const Operation& read) {
   return read.function == Function::kRead && read.is_ok() && !read.output.is_nil();
 }
 
-// Whether it writes a value, or reads and returns nothing or something of this shape.
+// Returns true if `operation` writes a scalar, or is a read whose result is absent or satisfies
+// `has_shape`.
 template <bool (*has_shape)(const History&, Value)>
 bool is_of_rows(const History& history, const Operation& operation) {
   if (operation.function == Function::kWrite) {
@@ -64,7 +66,7 @@ class CausalReverseCheck : WorkloadCheck {
  private:
   struct Rows {
     std::map<Value, OperationId> writes;
-    Ids acknowledged;  // ok writes, by their completion
+    Ids acknowledged;  // ok writes, sorted by completion
   };
 
   void note_write(OperationId id) {
@@ -78,8 +80,8 @@ class CausalReverseCheck : WorkloadCheck {
            " is written twice: a read does not tell which of the two it saw");
   }
 
-  // Only the observed write that began last matters: whatever was over before another one began was
-  // over before that one, too.
+  // Checks one read. Only the observed write that began last matters: any write that completed
+  // before another observed write began also completed before that one began.
   void judge(OperationId read) {
     const Rows& rows = keys_[operation(read).key];
     Ids seen;
@@ -88,7 +90,7 @@ class CausalReverseCheck : WorkloadCheck {
       if (write != rows.writes.end()) seen.push_back(write->second);
     }
     if (seen.empty()) return;
-    seen = ascending(std::move(seen));  // by invocation
+    seen = ascending(std::move(seen));  // in invocation order
     const Operation& newest = operation(seen.back());
     for (const OperationId before : rows.acknowledged) {
       if (operation(before).complete_event > newest.invoke_event) return;
@@ -103,7 +105,7 @@ class CausalReverseCheck : WorkloadCheck {
   }
 
   std::map<KeyId, Rows> keys_;
-  bool is_compared_ = false;  // a read had to observe something
+  bool is_compared_ = false;  // some read was required to observe a write
 };
 
 }  // namespace
@@ -119,7 +121,7 @@ Report check_sequential_inserts(const History& history, const CheckOptions& opti
                        &is_of_rows<is_key_with_rows>,
                        "this workload has writes of keys and reads of [key [row ...]]",
                        {kSequentialInserts}});
-  std::map<Value, OperationId> writes;  // by the key that is written
+  std::map<Value, OperationId> writes;  // by the key written
   for (const OperationId id : check.ids()) {
     const Operation& write = history.operation(id);
     if (write.function == Function::kWrite) writes.emplace(write.input, id);
@@ -133,7 +135,7 @@ Report check_sequential_inserts(const History& history, const CheckOptions& opti
     const auto missing = std::find(first, rows.end(), Value::nil());
     saw_rows |= first != rows.end();
     if (missing == rows.end()) continue;
-    // Rows are counted as they were inserted, from 0.
+    // Rows are numbered from 0 in insertion order.
     const std::string key = history.values().plain(result[0]);
     const std::string later = key + '_' + std::to_string(rows.end() - first - 1);
     const std::string earlier = key + '_' + std::to_string(rows.end() - missing - 1);

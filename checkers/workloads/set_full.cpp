@@ -1,4 +1,4 @@
-// Sets that only grow: judges each element after one pass over what the reads returned.
+// Checks grow-only sets. Makes one pass over the read results and then classifies each element.
 
 #include <limits>
 
@@ -47,15 +47,15 @@ class SetCheck : WorkloadCheck {
  private:
   static constexpr OperationId kNobody = std::numeric_limits<OperationId>::max();
 
-  // What is known of one element of one key.
+  // The adds and reads that determine the status of one element of one set.
   struct Element {
     Value value;
-    OperationId first_add = kNobody;  // the first that may have happened
-    OperationId known_add = kNobody;  // the ok add that was over first
+    OperationId first_add = kNobody;  // first add that may have taken effect
+    OperationId known_add = kNobody;  // earliest ok add to complete
     OperationId failed_add = kNobody;
-    OperationId first_seen = kNobody;  // the read of it that was over first
-    OperationId last_seen = kNobody;   // the read of it that began last
-    OperationId missed_by = kNobody;   // the last read before that one which missed it
+    OperationId first_seen = kNobody;  // earliest read to complete that returned it
+    OperationId last_seen = kNobody;  // last read to begin that returned it
+    OperationId missed_by = kNobody;  // last read before `last_seen` that missed it
   };
 
   EventNumber end_of(OperationId id) const {
@@ -118,7 +118,7 @@ class SetCheck : WorkloadCheck {
                     {returned(seen, element) + '.',
                      "It was over before the first add of that element began."});
     }
-    // The element is known to be there since `proof` was over.
+    // The element is known to be present from the completion of `proof` on.
     const OperationId proof = end_of(element.known_add) < end_of(seen) ? element.known_add : seen;
     const OperationId miss = element.last_seen == last_read ? element.missed_by : last_read;
     if (miss != kNobody && operation(miss).invoke_event > end_of(proof)) {
@@ -161,7 +161,7 @@ class SetCheck : WorkloadCheck {
     found(code, std::move(shown), std::move(reasons));
   }
 
-  bool is_full_;  // otherwise only the last read of each key counts
+  bool is_full_;  // if false, only the last read of each key counts
   std::uint64_t attempted_ = 0;
   std::uint64_t stable_ = 0;
   std::uint64_t recovered_ = 0;
@@ -188,8 +188,8 @@ bool fits_set(const History& history) {
     has_list |= !adds && operation.is_ok() && operation.output.is_list();
   }
   if (added.empty() || has_list) return !added.empty();
-  // No read shows a set, and a value that is added again and again is more likely an amount than an
-  // element.
+  // No read returned a list, so decide by the adds: a value that is added repeatedly is more likely
+  // a counter increment than a set element.
   std::sort(added.begin(), added.end());
   return std::adjacent_find(added.begin(), added.end()) == added.end();
 }

@@ -1,4 +1,5 @@
-// Unique ids and write skew: in both, no two operations may succeed with the same thing.
+// Checks the unique-ids and write-skew workloads. Both forbid duplicates: two operations that
+// return the same id, or two successful inserts of the same pair.
 
 #include <map>
 
@@ -22,7 +23,7 @@ Report check_unique_ids(const History& history, const CheckOptions& options) {
       history, options,
       {"unique-ids", "ids", &is_generate, "this workload has \"generate\"", {kDuplicateId}});
   ValueIndex given;
-  std::vector<OperationId> first;  // by id: the first operation that returned it
+  std::vector<OperationId> first;  // by generated id: the first operation that returned it
   for (const OperationId id : check.ids()) {
     const Operation& operation = history.operation(id);
     if (!operation.is_ok() || operation.output.is_nil()) continue;
@@ -44,7 +45,8 @@ Report check_write_skew(const History& history, const CheckOptions& options) {
   for (const OperationId id : check.ids()) {
     const Operation& insert = history.operation(id);
     if (!insert.is_ok()) continue;
-    // [k [a b]] names the pair k; or the operation has it as its key.
+    // The pair is identified by k in an input of the form [k [a b]], or else by the operation's
+    // key.
     const auto parts = check.items(insert.input);
     const Value pair = parts.size() == 2 && parts[1].is_list() ? parts[0] : Value::nil();
     const OperationId other = inserted.emplace(std::pair(insert.key, pair), id).first->second;

@@ -115,7 +115,8 @@ Report WorkloadCheck::finish(const std::string& missing) {
     report_.warnings.push_back({std::string(kTooLittleEvidence), missing});
   }
   if (!is_by_key_) report_.keys.push_back(whole_of(history_, report_, method_));
-  // The proof costs nothing: the definition and, of a violation, the witness.
+  // The certificate needs no extra work: the verifier rechecks the definition and, for a violation,
+  // the witness.
   if (report_.verdict != Verdict::kUnknown) {
     Certificate proof;
     proof.part = report_.witness;

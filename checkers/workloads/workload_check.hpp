@@ -15,10 +15,11 @@
 
 namespace ordeal::checkers {
 
-// The elements of a list; none if the value is no list.
+// Returns the elements of `list`, or an empty span if it is not a list.
 inline std::span<const Value> list_items(const History& history, Value list) {
   return list.is_list() ? history.values().elements_of(list) : std::span<const Value>();
 }
+// Returns true if `value` is the string `word`.
 inline bool is_the_word(const History& history, Value value, std::string_view word) {
   return value.is_string() && history.values().text_of(value) == word;
 }
@@ -27,11 +28,12 @@ inline bool has_function(const History& history, const Operation& one, std::stri
 }
 
 using OperationTest = bool (*)(const History&, const Operation&);
-// Whether the history has operations, and all of them pass the test.
+// Returns true if `history` is not empty and all its operations pass `test`.
 bool has_only(const History& history, OperationTest test);
 bool has_any(const History& history, Function function);
 
-// What is known of each value, in order of first appearance. An Element has a member `value`.
+// A map from values to per-value records, in order of first appearance. `Element` must have a
+// member `value`.
 template <class Element>
 struct ElementTable {
   Element& of(Value value) {
@@ -44,22 +46,26 @@ struct ElementTable {
   ValueIndex index;
 };
 
-// What the frame has to know of a workload.
+// The description of a workload that `WorkloadCheck` needs.
 struct WorkloadRules {
   std::string_view checker;
-  std::string_view method;  // for the rows of the report
-  // A history with another operation is refused, by a sentence that begins with these words.
+  std::string_view method;  // the method name shown in the report's rows
+  // A history that contains an operation failing this test is rejected, with an error message that
+  // begins with `has_text`.
   OperationTest has;
-  std::string_view has_text;  // "a queue has enqueue and dequeue"
-  // The codes of its anomalies, the most important first: the first one found is explained.
+  std::string_view has_text;  // e.g. "a queue has enqueue and dequeue"
+  // The workload's anomaly codes, most important first. The report explains the first forbidden one
+  // that occurs.
   std::vector<std::string_view> codes;
-  std::string_view real_time_text = {};  // why it needs real time; empty if it does not
+  std::string_view real_time_text = {};  // why real time is needed; empty if it is not
 };
 
-// The frame of every workload's checker: it refuses foreign histories, counts anomalies and keeps
-// the first of each kind, and makes the report with its rows, its evidence and its proof.
+// The common base of all workload checkers. It rejects histories with unsupported operations,
+// counts anomalies and keeps the first of each kind, and builds the report with its per-key rows,
+// evidence and certificate. Example:
 //
-//   WorkloadCheck check(history, options, {"odd", "numbers", &is_read, "it has reads", {kEven}});
+//   WorkloadCheck check(history, options,
+//                       {"odd", "numbers", &is_read, "it has reads", {kEven}});
 //   for (const OperationId id : check.ids()) {
 //     if (is_even(id)) check.found(kEven, {id}, {check.opening(id) + " is even."});
 //   }
@@ -68,38 +74,44 @@ class WorkloadCheck {
  public:
   using Ids = std::vector<OperationId>;
 
-  // Requires: the history and the options outlive it.
+  // REQUIRES: `history` and `options` outlive this object.
   WorkloadCheck(const History& history, const CheckOptions& options, WorkloadRules rules);
 
-  // The first refusal counts. After it there are no ids and no keys to judge.
+  // Rejects the history with the message `why` and makes the verdict unknown. Only the first
+  // message is kept. Afterwards `ids()` is empty and `judge_keys()` visits no keys.
   void refuse(const std::string& why);
   bool is_refused() const { return !report_.refusal.empty(); }
-  // Takes options.model, or else `usual`, and refuses a model that is not one of these.
+  // Selects `options.model`, or `usual` if that is empty. Rejects the history if `options.model` is
+  // set and is not one of `models`.
   void choose_model(std::string_view usual, std::initializer_list<std::string_view> models);
-  // An allowed anomaly is reported, but makes nothing invalid.
+  // Sets whether anomaly `code` is allowed. An allowed anomaly is reported but does not make the
+  // verdict invalid.
   void allow(std::string_view code, bool is_allowed) { kind_of(code).is_forbidden = !is_allowed; }
 
-  Ids ids() const;  // of all operations
-  // Calls `judge` with the operations of each key, which gets a row of its own in the report.
+  Ids ids() const;  // all operation ids, unless the history was rejected
+  // Calls `judge` with the operations of each key, and adds a row for each key to the report.
   void judge_keys(const std::function<void(const Ids&)>& judge);
-  // Calls `visit(id, true)` at each invocation and `visit(id, false)` at each ok completion.
+  // Calls `visit(id, true)` for each invocation and `visit(id, false)` for each ok completion, in
+  // history order.
   void each_event(const Ids& ids, const std::function<void(OperationId, bool)>& visit) const;
 
-  // Counts an occurrence. `describe` is called only for the first one of its kind.
+  // Counts an occurrence of anomaly `code`. Calls `describe` only for the first occurrence.
+  // REQUIRES: `code` is in `WorkloadRules::codes`.
   void found(std::string_view code, const std::function<Occurrence()>& describe);
   void found(std::string_view code, Ids operations, std::vector<std::string> reasons);
 
-  // `missing`: what the history lacks to prove anything, such as "nothing was polled". Unless it is
-  // empty or an anomaly was found, the verdict is unknown.
+  // Returns the report. `missing` describes evidence that the history lacks, such as "nothing was
+  // polled". If it is not empty and no forbidden anomaly was found, the verdict is unknown.
   Report finish(const std::string& missing = {});
 
   const Operation& operation(OperationId id) const { return history_.operation(id); }
   std::span<const Value> items(Value list) const { return list_items(history_, list); }
-  // Whether the operation is ok, and its result is not a nil that says nothing.
+  // Returns true if `read` is ok and its result is not an uninformative nil.
   bool has_learned(const Operation& read) const;
   bool may_have_happened(const Operation& operation) const;
 
-  // Words: "the read by c1", "The read by c1", "operation 4 by c1", and when it completed.
+  // These format an operation for explanations: "the read by c1", "The read by c1", "operation 4 by
+  // c1", and its completion time.
   std::string text(OperationId id) const { return subject_text(history_, operation(id)); }
   std::string opening(OperationId id) const { return opening_text(history_, operation(id)); }
   std::string who(OperationId id) const;
@@ -108,7 +120,7 @@ class WorkloadCheck {
  protected:
   const History& history_;
   const CheckOptions& options_;
-  Report report_;  // what a checker adds to its evidence follows the counts of the operations
+  Report report_;  // Evidence that a checker adds here is listed after the operation counts.
 
  private:
   struct Kind {

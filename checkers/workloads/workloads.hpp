@@ -6,43 +6,52 @@
 
 namespace ordeal::checkers {
 
-// The checkers of Jepsen's workloads, by Jepsen's names. Each knows what one kind of test does to a
-// system, and what must hold then. For example, for a bank:
-//   c0: transfer [a b 5]     c1: read -> a 10, b 15, where both had 10 before
-//   The balances add up to 25 and not to 20: a wrong total.
-// Time: linear in the history and in what its reads returned, apart from sorting. codes.hpp has a
-// code for each anomaly, and workload_check.hpp the frame that all these checkers share.
+// This header declares the checkers for Jepsen's workloads, under Jepsen's names. Each `check_*`
+// function checks the invariants of one workload, and each `fits_*` function returns true if a
+// history looks like that workload.
+//
+// For example, suppose that accounts a and b each hold 10:
+//   c0: transfer [a b 5]     c1: read -> a 10, b 15
+// The balances sum to 25 instead of 20, so the bank checker reports a wrong total.
+//
+// Apart from sorting, each checker takes time linear in the size of the history, including read
+// results. codes.hpp has a code for each anomaly, and workload_check.hpp has the checkers' common
+// base.
 
-// "transfer" [from to amount] moves money between accounts, and keeps the total: every "read" of
-// all accounts ([account balance] pairs, or a map) adds up to options.total or, if that is not set,
-// to what most reads add up to.
+// Checks the bank workload. A `transfer` [from to amount] moves money between accounts and
+// preserves the total. Every `read` of all accounts ([account balance] pairs, or a map) must sum to
+// `options.total` or, if that is not set, to the most frequent sum.
 Report check_bank(const History& history, const CheckOptions& options);
 bool fits_bank(const History& history);
 
-// Elements are added, each once, and never removed; a read returns all. An element is known once
-// its add is ok or a read observed it. If a read that began after that misses it, the element is
-// stale when a later read observes it again, and lost otherwise. The model "no-stale-reads" forbids
-// stale elements, "eventual" (Jepsen's default) does not.
+// Checks a grow-only set, in which each element is added once and a read returns all elements. An
+// element is known once its add is ok or a read has observed it. If a read that begins after that
+// misses the element, it is stale if a later read observes it, and lost otherwise. The
+// `no-stale-reads` model forbids stale elements; `eventual` (Jepsen's default) allows them.
 Report check_set_full(const History& history, const CheckOptions& options);
-// The same, but only the last read of each key counts.
+// Like `check_set_full()`, but considers only the last read of each key.
 Report check_set(const History& history, const CheckOptions& options);
 bool fits_set(const History& history);
 
-// Numbers are added, and a read returns the sum: at least that of the adds that were over before it
-// began, at most that of the adds that began before it was over (negative numbers the other way).
-// In the model "eventual" only final reads must do so, and others may miss any add. Final are the
-// reads that the history marks (Maelstrom's `:final? true`), or else the last of each process. This
-// is the default if some are marked, else "no-stale-reads".
+// Checks a counter. A read must return at least the sum of the adds that completed before it began,
+// and at most the sum of the adds that began before it completed; for negative amounts the bounds
+// are swapped.
+//
+// In the `eventual` model, only final reads must meet both bounds; other reads may miss any add.
+// Final reads are those marked in the history (Maelstrom's `:final? true`), or else the last read
+// of each process. The default is `eventual` if any read is marked, and `no-stale-reads` otherwise.
 Report check_counter(const History& history, const CheckOptions& options);
 bool fits_counter(const History& history);
 
-// Whatever is dequeued (or drained) was enqueued before, and at least as often. A total queue is
-// emptied in the end: all that was enqueued comes out, unless dequeues in doubt may have taken it.
+// Checks that every dequeued or drained element was enqueued earlier, and at least as often.
+// `check_total_queue()` also expects the queue to be emptied at the end: every enqueued element
+// must be dequeued. Its verdict is unknown if indeterminate dequeues may have removed the missing
+// elements.
 Report check_queue(const History& history, const CheckOptions& options);
 Report check_total_queue(const History& history, const CheckOptions& options);
 bool fits_queue(const History& history);
 
-// Every "generate" returns a new id.
+// Checks that every `generate` operation returns a distinct id.
 Report check_unique_ids(const History& history, const CheckOptions& options);
 bool fits_unique_ids(const History& history);
 
@@ -51,45 +60,53 @@ bool fits_unique_ids(const History& history);
 Report check_echo(const History& history, const CheckOptions& options);
 bool fits_echo(const History& history);
 
-// Locks: "acquire", "release" and "write" [token value]. Model mutex: no process acquires the lock
-// while another one certainly holds it, and only the holder releases it. Model fenced-lock (the
-// default if acquires return tokens): leases may expire, but tokens grow, and no write succeeds
-// that began after one with a greater token was over.
+// Checks locks, with the operations `acquire`, `release` and `write` [token value].
+//
+// In the `mutex` model, no process may acquire the lock while another certainly holds it, and only
+// the holder may release it. In the `fenced-lock` model (the default if acquires return fencing
+// tokens), leases may expire, but tokens must increase, and a write must not succeed if it began
+// after a write with a higher token completed.
 Report check_mutex(const History& history, const CheckOptions& options);
 bool fits_mutex(const History& history);
 
-// A transaction writes one key, which no other one writes, or reads several keys. Of two reads of
-// the same keys, one observed all that the other one did.
+// Checks for long fork. Each transaction either writes one key, which no other transaction writes,
+// or reads several keys. Of any two reads of the same keys, one must observe every write that the
+// other observes.
 Report check_long_fork(const History& history, const CheckOptions& options);
 
-// Writes insert values, each once, and a read returns the list of all. Whoever observes a write
-// observes all writes that were over before that one began (Jepsen's causal-reverse).
+// Checks Jepsen's causal-reverse workload. Each write inserts a distinct value, and a read returns
+// the list of all values. A read that observes a write must also observe all writes that completed
+// before that write began.
 Report check_causal_reverse(const History& history, const CheckOptions& options);
 bool fits_causal_reverse(const History& history);
 
-// A write of k inserts the rows of k one after the other. A read looks for them one by one, from
-// the last to the first, and returns [k [row or nil ...]]: once it has found a row, none is missing
-// (Jepsen's "sequential", which is the name of a model here).
+// Checks Jepsen's "sequential" workload (renamed because that is the name of a consistency model
+// here). A write of k inserts the rows of k in order. A read queries them one by one from last to
+// first, and returns [k [row or nil ...]]. After it has found one row, no further row may be
+// missing.
 Report check_sequential_inserts(const History& history, const CheckOptions& options);
 bool fits_sequential_inserts(const History& history);
 
-// "insert" [pair [a b]] first looks for the other insert of its pair: at most one of a pair
-// succeeds (Jepsen's G2 workload).
+// Checks Jepsen's G2 workload. An `insert` [pair [a b]] first checks for the other insert of its
+// pair, so at most one insert of each pair may succeed.
 Report check_write_skew(const History& history, const CheckOptions& options);
 bool fits_write_skew(const History& history);
 
-// "vote" yes or no, and "decide", which returns commit or abort; the key is the transaction. All
-// decisions agree, and before a commit everybody has voted, and nobody against it.
+// Checks atomic commit. The key identifies the transaction; a `vote` is `yes` or `no`, and a
+// `decide` returns `commit` or `abort`. All decisions must agree, and a commit requires that all
+// votes precede it and that none is `no`.
 Report check_atomic_commit(const History& history, const CheckOptions& options);
 bool fits_atomic_commit(const History& history);
 
-// Eventual convergence: the reads of a key that began after its last update was over agree (lists
-// as sets); if the history marks final reads, only those. Unknown if no key was read twice then, or
-// an update in doubt may have come between. For registers, sets, counters and lists.
+// Checks eventual convergence for registers, sets, counters and lists. All reads of a key that
+// began after its last update completed must agree, with lists compared regardless of order. If the
+// history marks final reads, only those are compared. The verdict is unknown if no key has two such
+// reads, or if an indeterminate update may explain a difference.
 Report check_convergence(const History& history, const CheckOptions& options);
 bool fits_convergence(const History& history);
 
-// Logs of messages with offsets; log_table.hpp says what their operations look like.
+// Checks Jepsen's kafka workload: logs of messages with offsets. log_table.hpp describes the
+// operation format.
 Report check_kafka(const History& history, const CheckOptions& options);
 bool fits_kafka(const History& history);
 

@@ -1,5 +1,6 @@
 #pragma once
-// What replicas and processes note of themselves, for traces, properties and reports.
+// Defines the trace events that ABD replicas and client processes emit. Properties and reports
+// consume them.
 
 #include <string>
 
@@ -7,46 +8,46 @@
 
 namespace ordeal::protocols::abd {
 
-/// A replica is about to say that it has this, durably.
+/// A replica is about to acknowledge that it durably stores `tag`.
 struct Acknowledged {
   std::string key;
   Tag tag;
 };
 BOOST_DESCRIBE_STRUCT(Acknowledged, (), (key, tag))
 
-/// A replica is about to answer a query with this.
+/// A replica is about to reply to a query with `tag`.
 struct Answered {
   std::string key;
   Tag tag;
 };
 BOOST_DESCRIBE_STRUCT(Answered, (), (key, tag))
 
-/// A replica was given something older than what it has.
+/// A replica ignored an update with an older tag than its own.
 struct KeptNewer {
   std::string key;
 };
 BOOST_DESCRIBE_STRUCT(KeptNewer, (), (key))
 
-/// A process begins to read or to write.
+/// A process started a read or a write.
 struct Began {
   std::string key;
 };
 BOOST_DESCRIBE_STRUCT(Began, (), (key))
 
-/// A process found different tags at the replicas it asked.
+/// A process received different tags from the replicas in its quorum.
 struct Disagreed {
   std::string key;
 };
 BOOST_DESCRIBE_STRUCT(Disagreed, (), (key))
 
-/// A writer has chosen its tag, and nobody has been told of it yet.
+/// A writer chose its tag and has not sent it yet.
 struct Chose {
   std::string key;
   Tagged tagged;
 };
 BOOST_DESCRIBE_STRUCT(Chose, (), (key, tagged))
 
-/// A process's operation is done: a write of this, or a read that returns it.
+/// A process completed an operation. `tagged` is the value written or returned.
 struct Finished {
   std::string key;
   Tagged tagged;

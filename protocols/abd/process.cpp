@@ -74,8 +74,8 @@ bool Process::update(const std::string& key, const Tagged& tagged) {
   return ask_majority(Update{key, tagged}) != nullptr;
 }
 
-// The round that a majority answered, or null when the operation's time is up. Asking again is
-// harmless, however late the first question arrives.
+// Sends `question` to all replicas until a majority replies. Returns that round, or null if the
+// operation times out. Requests are idempotent, so retries and delayed copies are harmless.
 template <class Question>
 std::shared_ptr<Round<Question>> Process::ask_majority(const Question& question) {
   while (true) {

@@ -1,10 +1,12 @@
 #pragma once
-// The reader and writer of ABD (1995): every operation is two rounds to all replicas, each ended by
-// the answers of a majority. Any two majorities share a replica, so
-//   a write asks for the greatest tag there is, and stores its value under a greater one;
-//   a read asks for the greatest tag there is, and stores it again before it returns it.
-// Without the second round of a read the value might be on a minority only, and the next reader,
-// asking others, would see the one before.
+// Implements the reader and writer of ABD (Attiya, Bar-Noy and Dolev 1995). Every operation has two
+// phases. Each phase sends a request to all replicas and waits for a majority, and any two
+// majorities intersect.
+// - A write queries for the greatest tag, then stores its value under a greater tag.
+// - A read queries for the greatest tag, then writes that tag and value back before it returns.
+//
+// Without the write-back, the returned value might be on only a minority. A later read from a
+// different majority could then return an older value.
 
 #include <cstdint>
 #include <memory>
@@ -22,20 +24,25 @@ namespace ordeal::protocols::abd {
 
 struct Options {
   std::vector<sim::NodeId> replicas;
-  /// A round that no majority answered for so long is asked again. More than a round trip and a
-  /// sync.
+  /// A phase is retried if no majority replies within this time. Must exceed one round trip plus
+  /// one sync.
   sim::Duration round_timeout = std::chrono::milliseconds(100);
   Rules rules;
 };
 
+/// A client process that reads and writes ABD registers.
 class Process final : public Client {
  public:
-  /// `number` is unique in its run: it makes the tags of this process its own.
+  /// `number` is the writer id in this process's tags and must be unique within the run.
   Process(sim::Node& machine, int number, const Options& options, const ClientOptions& client);
 
-  /// Requires a read or a write. There is no coordinator, so one `through` a node is `fail`, and so
-  /// are a read without a majority, for what it writes back was written before, and a write that
-  /// could not choose a tag. A write whose second round began is `info`: it may take effect.
+  /// Performs `operation` and blocks until it completes or times out.
+  /// - A read that gets no majority is `fail`: its write-back only propagates an existing write.
+  /// - A write that times out is `fail` in phase 1, and `info` in phase 2, since it may take
+  ///   effect.
+  /// - An operation with `through` set is `fail`, because ABD has no coordinator.
+  ///
+  /// REQUIRES: `operation` is a read or a write.
   Outcome perform(const Operation& operation) override;
 
  private:
@@ -52,7 +59,7 @@ class Process final : public Client {
   const ClientOptions client_;
   const std::size_t quorum_;
   sim::Duration deadline_{};
-  std::uint64_t chosen_ = 0;  // the number of the last tag
+  std::uint64_t chosen_ = 0;  // number of the last tag chosen
 };
 
 }  // namespace ordeal::protocols::abd

@@ -37,7 +37,7 @@ AbdProperties::AbdProperties(const Cluster& cluster)
   world_.watch<KeptNewer>([this](const KeptNewer&, sim::Node&) { held(newer_was_kept_); });
 }
 
-// What a replica has once acknowledged it never falls behind, not even over a crash.
+// Checks that a replica never reports a tag below one it has acknowledged, even after a crash.
 void AbdProperties::on_answered(const Answered& fact, sim::Node& replica) {
   const Tag promised = registers_[fact.key].acknowledged[replica.id()];
   expect(tags_never_go_back_, fact.tag >= promised, [&] {
@@ -46,7 +46,8 @@ void AbdProperties::on_answered(const Answered& fact, sim::Node& replica) {
   });
 }
 
-// No two writes have one tag, and a write is above all that was finished before it began.
+// Checks that a write's tag is unique and exceeds the tags of all operations that completed before
+// the write began.
 void AbdProperties::on_chose(const Chose& fact, sim::Node& process) {
   Register& its = registers_[fact.key];
   const Tag tag = fact.tagged.tag;

@@ -1,7 +1,7 @@
 #pragma once
-// Why ABD's registers are atomic (Attiya, Bar-Noy and Dolev 1995, section 3; Lynch and Shvartsman
-// 1997), watched from outside: what is finished is on a majority, and whoever begins afterwards is
-// not behind it.
+// Checks, from outside the nodes, the invariants that make ABD registers atomic (Attiya, Bar-Noy
+// and Dolev 1995, section 3; Lynch and Shvartsman 1997). The tag of a completed operation is stored
+// on a majority, and no operation that starts later uses a smaller tag.
 
 #include <cstdint>
 #include <map>
@@ -17,16 +17,16 @@ namespace ordeal::protocols::abd {
 
 class AbdProperties final : public WatchingProperties {
  public:
-  /// Watches the nodes of the cluster and its processes, from before they start.
+  /// Watches the cluster's replicas and client processes. REQUIRES: they have not started yet.
   explicit AbdProperties(const Cluster& cluster);
 
  private:
-  /// One register, as a record that no replica can lose.
+  /// The observed state of one register, which no crash can affect.
   struct Register {
-    std::map<sim::NodeId, Tag> acknowledged;  // by replica: the greatest
-    Tag finished;                             // the greatest of all operations that are done
-    std::map<Tag, std::int64_t> chosen;       // every write that has begun its second round
-    std::map<sim::NodeId, Tag> floor;         // by process: `finished` when its operation began
+    std::map<sim::NodeId, Tag> acknowledged;  // greatest tag per replica
+    Tag finished;  // greatest tag of any completed operation
+    std::map<Tag, std::int64_t> chosen;  // every write that reached phase 2
+    std::map<sim::NodeId, Tag> floor;  // `finished` when each process's operation began
   };
 
   void on_answered(const Answered& fact, sim::Node& replica);

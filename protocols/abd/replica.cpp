@@ -11,8 +11,8 @@ Replica::Replica(sim::Node& node, const Rules& rules)
   file_.recover([this](Update update) { registers_[update.key] = update.tagged; });
 }
 
-// What it says may be lost in a crash, if it was not synced yet. No harm: a reader returns only
-// what it has made a majority keep, and a writer only wants to be above it.
+// The reply may contain an unsynced value that a crash later loses. This is safe: a reader writes
+// the value back to a majority before returning it, and a writer only needs a greater tag.
 Tagged Replica::on(const Query& query, sim::NodeId) {
   const Tagged& mine = registers_[query.key];
   node_.note(Answered{query.key, mine.tag});
@@ -28,9 +28,10 @@ Updated Replica::on(const Update& update, sim::NodeId) {
   } else if (update.tagged.tag < mine.tag) {
     node_.note(KeptNewer{update.key});
   }
-  // Trap: what is here after the sync may have come during it, and be on no disk yet.
+  // Pitfall: read the tag before the sync. An update that arrives during the sync may not be
+  // durable when it ends.
   const Tag tag = mine.tag;
-  // Also when nothing changed: the update that was here first may still be on its way to the disk.
+  // Sync even if nothing changed, because the update that set this tag may still be syncing.
   if (rules_.update_is_synced) file_.sync();
   node_.note(Acknowledged{update.key, tag});
   return {tag};

@@ -1,13 +1,15 @@
 #pragma once
-// One replica of the ABD registers: an atomic register for each key, out of nodes of which a
-// minority may be down. H. Attiya, A. Bar-Noy, D. Dolev (1995). There is no leader and no log, and
-// nobody has to wait for anybody in particular; the work is done by those who read and write
-// (process.hpp), and a replica only keeps the greatest tag it has heard of.
+// Implements one replica of ABD (H. Attiya, A. Bar-Noy, D. Dolev 1995), which provides an atomic
+// (linearizable) register for each key. There is no leader and no replicated log, so progress never
+// depends on a particular node. Readers and writers drive the protocol (see process.hpp); a replica
+// only stores the value with the greatest tag that it has received.
 //
-// Tolerates: crashes of fewer than half of the replicas at a time, with the loss of anything not
-// synced; messages lost, delayed, doubled and out of order; clocks and pauses of any kind. Not
-// built: a change of the set of replicas; compare-and-set, which no such protocol can do (it would
-// solve consensus).
+// Fault model: fewer than half of the replicas may be down at a time, and a crash loses unsynced
+// writes. Messages may be lost, delayed, duplicated or reordered. Clock errors and pauses are
+// tolerated.
+//
+// Not implemented: reconfiguration. Compare-and-set is impossible in a protocol of this kind,
+// because it would solve consensus.
 
 #include <map>
 #include <string>
@@ -18,13 +20,13 @@
 
 namespace ordeal::protocols::abd {
 
-/// The rules that a broken variant leaves out. All true: ABD.
+/// Each broken variant sets one rule to false. With all true, the protocol is correct ABD.
 struct Rules {
-  bool read_writes_back = true;   ///< a read returns what a majority has been made to have
-  bool write_reads_first = true;  ///< a writer's number is above any that a majority knows
+  bool read_writes_back = true;  ///< A read writes its value back to a majority before it returns.
+  bool write_reads_first = true;  ///< A write picks a tag above all that a majority reports.
   bool quorum_is_majority = true;
-  bool newer_is_kept = true;     ///< a replica never gives up a tag for a smaller one
-  bool update_is_synced = true;  ///< it is durable before it is acknowledged
+  bool newer_is_kept = true;  ///< A replica never replaces its tag with a smaller one.
+  bool update_is_synced = true;  ///< An update is durable before it is acknowledged.
 };
 
 class Replica {
@@ -33,7 +35,9 @@ class Replica {
 
   Replica(sim::Node& node, const Rules& rules);
 
+  /// Returns the current tag and value, which may not be durable yet.
   Tagged on(const Query& query, sim::NodeId from);
+  /// Stores the update if its tag is greater, and blocks until the register is durable.
   Updated on(const Update& update, sim::NodeId from);
 
  private:

@@ -58,7 +58,7 @@ Room room() {
   };
   room.workloads = {"register"};
   room.unserved = {"cas", "delete"};
-  room.roles.emplace();  // none
+  room.roles.emplace();  // the protocol has no roles
   room.messages = {"Query", "Tagged", "Update", "Updated"};
   room.marks = {"update_unsynced"};
   room.serves_with = [](const Settings&, std::size_t nodes) { return nodes / 2 + 1; };

@@ -1,14 +1,15 @@
 #pragma once
-// The ABD register as the harness meets it.
+// Registers ABD with the test harness.
 
 #include "protocols/abd/process.hpp"
 #include "protocols/common/room.hpp"
 
 namespace ordeal::protocols::abd {
 
-/// The options that a cluster's settings and variant mean.
+/// Returns the options for the cluster's settings and variant.
 Options options_of(const Cluster& cluster);
 
+/// Returns the protocol descriptor for ABD.
 Room room();
 
 }  // namespace ordeal::protocols::abd

@@ -8,14 +8,14 @@
 namespace ordeal::protocols::atomic_commit {
 namespace {
 
-// The worst of them.
+// Returns the most severe vote received: `overdrawn`, then `no`, then `yes`.
 Answer answer_of(const Round<Prepare>& votes) {
   Answer worst = Answer::yes;
   for (const auto& vote : votes.answers()) worst = std::max(worst, vote.reply.answer);
   return worst;
 }
 
-// Another attempt may find the lock free, or everybody up.
+// Returns the result of an aborted attempt. Lock conflicts and missing votes are worth a retry.
 Attempted aborted(const Round<Prepare>& votes) {
   switch (answer_of(votes)) {
     case Answer::overdrawn:
@@ -39,8 +39,9 @@ Coordinator::Coordinator(sim::Node& machine, int process, const ClientOptions& c
 
 Outcome Coordinator::perform(const Operation& operation) {
   sim::require(operation.function == Function::transaction, "the nodes execute transactions");
-  // A lock whose transaction is in doubt stays until somebody has lost patience and taken over.
-  // Attempts that come much sooner only take other locks, and turn other clients away.
+  // Base the retry backoff on the takeover timeout, because an in-doubt transaction holds its locks
+  // until a participant takes over. Much earlier retries would only take other locks and make other
+  // clients abort.
   return try_until_done(machine_, client_, options_.patience,
                         [&](sim::Duration deadline) { return attempt(operation.parts, deadline); });
 }
@@ -51,7 +52,7 @@ Attempted Coordinator::attempt(const std::vector<MicroOperation>& parts, sim::Du
   for (const MicroOperation& part : parts) by_owner[options_.owner_of(part.key)].push_back(part);
   for (const auto& [owner, its] : by_owner) request.participants.push_back(owner);
   machine_.note(Began{request.transaction, request.participants});
-  sim::Inbox<Phase2b> accepted(machine_);  // before any acceptor can write
+  sim::Inbox<Phase2b> accepted(machine_);  // created before any acceptor can reply
   const auto votes = std::make_shared<Round<Prepare>>(machine_);
   for (const auto& [owner, its] : by_owner) {
     request.parts = its;
@@ -61,8 +62,8 @@ Attempted Coordinator::attempt(const std::vector<MicroOperation>& parts, sim::Du
 
   Leader leader(machine_, options_, request.transaction, request.participants);
   Decision decision = decide(leader, *votes, request, accepted);
-  // Trap: in three-phase commit all participants are down now, or were. One of them may be prepared
-  // to commit, and only they can find out.
+  // Pitfall: in three-phase commit, no decision at this point means that every participant is or
+  // was down. One of them may be prepared to commit, and only the participants can find that out.
   const bool may_take_over = options_.protocol != Protocol::three_phase;
   while (!decision && may_take_over && machine_.clock().monotonic() < deadline) {
     decision = leader.take_over();
@@ -79,7 +80,8 @@ Decision Coordinator::decide(Leader& leader, const Round<Prepare>& votes, const 
   }
   if (answer_of(votes) != Answer::yes) return leader.tell(false);
   if (!votes.silent().empty() && options_.rules.silence_is_no) {
-    // Trap: in Paxos Commit the others may have the vote that did not come here, and commit.
+    // Pitfall: in Paxos Commit, the acceptors may have received the missing vote, so the
+    // transaction may still commit.
     if (options_.protocol == Protocol::paxos_commit) return std::nullopt;
     return leader.tell(false);
   }
@@ -87,7 +89,8 @@ Decision Coordinator::decide(Leader& leader, const Round<Prepare>& votes, const 
   return options_.uses_acceptors() ? commit_by_acceptors(asked, accepted) : leader.commit();
 }
 
-// The acceptors tell the participants as well.
+// Waits until a majority of acceptors has accepted all yes votes. Returns nullopt on timeout. The
+// acceptors notify the participants directly.
 Decision Coordinator::commit_by_acceptors(const Prepare& asked, sim::Inbox<Phase2b>& accepted) {
   if (options_.protocol == Protocol::consensus) {
     for (const sim::NodeId acceptor : options_.acceptors) {

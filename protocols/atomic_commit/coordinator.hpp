@@ -1,6 +1,6 @@
 #pragma once
-// A client, which coordinates its own transactions: it asks all participants to do their part and
-// to vote. Its machine keeps no log. If it fails, others take over.
+// Implements the client, which coordinates its own transactions by asking each participant to
+// execute its operations and vote. The client keeps no log. If it fails, a participant takes over.
 
 #include <cstdint>
 #include <vector>
@@ -17,12 +17,13 @@ namespace ordeal::protocols::atomic_commit {
 
 class Coordinator final : public Client {
  public:
-  /// `process` is unique in its run.
+  /// `process` must be unique within the run.
   Coordinator(sim::Node& machine, int process, const ClientOptions& client, const Options& options);
 
-  /// Requires a transaction. One that is aborted because of a lock is tried again as long as there
-  /// is time. Endings: aborted is `fail`; one whose end is not found out in time is `info`, and so
-  /// is one that committed without telling what it has read.
+  /// Executes a transaction. An attempt that aborts on a lock conflict or a missing vote may be
+  /// retried until the timeout. The result is `fail` for an abort. It is `info` if the outcome is
+  /// unknown at the timeout, or if the transaction committed but some read results were lost.
+  /// REQUIRES: `operation` is a transaction.
   Outcome perform(const Operation& operation) override;
 
  private:

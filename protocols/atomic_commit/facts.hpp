@@ -1,52 +1,54 @@
 #pragma once
-// What machines note of themselves, for traces, properties and reports.
+// Defines the trace events that coordinators and participants emit. Properties and reports consume
+// them.
 
 #include "protocols/atomic_commit/messages.hpp"
 
 namespace ordeal::protocols::atomic_commit {
 
-/// A coordinator is about to ask for votes.
+/// A coordinator is about to request votes.
 struct Began {
   TransactionId transaction;
   std::vector<sim::NodeId> participants;
 };
 BOOST_DESCRIBE_STRUCT(Began, (), (transaction, participants))
 
-/// A participant is about to vote yes, with these keys locked.
+/// A participant is about to vote yes while holding locks on `keys`.
 struct VotedYes {
   TransactionId transaction;
   std::vector<std::string> keys;
 };
 BOOST_DESCRIBE_STRUCT(VotedYes, (), (transaction, keys))
 
-/// A participant votes no, because this one has a lock.
+/// A participant votes no because `holder` holds a conflicting lock.
 struct Conflicted {
   TransactionId transaction;
   TransactionId holder;
 };
 BOOST_DESCRIBE_STRUCT(Conflicted, (), (transaction, holder))
 
-/// A participant is prepared, one way or the other.
+/// A participant entered `prepared_to_commit` or `prepared_to_abort`.
 struct Prepared {
   TransactionId transaction;
   State state = State::waiting;
 };
 BOOST_DESCRIBE_STRUCT(Prepared, (), (transaction, state))
 
-/// The transaction has ended at this participant.
+/// The transaction committed or aborted at this participant.
 struct Concluded {
   TransactionId transaction;
   bool commit = false;
 };
 BOOST_DESCRIBE_STRUCT(Concluded, (), (transaction, commit))
 
-/// Somebody takes over what a coordinator has left.
+/// A node started the termination protocol for the transaction.
 struct TookOver {
   TransactionId transaction;
 };
 BOOST_DESCRIBE_STRUCT(TookOver, (), (transaction))
 
-/// A coordinator, or who has taken over, knows how it ends, and is about to tell.
+/// The coordinator, or a node that took over, has determined the outcome and is about to announce
+/// it.
 struct Decided {
   TransactionId transaction;
   bool commit = false;
@@ -54,7 +56,7 @@ struct Decided {
 };
 BOOST_DESCRIBE_STRUCT(Decided, (), (transaction, commit, took_over))
 
-/// A new life has read its disk, and is in doubt about these.
+/// A new incarnation has replayed its log and is in doubt about these transactions.
 struct Recovered {
   std::vector<TransactionId> in_doubt;
 };

@@ -33,10 +33,11 @@ bool Leader::tell(bool commit) {
   return commit;
 }
 
-// --- three phases, and quorums -------------------------------------------------------------------
+// Three-phase commit and quorum commit
 
-// The phase between the two of two-phase commit. A participant that merely waits may find out that
-// all others wait, too, and abort; so none may be left when the first one commits.
+// This is the phase that three-phase commit adds to two-phase commit. If all reachable participants
+// are in `waiting`, the termination protocol may abort. They must therefore leave that state before
+// any participant commits.
 Decision Leader::commit() {
   const std::size_t needed = options_.to_commit(participants_.size());
   if (options_.rules.all_prepare_first &&
@@ -46,7 +47,8 @@ Decision Leader::commit() {
   return tell(true);
 }
 
-// Asks everybody, and waits for everybody: in three-phase commit who is silent is down.
+// Sends the request to all participants and returns true if at least `needed` reach `state`. Waits
+// for every reply or timeout, because three-phase commit treats a silent participant as crashed.
 template <class Question>
 bool Leader::prepare(State state, std::size_t needed) {
   const auto round =
@@ -65,11 +67,12 @@ Decision Leader::end_by_states() {
                                                     : end_by_quorum(*round);
 }
 
-// Skeen 1981: if one of them is prepared to commit, somebody who is down may have committed. If
-// none is, nobody has.
+// Applies the termination rule of three-phase commit (Skeen 1981). If any operational participant
+// is prepared to commit, a crashed one may have committed. If none is, no participant has
+// committed.
 //
-// Trap: who was down may be prepared to commit, and the others have aborted meanwhile and are down
-// now. What it knows counts only when everybody answers.
+// Pitfall: a restarted participant may be prepared to commit although the others aborted in its
+// absence and are now down. Its state therefore counts only if every participant replies.
 Decision Leader::end_by_survivors(const Round<Inquire>& answers) {
   const bool is_everybody = answers.answers().size() == participants_.size();
   std::vector<State> states;
@@ -83,8 +86,9 @@ Decision Leader::end_by_survivors(const Round<Inquire>& answers) {
   return tell(commits);
 }
 
-// Skeen 1982: everybody goes to one side only, and the quorums of the two sides meet. So it does
-// not matter how many leaders there are, or whom they reach.
+// Applies the termination rule of quorum commit (Skeen 1982). A participant prepares for only one
+// outcome, and commit and abort quorums intersect. The rule is therefore safe with any number of
+// leaders and under any partition.
 Decision Leader::end_by_quorum(const Round<Inquire>& answers) {
   const std::size_t open = count(answers, State::waiting);
   const std::size_t to_commit = options_.to_commit(participants_.size());
@@ -102,11 +106,12 @@ Decision Leader::end_by_quorum(const Round<Inquire>& answers) {
   return tell(false);
 }
 
-// --- Paxos ---------------------------------------------------------------------------------------
+// Paxos
 
-// What a majority promises, and has accepted before. Trap: of ballot 0 each acceptor may know the
-// votes of some, so there they are added up. A leader of a later ballot spoke for everybody, and
-// the last of them counts.
+// Runs phase 1. Returns the votes that a majority has accepted, or nullopt if no majority promises.
+//
+// Pitfall: in ballot 0, each acceptor may know only some of the votes, so the replies are merged. A
+// higher ballot covers all votes, so the highest one wins.
 std::optional<Phase1b> Leader::ask_for_promises() {
   ballot_ = highest_ballot_ + 1;
   is_outbid_ = false;
@@ -131,11 +136,11 @@ std::optional<Phase1b> Leader::ask_for_promises() {
   return latest;
 }
 
-// One ballot for the votes of all participants (Gray and Lamport 2006, section 4.2). A vote that
-// nobody in a majority has accepted cannot be chosen, and becomes a no.
+// Runs one ballot for the votes of all participants (Gray and Lamport 2006, section 4.2). A vote
+// that no acceptor in the majority has accepted cannot have been chosen, so the leader proposes no.
 Decision Leader::end_by_ballot() {
   auto found = ask_for_promises();
-  if (!found && is_outbid_) found = ask_for_promises();  // above the ballots that it knows now
+  if (!found && is_outbid_) found = ask_for_promises();  // retry with a higher ballot
   if (!found) return std::nullopt;
   std::vector<sim::NodeId> yes = found->yes;
   if (!options_.rules.accepted_is_taken) yes.clear();

@@ -1,6 +1,6 @@
 #pragma once
-// Brings one transaction to its end: the coordinator does it, or whoever takes over. Any number of
-// them may be at the same transaction.
+// Drives one transaction to its outcome, either on the coordinator or on a participant that takes
+// over. Several leaders may work on the same transaction concurrently.
 
 #include <cstddef>
 #include <cstdint>
@@ -14,7 +14,7 @@
 
 namespace ordeal::protocols::atomic_commit {
 
-/// True: it commits. Empty: this leader cannot tell yet, and may try again.
+/// True for commit and false for abort. Empty if the leader could not decide yet and may retry.
 using Decision = std::optional<bool>;
 
 class Leader {
@@ -26,13 +26,15 @@ class Leader {
         transaction_(transaction),
         participants_(std::move(participants)) {}
 
-  /// The coordinator's way if all have voted yes, for protocols without acceptors. Blocks.
+  /// Runs the prepare-to-commit phase and then commits, for the protocols without acceptors.
+  /// Blocks. Returns nullopt if too few participants prepare.
+  /// REQUIRES: all participants voted yes.
   Decision commit();
-  /// Finds out how it ends, or decides it. Blocks.
+  /// Runs the termination protocol, which learns the outcome or decides it. Blocks.
   Decision take_over();
-  /// A participant that has voted no has aborted already, and is told nothing more.
+  /// Excludes a participant that voted no. It has already aborted and needs no further messages.
   void leave_out(sim::NodeId participant) { std::erase(participants_, participant); }
-  /// Tells everybody.
+  /// Sends Commit or Abort to all participants, without waiting. Returns `commit`.
   bool tell(bool commit);
 
  private:
@@ -49,9 +51,9 @@ class Leader {
   const TransactionId transaction_;
   std::vector<sim::NodeId> participants_;
   bool takes_over_ = false;
-  bool is_outbid_ = false;            // an acceptor has refused to promise ballot_
-  std::uint64_t ballot_ = 0;          // ours, for now
-  std::uint64_t highest_ballot_ = 0;  // of which any acceptor has told
+  bool is_outbid_ = false;  // an acceptor rejected `ballot_`
+  std::uint64_t ballot_ = 0;  // our current ballot
+  std::uint64_t highest_ballot_ = 0;  // highest reported by any acceptor
 };
 
 }  // namespace ordeal::protocols::atomic_commit

@@ -1,7 +1,7 @@
 #pragma once
-// What coordinators, participants and acceptors say to each other. The words are those of D. Skeen
-// (1981, 1982), and those of Gray and Lamport (2006) for what Paxos adds. Every message may come
-// late, twice or never.
+// Defines the messages between coordinators, participants and acceptors. The names follow D. Skeen
+// (1981, 1982) and, for the Paxos messages, Gray and Lamport (2006). Any message may be delayed,
+// duplicated or lost.
 
 #include <boost/unordered/unordered_flat_map.hpp>
 #include <compare>
@@ -15,86 +15,92 @@
 
 namespace ordeal::protocols::atomic_commit {
 
-/// Nothing for a key that has no value; one for a register or an account; any number for a list.
+/// The value of a key: empty if unset, one element for a register or account, any number for a
+/// list.
 using Value = std::vector<std::int64_t>;
 
 struct TransactionId {
-  sim::NodeId coordinator;    ///< the client's machine
-  std::uint64_t process = 0;  ///< the client's, unique in its run
-  std::uint64_t number = 0;   ///< counts its transactions
+  sim::NodeId coordinator;  ///< the client's node
+  std::uint64_t process = 0;  ///< the client's id, unique within the run
+  std::uint64_t number = 0;  ///< the client's transaction counter
   auto operator<=>(const TransactionId&) const = default;
 };
 BOOST_DESCRIBE_STRUCT(TransactionId, (), (coordinator, process, number))
 
 inline std::size_t hash_value(const TransactionId& id) { return id.process << 32 ^ id.number; }
 
-/// Holds what is remembered of every transaction of a run. It is never iterated, and an insertion
-/// may move its elements.
+/// Maps each transaction of a run to its state. It is never iterated, because its order is
+/// unspecified. An insertion may invalidate references to elements.
 template <class Known>
 using ByTransaction = boost::unordered_flat_map<TransactionId, Known>;
 
-// --- votes ---------------------------------------------------------------------------------------
+// Voting
 
 enum class Answer : std::uint8_t {
-  yes,        ///< it can commit and can abort, and will do as the others
-  no,         ///< somebody else has a lock that it needs
-  overdrawn,  ///< an account has too little
+  yes,  ///< can commit or abort, and will follow the decision
+  no,  ///< another transaction holds a conflicting lock
+  overdrawn,  ///< an account would go below zero
 };
 BOOST_DESCRIBE_ENUM(Answer, yes, no, overdrawn)
 
 struct Vote {
   Answer answer = Answer::no;
-  std::vector<Value> seen;  ///< by each read among its parts
+  std::vector<Value> seen;  ///< one result per read, in order
 };
 BOOST_DESCRIBE_STRUCT(Vote, (), (answer, seen))
 
-/// Do this and vote.
+/// Asks a participant to execute `parts` and vote.
 struct Prepare {
   using Reply = Vote;
   TransactionId transaction;
   std::vector<sim::NodeId> participants;
-  std::vector<MicroOperation> parts;  ///< the receiver's
+  std::vector<MicroOperation> parts;  ///< the receiver's share of the transaction
 };
 BOOST_DESCRIBE_STRUCT(Prepare, (), (transaction, participants, parts))
 
-// --- how far everybody is ------------------------------------------------------------------------
+// Participant states
 
-/// Skeen's states. From `waiting` one way leads to a commit and one to an abort.
+/// The participant states in Skeen's protocols. From `waiting`, one path leads to commit and one to
+/// abort.
 enum class State : std::uint8_t {
-  waiting,             ///< it has voted yes
-  prepared_to_commit,  ///< it knows that everybody has
-  prepared_to_abort,   ///< of quorum commit: it will not help anybody to commit
+  waiting,  ///< has voted yes
+  prepared_to_commit,  ///< knows that all participants voted yes
+  prepared_to_abort,  ///< quorum commit only: will not join a commit quorum
   committed,
   aborted,
 };
 BOOST_DESCRIBE_ENUM(State, waiting, prepared_to_commit, prepared_to_abort, committed, aborted)
 
+/// A participant's state after it has handled a request.
 struct Standing {
   State state = State::waiting;
-  bool was_down = false;  ///< since its vote
+  bool was_down = false;  ///< has restarted since it voted
 };
 BOOST_DESCRIBE_STRUCT(Standing, (), (state, was_down))
 
-/// How far are you? Who has not voted yet aborts.
+/// Asks for a participant's state. A participant that has not voted yet aborts.
 struct Inquire {
   using Reply = Standing;
   TransactionId transaction;
 };
 BOOST_DESCRIBE_STRUCT(Inquire, (), (transaction))
 
+/// Moves a participant from `waiting` to `prepared_to_commit`.
 struct PrepareToCommit {
   using Reply = Standing;
   TransactionId transaction;
 };
 BOOST_DESCRIBE_STRUCT(PrepareToCommit, (), (transaction))
 
+/// Moves a participant from `waiting` to `prepared_to_abort`.
 struct PrepareToAbort {
   using Reply = Standing;
   TransactionId transaction;
 };
 BOOST_DESCRIBE_STRUCT(PrepareToAbort, (), (transaction))
 
-/// Told once: whoever misses it asks.
+/// Announces a commit. It is sent only once; a participant that misses it runs the termination
+/// protocol.
 struct Commit {
   TransactionId transaction;
 };
@@ -105,17 +111,18 @@ struct Abort {
 };
 BOOST_DESCRIBE_STRUCT(Abort, (), (transaction))
 
-// --- Paxos ---------------------------------------------------------------------------------------
+// Paxos
 
-/// An acceptor's answer to a new leader: what it has accepted, if it promises.
+/// An acceptor's reply to Phase1a. If `promises` is true, it reports the accepted votes.
 struct Phase1b {
   bool promises = false;
-  std::uint64_t promised = 0;  ///< the highest ballot it knows
-  std::uint64_t accepted = 0;  ///< the ballot in which it accepted the votes
+  std::uint64_t promised = 0;  ///< the highest ballot seen
+  std::uint64_t accepted = 0;  ///< the ballot in which the votes were accepted
   std::vector<sim::NodeId> yes;
 };
 BOOST_DESCRIBE_STRUCT(Phase1b, (), (promises, promised, accepted, yes))
 
+/// A new leader's request for a promise, covering all votes of the transaction.
 struct Phase1a {
   using Reply = Phase1b;
   TransactionId transaction;
@@ -123,16 +130,17 @@ struct Phase1a {
 };
 BOOST_DESCRIBE_STRUCT(Phase1a, (), (transaction, ballot))
 
-/// An acceptor has accepted this ballot. In ballot 0 it tells the coordinator and all participants,
-/// once it has everybody's yes.
+/// An acceptor's reply to Phase2a. In ballot 0, the acceptor also sends it to the coordinator and
+/// all participants once it has every yes vote.
 struct Phase2b {
   TransactionId transaction;
   bool accepts = false;
 };
 BOOST_DESCRIBE_STRUCT(Phase2b, (), (transaction, accepts))
 
-/// Accept the votes of these. A leader says it for all participants, and who is not named votes no.
-/// In ballot 0 a participant says it for itself, or the coordinator for all.
+/// Asks an acceptor to accept yes votes for the participants in `yes`. In a ballot above 0, the
+/// sender is a leader and all other votes are no. In ballot 0, a participant sends its own vote, or
+/// the coordinator sends all of them.
 struct Phase2a {
   using Reply = Phase2b;
   TransactionId transaction;

@@ -1,5 +1,5 @@
 #pragma once
-// How the cluster is set up, how many make a quorum, and the rules that broken variants leave out.
+// Defines the cluster configuration, the quorum sizes and the rules that broken variants disable.
 
 #include <cstddef>
 #include <cstdint>
@@ -12,60 +12,63 @@
 
 namespace ordeal::protocols::atomic_commit {
 
-/// All true: the protocols.
+/// Each broken variant sets one rule to false. With all true, the protocols are as published.
 struct Rules {
-  // votes
-  bool silence_is_no = true;    ///< a participant that does not answer has not voted yes
-  bool no_is_kept = true;       ///< who says that it aborts never votes yes later
-  bool state_is_synced = true;  ///< what a participant says of itself is on its disk
-  // three-phase commit
-  bool all_prepare_first = true;  ///< nobody commits while somebody else could abort by rule
-  bool survivors_decide = true;   ///< who was down does not know what the others did meanwhile
-  // quorum commit
-  bool quorums_meet = true;       ///< a commit quorum and an abort quorum have a member in common
-  bool side_is_kept = true;       ///< who is prepared to commit does not prepare to abort
-  bool abort_is_prepared = true;  ///< an abort needs a quorum that is prepared for it
+  // Voting
+  bool silence_is_no = true;  ///< A missing vote does not count as yes.
+  bool no_is_kept = true;  ///< A participant that has reported an abort never votes yes later.
+  bool state_is_synced = true;  ///< A participant's state is durable before it is reported.
+  // Three-phase commit
+  bool all_prepare_first = true;  ///< The prepare-to-commit phase precedes any commit.
+  bool survivors_decide = true;  ///< A restarted participant's state counts only if all reply.
+  // Quorum commit
+  bool quorums_meet = true;  ///< Commit quorums intersect abort quorums.
+  bool side_is_kept = true;  ///< A participant prepares for only one of the two outcomes.
+  bool abort_is_prepared = true;  ///< An abort needs a quorum that is prepared to abort.
   // Paxos
-  bool promise_is_kept = true;     ///< an acceptor accepts nothing below its promise
-  bool ballot_is_unique = true;    ///< an acceptor promises each ballot once
-  bool accepted_is_taken = true;   ///< a new leader goes on with what was accepted
-  bool free_vote_is_no = true;     ///< a vote of which it hears nothing becomes a no
-  bool acceptor_is_synced = true;  ///< what an acceptor says is on its disk
+  bool promise_is_kept = true;  ///< An acceptor accepts no ballot below its promise.
+  bool ballot_is_unique = true;  ///< An acceptor promises each ballot only once.
+  bool accepted_is_taken = true;  ///< A new leader adopts the votes reported in phase 1.
+  bool free_vote_is_no = true;  ///< A new leader proposes no for a vote that was not reported.
+  bool acceptor_is_synced = true;  ///< An acceptor's state is durable before it replies.
 };
 
+/// The commit protocol to run. See site.hpp for details and sources.
 enum class Protocol : std::uint8_t {
-  three_phase,   ///< participants tell each other how far they are, and trust in silence
-  quorum,        ///< the same, and enough of them have to be as far
-  consensus,     ///< the coordinator's decision is a value that acceptors choose
-  paxos_commit,  ///< each participant's vote is one
+  three_phase,  ///< participants exchange states and treat a timeout as a crash
+  quorum,  ///< like three_phase, but each outcome needs a quorum
+  consensus,  ///< Paxos chooses the coordinator's decision
+  paxos_commit,  ///< Paxos chooses each participant's vote
 };
 
 struct Options {
-  std::vector<sim::NodeId> nodes;      ///< each keeps keys
-  std::vector<sim::NodeId> acceptors;  ///< the last of them
+  std::vector<sim::NodeId> nodes;  ///< every node stores keys
+  std::vector<sim::NodeId> acceptors;  ///< a suffix of `nodes`
   Protocol protocol = Protocol::paxos_commit;
-  /// What a commit quorum is: "majority", "one" or "all" participants.
+  /// The size of a commit quorum: "majority", "one" or "all" of the participants.
   std::string commit_quorum = "majority";
-  /// A machine that does not answer within this time counts as down. It must be longer than two
-  /// round trips and two syncs.
+  /// A node that does not reply within this time is considered down. Must exceed two round trips
+  /// plus two syncs.
   sim::Duration answer_timeout = std::chrono::milliseconds(50);
-  /// The first participant in doubt takes over after this time without news, the second after twice
-  /// this time, and so on. It must be longer than three times answer_timeout, in which the
-  /// coordinator may still decide. A client's pauses between attempts follow from it, too.
+  /// The takeover timeout. A transaction's first participant takes over after this long without a
+  /// message, the second after twice as long, and so on. Must exceed three times `answer_timeout`,
+  /// during which the coordinator may still decide. Also determines the client's retry backoff.
   sim::Duration patience = std::chrono::milliseconds(200);
   Rules rules;
 
+  /// Returns the node that stores `key`.
   sim::NodeId owner_of(const std::string& key) const { return owner_among(nodes, key); }
   bool uses_acceptors() const {
     return protocol == Protocol::consensus || protocol == Protocol::paxos_commit;
   }
   std::size_t acceptor_majority() const { return acceptors.size() / 2 + 1; }
-  /// The number of a transaction's participants that must be prepared before any of them commits.
+  /// Returns the commit quorum size: how many participants must be prepared to commit before any
+  /// commits.
   std::size_t to_commit(std::size_t participants) const {
     if (protocol == Protocol::three_phase || commit_quorum == "one") return 1;
     return commit_quorum == "all" ? participants : participants / 2 + 1;
   }
-  /// The same before any of them aborts: the smallest number that meets every commit quorum.
+  /// Returns the abort quorum size: the smallest that intersects every commit quorum.
   std::size_t to_abort(std::size_t participants) const {
     const std::size_t meets = participants + 1 - to_commit(participants);
     return rules.quorums_meet || meets == 1 ? meets : meets - 1;

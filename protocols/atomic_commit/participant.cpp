@@ -41,12 +41,12 @@ void Participant::start() {
   node_.spawn("doubts", [this] { watch_for_ever(); });
 }
 
-// --- the vote ------------------------------------------------------------------------------------
+// Voting
 
 std::optional<Vote> Participant::on(const Prepare& request, sim::NodeId) {
   const TransactionId& transaction = request.transaction;
-  // Trap: this may be a late copy. What was read is forgotten when the transaction ends or the
-  // machine fails, and the answer that had it may still be on its way.
+  // Pitfall: this may be a delayed duplicate. Read results are lost when the transaction ends or
+  // the node crashes, so do not reply; the original reply may still be in flight.
   const auto known = branches_.find(transaction);
   const bool is_new = known == branches_.end();
   if (ended_.contains(transaction) || (!is_new && known->second.was_down)) return std::nullopt;
@@ -73,7 +73,7 @@ std::optional<Vote> Participant::on(const Prepare& request, sim::NodeId) {
   return Vote{Answer::yes, std::move(seen)};
 }
 
-// Does all the work, and keeps its locks if it can be done.
+// Executes the operations into `branch` and returns the vote. Keeps the locks only for a yes.
 Answer Participant::perform(const Prepare& request, Branch& branch) {
   for (const MicroOperation& part : request.parts) {
     const bool is_read = part.function == MicroFunction::read;
@@ -103,15 +103,15 @@ bool Participant::lock(const TransactionId& transaction, const std::string& key,
   return false;
 }
 
-// Paxos Commit: the vote is a value that acceptors choose, and this participant alone may propose
-// it in ballot 0.
+// Proposes this participant's yes vote to the acceptors (Paxos Commit). Only the participant itself
+// may use ballot 0 for its vote.
 void Participant::ask_for_acceptance(const Prepare& request) {
   for (const sim::NodeId acceptor : options_.acceptors) {
     node_.send(acceptor, Phase2a{request.transaction, 0, {node_.id()}, request.participants});
   }
 }
 
-// --- from there to the end -----------------------------------------------------------------------
+// State transitions
 
 Standing Participant::on(const Inquire& question, sim::NodeId) {
   return move(question.transaction, State::waiting);
@@ -129,8 +129,8 @@ void Participant::on(const Abort& decision, sim::NodeId) {
   move(decision.transaction, State::aborted);
 }
 
-// Nobody has to tell the participants of Paxos Commit how it ends: they count as the coordinator
-// does.
+// Commits once a majority of acceptors has accepted every yes vote. In Paxos Commit, participants
+// count Phase2b messages themselves and need no Commit from the coordinator.
 void Participant::on(const Phase2b& accepted, sim::NodeId from) {
   const auto found = branches_.find(accepted.transaction);
   if (found == branches_.end() || is_final(found->second.state)) return;
@@ -139,7 +139,8 @@ void Participant::on(const Phase2b& accepted, sim::NodeId from) {
   move(accepted.transaction, State::committed);
 }
 
-// Goes to that state if there is a way from here, and tells where it is then.
+// Moves to state `to` if the transition is allowed. Blocks until the resulting state is durable and
+// returns it.
 Standing Participant::move(const TransactionId& transaction, State to) {
   const auto found = branches_.find(transaction);
   if (found == branches_.end()) return {end_of(transaction), false};
@@ -159,8 +160,9 @@ Standing Participant::move(const TransactionId& transaction, State to) {
   return {state, was_down};
 }
 
-// How a transaction ended that is not open here. If it has not come here yet it is aborted. Trap:
-// somebody relies on that from now on, and the request to vote may still be on its way.
+// Returns the outcome of a transaction that has no open branch here. An unknown transaction is
+// aborted. Pitfall: that abort must be logged, because a leader will rely on it and the Prepare
+// request may still arrive.
 State Participant::end_of(const TransactionId& transaction) {
   const auto [place, is_new] = ended_.try_emplace(transaction, State::aborted);
   const State end = place->second;
@@ -171,15 +173,17 @@ State Participant::end_of(const TransactionId& transaction) {
   return end;
 }
 
-// Its record is on the disk, so what others see from now on stays.
+// Applies the outcome and releases the locks.
+// REQUIRES: the outcome is durable, because other transactions can observe it from now on.
 void Participant::conclude(const TransactionId& transaction) {
-  if (!branches_.contains(transaction)) return;  // somebody else was told as well
+  if (!branches_.contains(transaction)) return;  // another fiber already concluded it
   const bool commit = settle(transaction) == State::committed;
   locks_.release(transaction);
   node_.note(Concluded{transaction, commit});
 }
 
-// Requires a branch that has come to its end.
+// Removes the branch, applies its writes if it committed, and returns the outcome.
+// REQUIRES: the branch exists and is committed or aborted.
 State Participant::settle(const TransactionId& transaction) {
   const auto branch = branches_.extract(transaction);
   const State end = ended_[transaction] = branch.mapped().state;
@@ -189,13 +193,14 @@ State Participant::settle(const TransactionId& transaction) {
   return end;
 }
 
-// --- when nobody is heard of ---------------------------------------------------------------------
+// Timeouts and takeover
 
-// The first participant that is up takes over before the next one does. That elects a surrogate
-// coordinator wherever some can reach each other, and after a cut is mended they begin again.
+// Takes over transactions that have timed out. Timeouts are staggered by participant order, so the
+// first live participant acts first. This elects a surrogate coordinator in each partition.
+// Attempts repeat, so they resume after a partition heals.
 void Participant::watch_for_ever() {
   while (true) {
-    sim::Duration pause = options_.patience;  // no doubt that begins meanwhile is due earlier
+    sim::Duration pause = options_.patience;  // no new branch can time out sooner
     for (auto& [transaction, branch] : branches_) {
       if (branch.is_taken_over) continue;
       const auto place = std::ranges::find(branch.participants, node_.id());

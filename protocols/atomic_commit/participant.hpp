@@ -1,6 +1,6 @@
 #pragma once
-// A participant: it keeps keys, votes, and is in doubt from its yes until it hears how the others
-// end (Skeen 1981). Whoever finds a key locked votes no, so nobody waits for a lock.
+// Implements the participant, which stores keys, votes, and is in doubt from its yes vote until it
+// learns the outcome (Skeen 1981). Locking is no-wait: on a conflict, the participant votes no.
 
 #include <cstdint>
 #include <map>
@@ -16,12 +16,13 @@
 
 namespace ordeal::protocols::atomic_commit {
 
-/// What a participant remembers over a crash: that it has voted yes, with all that it needs to
-/// commit; and each step from there.
+/// A log record. The `waiting` record logs the yes vote and everything needed to commit; later
+/// records log only the state change.
 struct Record {
   TransactionId transaction;
   State state = State::waiting;
-  std::vector<sim::NodeId> participants;  ///< of waiting, and all that follows
+  /// This field and the following are set only in `waiting` records.
+  std::vector<sim::NodeId> participants;
   std::vector<std::string> reads;
   std::map<std::string, Value> writes;
 };
@@ -29,10 +30,12 @@ BOOST_DESCRIBE_STRUCT(Record, (), (transaction, state, participants, reads, writ
 
 class Participant {
  public:
-  /// Recovers what an earlier life said of itself.
+  /// Replays the log and reacquires the locks of in-doubt transactions.
   Participant(sim::Node& node, const Options& options);
   void start();
 
+  /// Executes the operations and votes. Returns nullopt, so that no reply is sent, if the
+  /// transaction has already ended here or this node has restarted since it voted.
   std::optional<Vote> on(const Prepare& request, sim::NodeId from);
   Standing on(const Inquire& question, sim::NodeId from);
   Standing on(const PrepareToCommit& request, sim::NodeId from);
@@ -41,12 +44,12 @@ class Participant {
   void on(const Abort& decision, sim::NodeId from);
   void on(const Phase2b& accepted, sim::NodeId from);
 
-  // --- for properties and pictures ---------------------------------------------------------------
+  // Accessors for properties and diagrams
   const std::map<std::string, Value>& store() const { return store_; }
   std::vector<TransactionId> in_doubt() const;
 
  private:
-  /// A transaction whose end is open here.
+  /// The local state of a transaction that has no outcome yet.
   struct Branch {
     State state = State::waiting;
     std::vector<sim::NodeId> participants;
@@ -54,9 +57,9 @@ class Participant {
     std::map<std::string, Value> writes;
     std::vector<Value> seen;
     bool was_down = false;
-    bool is_taken_over = false;       // by this node, now
-    sim::Duration heard{};            // when anybody was last at it
-    std::set<sim::NodeId> acceptors;  // who have everybody's yes
+    bool is_taken_over = false;  // this node is running the termination protocol
+    sim::Duration heard{};  // time of the last message about it
+    std::set<sim::NodeId> acceptors;  // acceptors that have every yes vote
   };
 
   void recover(Record record);

@@ -35,11 +35,11 @@ CommitProperties::CommitProperties(sim::World& world)
   world.watch<VotedYes>([this](const VotedYes& fact, sim::Node& node) {
     Shadow& its = shadow_of(fact.transaction);
     its.yes.insert(node.id());
-    if (its.ends.contains(node.id())) return;  // its vote was late
+    if (its.ends.contains(node.id())) return;  // the outcome preceded the vote
     its.doubts.try_emplace(node.id(), Doubt{world_.now(), std::nullopt, fact.keys, {}});
   });
   world.watch<Recovered>([this](const Recovered& fact, sim::Node& node) {
-    // Its record may have come to the disk though its vote was not told yet.
+    // The vote's record may have reached the disk before the vote was sent.
     for (const TransactionId& transaction : fact.in_doubt) {
       shadow_of(transaction).doubts.try_emplace(node.id(), Doubt{world_.now(), {}, {}, {}});
     }
@@ -56,7 +56,7 @@ CommitProperties::CommitProperties(sim::World& world)
   });
   world.watch<Decided>([this](const Decided& fact, sim::Node& node) {
     if (fact.took_over) held(fact.commit ? commit_was_found_ : abort_was_found_);
-    // A participant that has decided is about to conclude: only then does it count.
+    // A participant's decision is recorded later, by its Concluded event.
     if (node.id() == fact.transaction.coordinator) on_end(fact.transaction, fact.commit, node);
   });
   world.watch<Concluded>([this](const Concluded& fact, sim::Node& node) {

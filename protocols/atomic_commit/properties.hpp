@@ -1,7 +1,8 @@
 #pragma once
-// What makes an atomic commitment protocol (P. Bernstein, V. Hadzilacos, N. Goodman 1987, section
-// 7.3), watched from outside all machines: everybody comes to the same end, nobody changes it,
-// nobody commits without every yes, and everybody comes to an end. And who was blocked meanwhile.
+// Checks the atomic commitment conditions (P. Bernstein, V. Hadzilacos, N. Goodman 1987, section
+// 7.3) from outside the nodes: all nodes reach the same outcome, no node reverses its outcome, a
+// commit requires every yes vote, and every participant eventually decides. Also reports which
+// participants were blocked.
 
 #include <boost/container/flat_map.hpp>
 #include <boost/container/flat_set.hpp>
@@ -18,27 +19,27 @@
 
 namespace ordeal::protocols::atomic_commit {
 
-/// "c1/1.3": the third transaction of process 1, on c1.
+/// Returns a display name. "c1/1.3" is the third transaction of process 1, on node c1.
 std::string transaction_name(const sim::World& world, const TransactionId& transaction);
 
 class CommitProperties final : public WatchingProperties {
  public:
-  /// Watches the machines of `world`, from before they start.
+  /// Watches the nodes of `world`. REQUIRES: the nodes have not started yet.
   explicit CommitProperties(sim::World& world);
   void before_mending() override { mended_ = world_.now(); }
   void finish() override;
-  /// Lists the longest doubts: the participant, the keys that it kept locked, and how many
-  /// transactions it turned away meanwhile.
+  /// Returns the longest in-doubt periods, each with the participant, its locked keys, and the
+  /// number of transactions that it rejected as a result.
   std::vector<Finding> findings() const override;
 
  private:
-  /// A shorter doubt is the protocol at work.
+  /// Shorter in-doubt periods are normal operation and are not reported.
   static constexpr sim::Duration kLong = std::chrono::milliseconds(200);
-  /// An end is claimed only of a run that had so long after its faults.
+  /// Termination is checked only if the run continues this long after the faults are healed.
   static constexpr sim::Duration kSettling = std::chrono::seconds(2);
-  static constexpr std::size_t kTold = 6;  ///< doubts that are told
+  static constexpr std::size_t kTold = 6;  ///< max periods reported
 
-  static constexpr std::size_t kFew = 4;  ///< machines of one transaction, as a rule
+  static constexpr std::size_t kFew = 4;  ///< typical nodes per transaction
   template <class Known>
   using ByNode = boost::container::small_flat_map<sim::NodeId, Known, kFew>;
 
@@ -48,14 +49,14 @@ class CommitProperties final : public WatchingProperties {
     std::vector<std::string> keys;
     std::set<TransactionId> turned_away;
   };
-  /// One transaction, as a record that no machine can lose.
+  /// The observed state of one transaction, which no crash can affect.
   struct Shadow {
     TransactionId transaction;
     std::vector<sim::NodeId> participants;
     boost::container::small_flat_set<sim::NodeId, kFew> yes;
-    ByNode<bool> ends;  // what each came to first, the coordinator too
+    ByNode<bool> ends;  // first outcome at each node, including the coordinator
     ByNode<Doubt> doubts;
-    std::set<sim::NodeId> leaders;  // who have taken over
+    std::set<sim::NodeId> leaders;  // nodes that took over
   };
 
   Shadow& shadow_of(const TransactionId& transaction);
@@ -70,8 +71,8 @@ class CommitProperties final : public WatchingProperties {
   std::size_t abort_was_found_;
   std::size_t several_took_over_;
   std::size_t somebody_was_blocked_;
-  std::deque<Shadow> shadows_;         // in the order in which the transactions began
-  ByTransaction<std::size_t> places_;  // in shadows_
+  std::deque<Shadow> shadows_;  // in order of transaction start
+  ByTransaction<std::size_t> places_;  // index into `shadows_`
   sim::Time mended_{};
 };
 

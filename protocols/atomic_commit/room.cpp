@@ -109,7 +109,7 @@ void watch_states(sim::World& world, const TellState& tell) {
   world.watch<Recovered>(look);
 }
 
-// How one transaction ends everywhere.
+// Groups the events that end one transaction on all nodes, for diagrams.
 void watch_cuts(sim::World& world, const TellCut& tell) {
   const auto look = [tell, &world](const auto& fact, const sim::Node&) {
     tell(transaction_name(world, fact.transaction), fact.commit ? "commits" : "aborts");

@@ -1,14 +1,15 @@
 #pragma once
-// Atomic commitment as the harness meets it.
+// Registers the atomic commitment protocols with the test harness.
 
 #include "protocols/atomic_commit/options.hpp"
 #include "protocols/common/room.hpp"
 
 namespace ordeal::protocols::atomic_commit {
 
-/// The options that a cluster's settings and variant mean.
+/// Returns the node options for the cluster's settings and variant.
 Options options_of(const Cluster& cluster);
 
+/// Returns the protocol descriptor for `atomic_commit`.
 Room room();
 
 }  // namespace ordeal::protocols::atomic_commit

@@ -1,36 +1,39 @@
 #pragma once
-// Atomic commitment without waiting for a coordinator. A transaction changes keys on many machines,
-// and all of them commit or all abort. Two-phase commit has one weakness: a participant that has
-// voted yes has to wait for its coordinator, for as long as that is down (the room
-// two_phase_commit). Here are four ways around it. In all of them the client's machine coordinates,
-// it keeps no log, and whoever waits too long takes over.
+// Implements non-blocking atomic commitment. A transaction updates keys on several nodes, which
+// must all commit or all abort. In two-phase commit (see protocols/two_phase_commit), a participant
+// that has voted yes blocks for as long as the coordinator is down. The four protocols here avoid
+// that. In each, the client is the coordinator and keeps no log, and a participant that times out
+// takes over.
+// - `three_phase`: D. Skeen, "Nonblocking Commit Protocols", 1981. Before any participant commits,
+//   all learn that every vote was yes. It tolerates crashes but treats a timeout as a crash, so a
+//   partition can produce conflicting outcomes.
+// - `quorum`: D. Skeen, "A Quorum-Based Commit Protocol", 1982. Each outcome needs a quorum of
+//   participants that are prepared for it. It tolerates partitions; participants that cannot reach
+//   a quorum block.
+// - `consensus`: Paxos chooses the decision. A node that takes over proposes abort, unless phase 1
+//   shows that commit may have been chosen.
+// - `paxos_commit`: J. Gray, L. Lamport, "Consensus on Transaction Commit", 2006. Paxos chooses
+//   each vote. With one acceptor, this is two-phase commit.
 //
-//   three_phase   D. Skeen: "Nonblocking Commit Protocols", 1981. Before anybody commits, everybody
-//                 knows that all have voted yes. Tolerates crashes, and takes silence for a crash:
-//                 a partition splits the decision.
-//   quorum        D. Skeen: "A Quorum-Based Commit Protocol", 1982. Enough participants have to be
-//                 prepared to commit, or to abort. Tolerates partitions, and who is in no quorum
-//                 waits.
-//   consensus     the decision is a value that Paxos chooses. Whoever takes over proposes an abort,
-//                 and hears of a commit that was chosen before.
-//   paxos_commit  J. Gray, L. Lamport: "Consensus on Transaction Commit", 2006. Each vote is such a
-//                 value. With one acceptor it is two-phase commit.
+// Guarantees: all participants reach the same outcome, and commit only if all voted yes. The last
+// three protocols guarantee this despite crashes and lost, delayed or duplicated messages, and
+// terminate once a quorum can communicate.
 //
-// Promises: all participants come to the same end, and commit only if all have voted yes. The last
-// three promise it whatever is lost, late, doubled or down, and an end as soon as a quorum can
-// talk. Not built: votes of different weight, a quorum commit that ends in each majority (I.
-// Keidar, D. Dolev 1998), parallel commits (row P63), logs that are cleaned up.
+// Not implemented: weighted votes, a quorum commit in which any majority can terminate (I. Keidar,
+// D. Dolev 1998), CockroachDB's parallel commits, and log garbage collection.
 //
-//   coordinator.cpp  a client asks for votes      participant.cpp  votes, states, who waits
-//   leader.cpp       brings one to its end        acceptor.cpp     what Paxos remembers
-//   properties.hpp   what must hold
+//   coordinator.cpp  the client, which collects votes
+//   participant.cpp  voting, state transitions and timeouts
+//   leader.cpp       commit and termination protocols
+//   acceptor.cpp     Paxos acceptor
+//   properties.hpp   safety and liveness properties
 
 #include "protocols/atomic_commit/acceptor.hpp"
 #include "protocols/atomic_commit/participant.hpp"
 
 namespace ordeal::protocols::atomic_commit {
 
-/// A machine is a participant, and may be an acceptor.
+/// One node. Every node is a participant and may also serve as an acceptor.
 class Site : public Participant, public Acceptor {
  public:
   using Handles = sim::Handles<Prepare, Inquire, PrepareToCommit, PrepareToAbort, Commit, Abort,

@@ -39,7 +39,8 @@ Outcome CalvinClient::execute(const std::vector<MicroOperation>& parts) {
     const auto executed =
         ask_until(machine_, owner, Collect{place->index}, deadline_, 2 * options_.answer_timeout);
     if (!executed) return Outcome::in_doubt("timeout");
-    // Only where the sequencer forgets what it has told (order_without_sync).
+    // Possible only with the `order_without_sync` variant, in which a crashed sequencer can assign
+    // the same position to a different transaction.
     if (executed->seen.size() != parts.size())
       return Outcome::in_doubt("another one has our place");
     if (!executed->is_committed) return Outcome::refused("aborted: overdrawn");
@@ -50,8 +51,10 @@ Outcome CalvinClient::execute(const std::vector<MicroOperation>& parts) {
   return outcome;
 }
 
-// The first node says how far it has come, and the others answer for the same place in the log.
-// That is one moment, and maybe an old one; but no older than what this client has seen.
+// Performs a snapshot read that bypasses the log. The owner of the first key picks the position up
+// to which it has executed, and the remaining keys are read at that position. The snapshot is
+// consistent and may be stale, but it is never older than a position this client has already
+// observed.
 Outcome CalvinClient::read_beside(const std::vector<MicroOperation>& parts) {
   Outcome outcome = Outcome::ok();
   Index position = options_.rules.position_is_kept ? position_ : 0;

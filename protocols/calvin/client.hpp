@@ -1,6 +1,7 @@
 #pragma once
-// A client: has its transaction placed in the log, and collects what it has seen from the nodes
-// that have its keys. Or, beside the log, reads at one position everywhere.
+// The Calvin client submits a transaction to the sequencer and collects the results from the
+// schedulers that own its keys. Optionally, read-only transactions bypass the log and run as
+// snapshot reads at a single log position.
 
 #include <cstdint>
 #include <vector>
@@ -15,12 +16,13 @@ namespace ordeal::protocols::calvin {
 
 class CalvinClient final : public Client {
  public:
-  /// `process` is unique in its run: it is the client's session.
+  /// `process` must be unique within the run, because the client's session id is derived from it.
   CalvinClient(sim::Node& machine, int process, const ClientOptions& client,
                const Options& options);
 
-  /// Requires a transaction. Endings: what has its place will be done, so without an answer it is
-  /// `info`, or `fail` if it only reads.
+  /// Runs a transaction. A sequenced transaction executes even if the client stops waiting, so a
+  /// timeout returns `info`, or `fail` if the transaction is read-only.
+  /// REQUIRES: `operation` is a transaction.
   Outcome perform(const Operation& operation) override;
 
  private:
@@ -32,8 +34,8 @@ class CalvinClient final : public Client {
   const Options options_;
   const std::uint64_t session_;
   std::uint64_t serial_ = 0;
-  Index position_ = 0;        // the latest place in the log of which we know something
-  sim::Duration deadline_{};  // of the operation that is performed
+  Index position_ = 0;  // highest log position this client has observed
+  sim::Duration deadline_{};  // deadline of the current operation
 };
 
 }  // namespace ordeal::protocols::calvin

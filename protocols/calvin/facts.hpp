@@ -1,11 +1,12 @@
 #pragma once
-// What the nodes note of themselves, for traces, properties and reports.
+// Defines the trace events that Calvin nodes emit for property checks and reports.
 
 #include "protocols/calvin/messages.hpp"
 
 namespace ordeal::protocols::calvin {
 
-/// The sequencer has given a transaction its place. Others hear of it when it is on disk.
+/// The sequencer has assigned a log position to a transaction. Other nodes learn of the entry only
+/// once it is durable.
 struct Placed {
   Index index = 0;
   std::uint64_t session = 0;
@@ -13,17 +14,17 @@ struct Placed {
 };
 BOOST_DESCRIBE_STRUCT(Placed, (), (index, session, serial))
 
-/// A scheduler has done its part of a transaction, or has found with the others that it cannot be.
+/// A scheduler has finished its part of a transaction, by committing or aborting it.
 struct Finished {
   Index index = 0;
   std::uint64_t session = 0;
   std::uint64_t serial = 0;
   bool is_committed = false;
-  std::vector<std::string> keys;  ///< of this node
+  std::vector<std::string> keys;  ///< local keys that the transaction writes
 };
 BOOST_DESCRIBE_STRUCT(Finished, (), (index, session, serial, is_committed, keys))
 
-/// A scheduler has lost all it knew, and begins the log again.
+/// A scheduler has started with empty state and replays the log from index `from`.
 struct Replays {
   Index from = 1;
 };

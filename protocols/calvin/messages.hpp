@@ -1,6 +1,7 @@
 #pragma once
-// What clients, the sequencer and the schedulers say to each other. An entry of the log is a whole
-// transaction, as its client wrote it down before anything of it was done.
+// Defines the messages exchanged by Calvin's clients, sequencer and schedulers. The log holds
+// transaction inputs: each entry is a complete transaction as its client submitted it, before any
+// execution.
 
 #include <cstdint>
 #include <string>
@@ -11,36 +12,41 @@
 
 namespace ordeal::protocols::calvin {
 
-/// A place in the log, from 1; 0: before all.
+/// A log position, starting at 1. 0 means before the first entry.
 using Index = std::uint64_t;
-/// Nothing for a key that has no value; one for a register or an account; any number for a list.
+/// The value of a key: empty if the key is unset, one element for a register or an account, and any
+/// number of elements for a list.
 using Value = std::vector<std::int64_t>;
 
+/// A transaction in the log. `session` and `serial` together identify it.
 struct Entry {
-  std::uint64_t session = 0;  ///< the client's
-  std::uint64_t serial = 0;   ///< counts its transactions
+  std::uint64_t session = 0;  ///< identifies the client
+  std::uint64_t serial = 0;  ///< transaction number within the session
   std::vector<MicroOperation> parts;
 };
 BOOST_DESCRIBE_STRUCT(Entry, (), (session, serial, parts))
 
+/// The log position that the sequencer assigned to a transaction.
 struct Ordered {
   Index index = 0;
 };
 BOOST_DESCRIBE_STRUCT(Ordered, (), (index))
 
-/// Asks the sequencer for a place. A copy gets the same one.
+/// Asks the sequencer to append a transaction to the log. A duplicate request receives the same
+/// position.
 struct Submit {
   using Reply = Ordered;
   Entry entry;
 };
 BOOST_DESCRIBE_STRUCT(Submit, (), (entry))
 
+/// Consecutive log entries, starting at `Fetch::from`. Empty if there are no new entries.
 struct Batch {
   std::vector<Entry> entries;
 };
 BOOST_DESCRIBE_STRUCT(Batch, (), (entries))
 
-/// A scheduler asks for what is in the log from there on.
+/// Sent by a scheduler to request the log entries from index `from` onward.
 struct Fetch {
   using Reply = Batch;
   Index from = 1;
@@ -52,38 +58,41 @@ struct Consent {
 };
 BOOST_DESCRIBE_STRUCT(Consent, (), (yes))
 
-/// A scheduler asks another whether its part of a transaction can be done. The answer follows from
-/// the log, so it is the same whenever it is asked for.
+/// Asks another scheduler whether its part of the transaction at `index` can commit. The response
+/// is a deterministic function of the log, so it never changes.
 struct AskConsent {
   using Reply = Consent;
   Index index = 0;
 };
 BOOST_DESCRIBE_STRUCT(AskConsent, (), (index))
 
+/// The result of a transaction at one scheduler.
 struct Executed {
   bool is_committed = false;
-  std::vector<Value> seen;  ///< by part; nothing for those of other nodes
+  std::vector<Value> seen;  ///< one per micro-operation; empty except for reads of local keys
 };
 BOOST_DESCRIBE_STRUCT(Executed, (), (is_committed, seen))
 
-/// A client asks what its transaction has seen at one node.
+/// Sent by a client to request one scheduler's result for the transaction at `index`.
 struct Collect {
   using Reply = Executed;
   Index index = 0;
 };
 BOOST_DESCRIBE_STRUCT(Collect, (), (index))
 
+/// The result of a snapshot read, and the log position at which it was taken.
 struct Seen {
   Index position = 0;
   Value value;
 };
 BOOST_DESCRIBE_STRUCT(Seen, (), (position, value))
 
-/// A client reads beside the log: what the key held behind that entry.
+/// A snapshot read that bypasses the log. Requests the value of `key` after the entry at `position`
+/// has executed.
 struct ReadAt {
   using Reply = Seen;
   Index position = 0;
-  bool or_later = false;  ///< the node may answer for a newer position
+  bool or_later = false;  ///< the scheduler may read at a later position
   std::string key;
 };
 BOOST_DESCRIBE_STRUCT(ReadAt, (), (position, or_later, key))

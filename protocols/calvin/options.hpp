@@ -1,5 +1,5 @@
 #pragma once
-// How the nodes are set up, and the rules that broken variants leave out.
+// Defines Calvin's configuration and the rules that its broken variants disable.
 
 #include <string>
 #include <vector>
@@ -10,23 +10,25 @@
 
 namespace ordeal::protocols::calvin {
 
-/// All true: the protocol.
+/// The correct protocol has every rule enabled. Each broken variant disables one.
 struct Rules {
-  bool order_is_synced = true;       ///< nobody hears of an entry that is not on disk
-  bool entry_has_one_place = true;   ///< a copy of a transaction is no other one
-  bool locks_follow_the_log = true;  ///< who comes first in the log goes first
-  bool all_consent = true;           ///< what one node cannot do, none does
-  bool position_is_kept = true;      ///< a client never reads at an older place than before
+  bool order_is_synced = true;  ///< an entry is durable before other nodes see it
+  bool entry_has_one_place = true;  ///< duplicate submissions are sequenced only once
+  bool locks_follow_the_log = true;  ///< locks are granted in log order
+  bool all_consent = true;  ///< if one participant aborts, all abort
+  bool position_is_kept = true;  ///< a client's snapshot position never decreases
 };
 
 struct Options {
   sim::NodeId sequencer;
   std::vector<sim::NodeId> schedulers;
-  bool reads_beside_the_log = false;  ///< transactions that only read ask for no place in it
-  /// A request without an answer for so long is sent again. More than a round trip and a sync.
+  bool reads_beside_the_log = false;  ///< read-only transactions bypass the log
+  /// A request is retried after this long without a response. Must exceed a round trip plus a disk
+  /// sync.
   sim::Duration answer_timeout = std::chrono::milliseconds(50);
   Rules rules;
 
+  /// Returns the scheduler whose partition contains `key`.
   sim::NodeId owner_of(const std::string& key) const { return owner_among(schedulers, key); }
 };
 

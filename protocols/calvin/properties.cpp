@@ -73,7 +73,7 @@ void CalvinProperties::before_mending() {
   if (sequencer != nullptr) durable_when_mended_ = sequencer->durable();
 }
 
-// Claimed only of a run that leaves time for it.
+// Checks liveness, but only if the run continued for at least `kCatchUp` after faults were healed.
 void CalvinProperties::finish() {
   if (world_.now() - mended_ < kCatchUp) return;
   for (const sim::NodeId id : options_.schedulers) {

@@ -1,6 +1,7 @@
 #pragma once
-// What a deterministic order promises, watched from outside all nodes: one log, the same outcome
-// everywhere, and changes of a key in the order of the log.
+// Checks the guarantees of deterministic execution from a global view of the cluster: all nodes
+// follow the same log, a transaction has the same outcome on every node, and the writes to each key
+// are applied in log order.
 
 #include <map>
 #include <string>
@@ -14,18 +15,21 @@ namespace ordeal::protocols::calvin {
 
 class CalvinProperties final : public WatchingProperties {
  public:
-  /// Watches the nodes of `world`, from before they start.
+  /// Observes the nodes of `world`.
+  /// REQUIRES: the nodes have not started yet.
   CalvinProperties(sim::World& world, const Options& options);
   void before_mending() override;
   void finish() override;
 
  private:
-  /// After so long without faults everybody has done what was in the log before.
+  /// Liveness bound: this long after faults are healed, every scheduler must have executed all
+  /// entries that were durable at the time of healing.
   static constexpr sim::Duration kCatchUp = std::chrono::seconds(1);
 
   void on_finished(const Finished& fact, const sim::Node& node);
 
-  /// What the first node that got there made of a place in the log.
+  /// The transaction at a log position and its outcome, as reported by the first scheduler to
+  /// finish it.
   struct Done {
     std::uint64_t session = 0;
     std::uint64_t serial = 0;
@@ -34,8 +38,8 @@ class CalvinProperties final : public WatchingProperties {
 
   const Options options_;
   std::map<Index, Done> done_;
-  std::map<std::pair<std::uint64_t, std::uint64_t>, Index> places_;    // by session and serial
-  std::map<std::pair<sim::NodeId, std::string>, Index> last_changes_;  // by node and key
+  std::map<std::pair<std::uint64_t, std::uint64_t>, Index> places_;  // by (session, serial)
+  std::map<std::pair<sim::NodeId, std::string>, Index> last_changes_;  // by (node, key)
   std::map<sim::NodeId, Index> last_finished_;
   sim::Time mended_{};
   Index durable_when_mended_ = 0;

@@ -49,7 +49,7 @@ void watch_states(sim::World& world, const TellState& tell) {
   });
 }
 
-// How one transaction ends everywhere.
+// Groups each transaction's commit or abort events across all nodes, for diagrams.
 void watch_cuts(sim::World& world, const TellCut& tell) {
   world.watch<Finished>([tell](const Finished& fact, const sim::Node&) {
     tell("place " + std::to_string(fact.index), fact.is_committed ? "commits" : "aborts");

@@ -1,14 +1,16 @@
 #pragma once
-// Calvin as the harness meets it.
+// Describes the Calvin protocol to the test harness.
 
 #include "protocols/calvin/options.hpp"
 #include "protocols/common/room.hpp"
 
 namespace ordeal::protocols::calvin {
 
-/// The options that a cluster's settings and variant mean.
+/// Returns the options selected by the cluster's settings and variant.
 Options options_of(const Cluster& cluster);
 
+/// Returns the protocol descriptor: settings, variants, and factories for nodes, clients and
+/// properties.
 Room room();
 
 }  // namespace ordeal::protocols::calvin

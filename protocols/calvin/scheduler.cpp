@@ -24,7 +24,7 @@ void Scheduler::pull_for_ever() {
     if (!batch) continue;
     for (const Entry& entry : batch->entries) {
       append(entry);
-      if (log_.back().keys.empty()) continue;  // nothing to do here
+      if (log_.back().keys.empty()) continue;  // no local keys
       const Index index = log_.size();
       if (options_.rules.locks_follow_the_log) {
         ask_for_locks(index);
@@ -46,9 +46,10 @@ void Scheduler::append(const Entry& entry) {
   }
 }
 
-// Deterministic locking: locks are asked for in the order of the log, which so says who waits.
+// Requests all locks of a transaction, and starts it if there is no conflict. Deterministic locking
+// requests locks in log order, so a transaction only ever waits for earlier transactions.
 void Scheduler::ask_for_locks(Index index) {
-  Execution& execution = log_[index - 1];  // a deque: it stays where it is
+  Execution& execution = log_[index - 1];  // stays valid when the deque grows
   for (const Index other : under_way_) {
     const bool conflict = std::ranges::any_of(log_[other - 1].keys, [&](const auto& theirs) {
       const auto ours = execution.keys.find(theirs.first);
@@ -87,7 +88,8 @@ void Scheduler::execute(Index index) {
   }
 }
 
-// What our keys would hold behind it.
+// Executes the local part of a transaction without modifying the store. Records the reads and
+// `can_be_done` in `execution`, and returns the new values of the written keys.
 std::map<std::string, Value> Scheduler::evaluate(Execution& execution) const {
   std::map<std::string, Value> changes;
   for (const MicroOperation& part : execution.entry.parts) {
@@ -105,8 +107,9 @@ std::map<std::string, Value> Scheduler::evaluate(Execution& execution) const {
   return changes;
 }
 
-// Only an account that would be overdrawn stops a transaction, and only its own node knows. Nobody
-// votes: a node cannot say yes today and no tomorrow, nor can it be in doubt.
+// Returns true if no other participant aborts the transaction. The only cause of an abort is an
+// overdrawn account, which only the account's owner can detect. Unlike a vote in two-phase commit,
+// the response is determined by the log: a node can never change it or be in doubt.
 bool Scheduler::others_consent(Index index) {
   std::set<sim::NodeId> others;
   for (const MicroOperation& part : log_[index - 1].entry.parts) {
@@ -122,9 +125,9 @@ bool Scheduler::others_consent(Index index) {
   return true;
 }
 
-// --- what others ask -----------------------------------------------------------------------------
+// Request handlers
 
-// Who hears nothing asks again.
+// Sends no response on timeout; the caller retries.
 std::optional<Consent> Scheduler::on(const AskConsent& question, sim::NodeId) {
   const Index index = question.index;
   const bool is_known = changed_.wait(options_.answer_timeout, [&] {

@@ -1,8 +1,11 @@
 #pragma once
-// Execution behind the order (Thomson and others 2012, section 3.2): a node does its part of every
-// transaction of the log, and whoever comes first in the log goes first where two want the same
-// key. So all nodes pass the same states, nobody waits in a circle, and nobody has to vote: what a
-// transaction does follows from the log alone. A node that has crashed begins the log again.
+// Implements Calvin's scheduler with deterministic locking (Thomson et al. 2012, section 3.2). Each
+// scheduler owns one partition and executes its part of every transaction in the log. Conflicting
+// transactions acquire their locks in log order.
+//
+// As a result, all nodes follow the same serial order, deadlock is impossible, and no atomic commit
+// protocol is needed: the log alone determines a transaction's outcome. A scheduler recovers from a
+// crash by replaying the log from the beginning.
 
 #include <cstdint>
 #include <deque>
@@ -25,28 +28,31 @@ class Scheduler {
   using Handles = sim::Handles<AskConsent, Collect, ReadAt>;
 
   Scheduler(sim::Node& node, const Options& options);
+  /// Fetches log entries from the sequencer and executes them. Never returns.
   void start();
 
+  /// Each handler waits up to `answer_timeout` for execution to reach the requested position. On
+  /// timeout it returns nullopt, and the caller retries.
   std::optional<Consent> on(const AskConsent& question, sim::NodeId from);
   std::optional<Executed> on(const Collect& question, sim::NodeId from);
   std::optional<Seen> on(const ReadAt& question, sim::NodeId from);
 
-  // --- for properties and pictures ---------------------------------------------------------------
-  /// All transactions up to there are done here.
+  // Accessors for properties and diagrams
+  /// Returns the highest index up to which all transactions have finished on this node.
   Index finished() const;
-  /// What each key has held: behind which entry, and what.
+  /// Returns the multiversion store: for each key, its (log index, value) versions, oldest first.
   const std::map<std::string, std::vector<std::pair<Index, Value>>>& store() const {
     return store_;
   }
 
  private:
-  /// One entry of the log, and what has become of it here.
+  /// A log entry and its execution state on this node.
   struct Execution {
     Entry entry;
-    std::map<std::string, bool> keys;  // of this node: does it change them?
-    std::size_t ahead = 0;             // so many have locks that it waits for
-    std::vector<Index> behind;         // who waits for its locks
-    bool is_evaluated = false;         // then can_be_done says so of our part
+    std::map<std::string, bool> keys;  // local keys; true if written
+    std::size_t ahead = 0;  // number of transactions it still waits for
+    std::vector<Index> behind;  // transactions waiting for its locks
+    bool is_evaluated = false;  // if true, `can_be_done` is valid for the local part
     bool can_be_done = true;
     bool is_finished = false;
     Executed result;
@@ -63,10 +69,10 @@ class Scheduler {
 
   sim::Node& node_;
   const Options options_;
-  std::deque<Execution> log_;  // from index 1
+  std::deque<Execution> log_;  // log index i is at `log_[i - 1]`
   std::set<Index> under_way_;
   std::map<std::string, std::vector<std::pair<Index, Value>>> store_;
-  sim::Condition changed_;  // something is evaluated, or finished
+  sim::Condition changed_;  // signaled when entries arrive, are evaluated or finish
 };
 
 }  // namespace ordeal::protocols::calvin

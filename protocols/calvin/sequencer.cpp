@@ -22,7 +22,7 @@ void Sequencer::take(const Entry& entry) {
 std::optional<Ordered> Sequencer::on(const Submit& request, sim::NodeId) {
   const Entry& entry = request.entry;
   const Place last = places_[entry.session];
-  if (entry.serial < last.serial) return std::nullopt;  // a late copy, for which nobody waits
+  if (entry.serial < last.serial) return std::nullopt;  // stale duplicate
   const bool is_copy = entry.serial == last.serial && options_.rules.entry_has_one_place;
   if (!is_copy) {
     take(entry);
@@ -37,8 +37,8 @@ std::optional<Ordered> Sequencer::on(const Submit& request, sim::NodeId) {
   return Ordered{index};
 }
 
-// An answer comes when there is something to tell, or so late that its asker would ask again. What
-// came meanwhile is told together.
+// Long poll: responds as soon as new entries are durable, or with an empty batch before the
+// scheduler would retry. Entries that arrived in the meantime are returned in one batch.
 Batch Sequencer::on(const Fetch& question, sim::NodeId) {
   constexpr Index kBatchMax = 256;
   more_.wait(options_.answer_timeout / 2, [&] { return durable_ >= question.from; });

@@ -1,8 +1,10 @@
 #pragma once
-// The order ahead of execution (A. Thomson and others, "Calvin: Fast Distributed Transactions for
-// Partitioned Database Systems", 2012): transactions get their places in one log before anybody has
-// looked at what they do. Calvin's sequencers agree on the log by consensus; this one is alone, and
-// what survives its crash is on its disk.
+// Implements Calvin's sequencer, which orders all transactions in a single log before any of them
+// executes. Source: A. Thomson et al., "Calvin: Fast Distributed Transactions for Partitioned
+// Database Systems", 2012.
+//
+// In the paper, the sequencers replicate the log by consensus. This implementation has a single
+// sequencer, which relies on its disk to survive crashes.
 
 #include <map>
 #include <optional>
@@ -20,13 +22,16 @@ class Sequencer {
  public:
   using Handles = sim::Handles<Submit, Fetch>;
 
+  /// Recovers the log from disk.
   Sequencer(sim::Node& node, const Options& options);
   void start();
 
+  /// Appends the transaction unless it is a duplicate, and returns its position once it is durable.
+  /// Returns nullopt if the session has already submitted a later transaction.
   std::optional<Ordered> on(const Submit& request, sim::NodeId from);
   Batch on(const Fetch& question, sim::NodeId from);
 
-  /// Everything up to there is on disk. For properties.
+  /// Returns the highest durable log index. Used by property checks.
   Index durable() const { return durable_; }
 
  private:
@@ -40,10 +45,10 @@ class Sequencer {
   sim::Node& node_;
   const Options options_;
   RecordFile<Entry> log_;
-  std::vector<Entry> entries_;             // the log, from index 1
-  std::map<std::uint64_t, Place> places_;  // by session, that of its last transaction
+  std::vector<Entry> entries_;  // log index i is at `entries_[i - 1]`
+  std::map<std::uint64_t, Place> places_;  // latest transaction of each session
   Index durable_ = 0;
-  sim::Condition more_;  // is durable
+  sim::Condition more_;  // signaled when more entries are durable
 };
 
 }  // namespace ordeal::protocols::calvin

@@ -1,21 +1,28 @@
 #pragma once
-// What a program has to be for snapshots to be taken of it: a state, one type of message, and pure
-// transitions between states. It never learns of the layer below it.
+// Defines the interface of an application (the paper's underlying computation) whose global state
+// can be recorded. An application has a state type, one message type and pure transition functions.
+// It is unaware of the snapshot layer.
 //
 //   struct Transfers {
-//     struct State { std::int64_t balance = 100; };                      described, as messages are
+//     // Both types need BOOST_DESCRIBE_STRUCT.
+//     struct State { std::int64_t balance = 100; };
 //     struct Message { std::int64_t amount = 0; };
-//     static constexpr bool is_ring = false;                             who has a channel to whom
+//     static constexpr bool is_ring = false;  // ring, or channels between all pairs
 //     static State initial(Spot);
-//     static void act(Spot, State&, std::uint64_t choice, Outbox<Message>&);      of its own accord
+//     // A spontaneous step.
+//     static void act(Spot, State&, std::uint64_t choice, Outbox<Message>&);
 //     static void on(Spot, State&, const Message&, Place from, Outbox<Message>&);
-//     static std::int64_t amount(const State&), amount(const Message&);  what no step may change
-//     static std::string stable(const Global<Transfers>&);     may be: what, once true, stays so
-//     static std::string wrong(const Global<Transfers>&);      may be: what must never be
-//     static bool is_served(const State&);             may be: what every process has to come to
+//     // A conserved quantity: no step changes the sum over all states and messages.
+//     static std::int64_t amount(const State&), amount(const Message&);
+//     // Optional. Describes a stable property that holds; empty if none does.
+//     static std::string stable(const Global<Transfers>&);
+//     // Optional. Describes a safety violation; empty if there is none.
+//     static std::string wrong(const Global<Transfers>&);
+//     // Optional. A condition that every process must eventually reach.
+//     static bool is_served(const State&);
 //   };
 //
-// Every channel keeps the order of sending and loses nothing: what the algorithm asks of it.
+// The algorithm requires reliable FIFO channels.
 
 #include <cstdint>
 #include <functional>
@@ -28,36 +35,36 @@
 
 namespace ordeal::protocols::chandy_lamport {
 
-/// A process of the program, counted from 1; 0 for nobody.
+/// A process number, starting at 1. 0 means no process.
 using Place = std::uint32_t;
 
-/// Where a transition happens.
+/// Identifies the process that takes a step, and the size of the system.
 struct Spot {
   Place self = 0;
-  Place count = 0;  ///< of processes
-  /// The process `steps` further on, round and round.
+  Place count = 0;  ///< number of processes
+  /// Returns the process `steps` positions after this one, wrapping around.
   Place after(std::uint64_t steps) const {
     return static_cast<Place>((self - 1 + steps) % count) + 1;
   }
-  /// One of the others, by luck. Requires count > 1.
+  /// Returns another process, selected by the random value `choice`. REQUIRES: count > 1.
   Place other(std::uint64_t choice) const { return after(1 + choice % (count - 1)); }
 };
 
-/// What a transition sends, in its order.
+/// The messages that a step sends, in order.
 template <class Message>
 struct Outbox {
   std::vector<std::pair<Place, Message>> messages;
   void send(Place to, Message message) { messages.emplace_back(to, std::move(message)); }
 };
 
-/// The whole program at once: the state of every process, and what is in every channel that is not
-/// empty. Place p is at [p - 1]; a channel is named by its two ends, from and to.
+/// A global state: the state of every process and the contents of every non-empty channel. Process
+/// p is at `states[p - 1]`. Channels are keyed by (sender, receiver).
 struct GlobalState {
   std::vector<sim::Payload> states;
   std::map<std::pair<Place, Place>, std::vector<sim::Payload>> channels;
 };
 
-/// A global state of App, for its own eyes.
+/// A typed view of a GlobalState, for the application's predicates.
 template <class App>
 struct Global {
   const GlobalState& state;
@@ -68,35 +75,36 @@ struct Global {
   bool are_channels_empty() const { return state.channels.empty(); }
 };
 
-/// One step of one process: a message that arrives, or its own accord.
+/// The input to one step: a received message, or the random choice for a spontaneous step.
 struct Input {
-  Place from = 0;  ///< 0: its own accord
+  Place from = 0;  ///< the sender; 0 for a spontaneous step
   sim::Payload message;
   std::uint64_t choice = 0;
 };
 
-/// What a step came to.
+/// The result of a step: the new state and the messages sent.
 struct Effects {
   sim::Payload state;
   std::vector<std::pair<Place, sim::Payload>> sent;
 };
 
-/// An app for those who know only boxes.
+/// A type-erased application, which operates on `sim::Payload` values.
 struct AppTable {
   bool is_ring = false;
   std::function<sim::Payload(Spot)> initial;
   std::function<Effects(Spot, const sim::Payload& state, const Input&)> perform;
   std::function<std::int64_t(const GlobalState&)> amount;
-  std::function<std::string(const GlobalState&)> stable;  ///< null or empty: nothing holds for good
-  std::function<std::string(const GlobalState&)> wrong;   ///< null: nothing must never be
-  std::function<bool(const sim::Payload&)> is_served;     ///< null: nobody waits for anything
+  std::function<std::string(const GlobalState&)> stable;  ///< null if `App::stable` is absent
+  std::function<std::string(const GlobalState&)> wrong;  ///< null if `App::wrong` is absent
+  std::function<bool(const sim::Payload&)> is_served;  ///< null if `App::is_served` is absent
 
-  /// Is there a channel from one process to the other?
+  /// Returns true if there is a channel from `from` to `to`.
   bool has_channel(Spot from, Place to) const {
     return from.self != to && (!is_ring || from.after(1) == to);
   }
 };
 
+/// Returns the application's conserved quantity, summed over all processes and channels.
 template <class App>
 std::int64_t amount_of(const GlobalState& global) {
   std::int64_t sum = 0;
@@ -111,6 +119,7 @@ std::int64_t amount_of(const GlobalState& global) {
   return sum;
 }
 
+/// Executes one step of `App` from the state `before`.
 template <class App>
 Effects perform(Spot spot, const sim::Payload& before, const Input& input) {
   typename App::State state = before.get<typename App::State>();
@@ -128,6 +137,7 @@ Effects perform(Spot spot, const sim::Payload& before, const Input& input) {
   return effects;
 }
 
+/// Returns the type-erased form of `App`.
 template <class App>
 AppTable table_of() {
   AppTable table;

@@ -1,5 +1,5 @@
 #pragma once
-// What processes note of themselves, for traces, reports and the oracle.
+// Defines the trace events that processes emit. Reports and the oracle consume them.
 
 #include <string>
 
@@ -7,20 +7,20 @@
 
 namespace ordeal::protocols::chandy_lamport {
 
-/// A life of a process begins in this state.
+/// A process started or restarted in `state`.
 struct Started {
   sim::Payload state;
 };
 BOOST_DESCRIBE_STRUCT(Started, (), (state))
 
-/// A process took a step of its own accord, by this luck, into this state.
+/// A process took a spontaneous step with the random value `choice` and is now in `state`.
 struct Acted {
   std::uint64_t choice = 0;
   sim::Payload state;
 };
 BOOST_DESCRIBE_STRUCT(Acted, (), (choice, state))
 
-/// A process took the message that is being delivered, into this state.
+/// A process received an application message and is now in `state`.
 struct Received {
   sim::NodeId from;
   sim::Payload message;
@@ -28,29 +28,29 @@ struct Received {
 };
 BOOST_DESCRIBE_STRUCT(Received, (), (from, message, state))
 
-/// A process's program is about to send this.
+/// The application is about to send `message`.
 struct Sends {
   sim::NodeId to;
   sim::Payload message;
 };
 BOOST_DESCRIBE_STRUCT(Sends, (), (to, message))
 
-/// A process recorded its state, now.
+/// A process recorded its local state for a snapshot.
 struct Recorded {
   SnapshotId snapshot;
   sim::Payload state;
 };
 BOOST_DESCRIBE_STRUCT(Recorded, (), (snapshot, state))
 
-/// A process has recorded every channel to it, and with that its part is whole.
+/// A process has recorded all its incoming channels, which completes its part of the snapshot.
 struct Finished {
   SnapshotId snapshot;
   std::vector<Channel> channels;
 };
 BOOST_DESCRIBE_STRUCT(Finished, (), (snapshot, channels))
 
-/// Whoever began the snapshot has all parts of it. `stable`: what holds in it for good, in words;
-/// empty for nothing.
+/// The initiator has collected all parts of a snapshot. `stable` describes the stable property that
+/// holds in it, or is empty if none does.
 struct Assembled {
   SnapshotId snapshot;
   std::int64_t amount = 0;

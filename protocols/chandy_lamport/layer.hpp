@@ -1,6 +1,6 @@
 #pragma once
-// A process: a program, and below it the layer that takes snapshots of it. The program's messages
-// pass through, and are neither changed nor held up; markers stop here.
+// Implements one process: an application on top of the snapshot layer. The layer passes application
+// messages through without changing or delaying them, and consumes markers itself.
 
 #include <functional>
 #include <map>
@@ -18,12 +18,12 @@ namespace ordeal::protocols::chandy_lamport {
 struct Options {
   std::vector<sim::NodeId> nodes;  ///< process p runs on nodes[p - 1]
   AppTable app;
-  /// How long a process lets pass between steps of its own accord; empty: it takes none.
+  /// The delay between a process's spontaneous steps. Empty disables them.
   std::optional<sim::Distribution> pace;
-  /// How long an initiator lets pass between snapshots; empty: it begins none.
+  /// The delay between an initiator's snapshots. Empty disables periodic snapshots.
   std::optional<sim::Distribution> every;
-  std::size_t initiators = 1;  ///< processes 1 to this begin snapshots
-  sim::Duration patience{};    ///< a snapshot that takes longer has failed
+  std::size_t initiators = 1;  ///< processes 1 to `initiators` start snapshots
+  sim::Duration patience{};  ///< a snapshot that takes longer counts as failed
   Rules rules;
 
   Place place_of(sim::NodeId node) const { return node.value - nodes.front().value + 1; }
@@ -33,10 +33,11 @@ struct Options {
   }
 };
 
-/// Makes snapshots whole: the parts of those that a process began.
+/// Assembles the parts of the snapshots that this process initiated.
 class Collector {
  public:
   Collector(sim::Node& node, const Options& options) : node_(node), options_(options) {}
+  /// Stores `part`. Emits Assembled once the parts of all processes have arrived.
   void on_part(const Part& part, sim::NodeId from);
 
  private:
@@ -45,12 +46,14 @@ class Collector {
   std::map<SnapshotId, std::map<sim::NodeId, Part>> parts_;
 };
 
-/// The global state that the parts of a snapshot, one of each node, say.
+/// Returns the global state that consists of `parts`, one from each node.
 GlobalState assembled(const Options& options, const std::map<sim::NodeId, Part>& parts);
 
-/// The recorder of a node: the channels that end and begin there, as the program has them.
+/// Returns a recorder for `node`, with the incoming and outgoing channels of the application's
+/// topology.
 Recorder recorder_for(sim::Node& node, const Options& options, std::function<sim::Payload()> state);
 
+/// The program that each node runs: the application `App` and its snapshot layer.
 template <class App>
 class Layer {
  public:

@@ -1,7 +1,7 @@
 #pragma once
-// K. M. Chandy, L. Lamport, "Distributed Snapshots: Determining Global States of Distributed
-// Systems", ACM TOCS 3(1), 1985. The program's own messages stand beside these, on the same
-// channels.
+// Defines the messages of the snapshot algorithm, which share channels with the application's
+// messages. Source: K. M. Chandy, L. Lamport, "Distributed Snapshots: Determining Global States of
+// Distributed Systems", ACM TOCS 3(1), 1985.
 
 #include <compare>
 #include <utility>
@@ -11,7 +11,7 @@
 
 namespace ordeal::protocols::chandy_lamport {
 
-/// Tells snapshots apart: who began it, and the how-many-eth of its life.
+/// Identifies a snapshot by its initiator and a sequence number within the initiator's incarnation.
 struct SnapshotId {
   sim::NodeId initiator;
   std::uint32_t number = 0;
@@ -19,21 +19,22 @@ struct SnapshotId {
 };
 BOOST_DESCRIBE_STRUCT(SnapshotId, (), (initiator, number))
 
-/// "What I sent before this on this channel is before the snapshot, what follows is behind it."
+/// Separates the messages on a channel that were sent before the sender recorded its state from
+/// those sent after.
 struct Marker {
   SnapshotId snapshot;
 };
 BOOST_DESCRIBE_STRUCT(Marker, (), (snapshot))
 
-/// What a channel held: the messages received behind the receiver's own record and before the
-/// marker.
+/// The recorded state of a channel: the messages received after the receiver recorded its own state
+/// and before the marker.
 struct Channel {
   sim::NodeId from;
   std::vector<sim::Payload> messages;
 };
 BOOST_DESCRIBE_STRUCT(Channel, (), (from, messages))
 
-/// One process's part of a snapshot, for whoever began it: its state, and the channels to it.
+/// One process's part of a snapshot, sent to the initiator: its state and its incoming channels.
 struct Part {
   SnapshotId snapshot;
   sim::Payload state;
@@ -46,7 +47,7 @@ struct Taken {
 };
 BOOST_DESCRIBE_STRUCT(Taken, (), (snapshot))
 
-/// An operator's: "begin a snapshot".
+/// An operator request to start a snapshot.
 struct TakeSnapshot {
   using Reply = Taken;
 };
@@ -55,7 +56,7 @@ BOOST_DESCRIBE_STRUCT(TakeSnapshot, (), ())
 struct Moved {};
 BOOST_DESCRIBE_STRUCT(Moved, (), ())
 
-/// An operator's: "let the program take a step of its own accord".
+/// An operator request to make the application take a spontaneous step.
 struct Move {
   using Reply = Moved;
 };

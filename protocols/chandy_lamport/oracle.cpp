@@ -36,7 +36,7 @@ Oracle::Oracle(const Options& options)
   }
 }
 
-// --- the execution -------------------------------------------------------------------------------
+// Execution events
 
 Oracle::Step& Oracle::add_step(Step::Kind kind, Place at, const sim::Payload& state) {
   states_[at - 1] = state;
@@ -97,7 +97,7 @@ std::map<Oracle::Ends, std::vector<sim::Payload>> Oracle::contents(
   return channels;
 }
 
-// --- what was recorded ---------------------------------------------------------------------------
+// Snapshot events
 
 bool Oracle::on_recorded(Place at, SnapshotId id) {
   const auto [position, is_new] = snapshots_.try_emplace(id);
@@ -120,7 +120,8 @@ bool Oracle::on_recorded(Place at, SnapshotId id) {
 
 std::optional<Judgement> Oracle::on_finished(Place at, const Finished& part) {
   Snapshot& snapshot = snapshots_.at(part.snapshot);
-  if (!snapshot.finished.insert(at).second) return std::nullopt;  // it began anew, and was told of
+  // The process recorded twice, which on_recorded() has already reported.
+  if (!snapshot.finished.insert(at).second) return std::nullopt;
   for (const Channel& channel : part.channels) {
     if (!channel.messages.empty()) {
       snapshot.channels[{options_.place_of(channel.from), at}] = channel.messages;
@@ -140,7 +141,7 @@ void Oracle::Snapshot::forget_states() {
   channels.clear();
 }
 
-// --- judging -------------------------------------------------------------------------------------
+// Checks
 
 Judgement Oracle::judge(const Snapshot& snapshot) const {
   Judgement judgement;
@@ -152,9 +153,9 @@ Judgement Oracle::judge(const Snapshot& snapshot) const {
   return judgement;
 }
 
-// "If f is in the cut and e happened before f, then e is in the cut." Within a process that is so
-// by itself; between two of them it is their messages that say so. Any that was received before the
-// window was sent before it, and so before the cut.
+// Checks that the cut is consistent: if f is in the cut and e happened before f, then e is in the
+// cut. This holds trivially within a process, so only messages need checking. A message received
+// before the snapshot began was also sent before it, and can be skipped.
 std::string Oracle::inconsistency(const Snapshot& snapshot) const {
   for (std::size_t i = snapshot.first_step; i < steps_.size(); ++i) {
     const Step& step = steps_[i];
@@ -167,7 +168,8 @@ std::string Oracle::inconsistency(const Snapshot& snapshot) const {
   return "";
 }
 
-// No process may know, when it records, of a step that another takes behind its own record.
+// Checks consistency with vector clocks: when a process records, its clock must not include a step
+// that another process took after recording.
 std::string Oracle::inconsistency_of_clocks(const Snapshot& snapshot) const {
   for (std::size_t knower = 0; knower < states_.size(); ++knower) {
     for (std::size_t other = 0; other < states_.size(); ++other) {
@@ -181,10 +183,12 @@ std::string Oracle::inconsistency_of_clocks(const Snapshot& snapshot) const {
   return "";
 }
 
-// In a channel is what was sent before the sender's record and not received before the receiver's.
+// Returns the true channel states at the cut: the messages sent before the sender recorded and not
+// received before the receiver recorded.
 Oracle::InFlight Oracle::left_by(const Snapshot& snapshot) const {
   InFlight left = snapshot.begin.in_flight;
-  std::vector<MessageId> taken;  // some before they are sent, where the cut is not consistent
+  // Removed last, because in an inconsistent cut a receive may have no matching send.
+  std::vector<MessageId> taken;
   for (std::size_t i = snapshot.first_step; i < steps_.size(); ++i) {
     const Step& step = steps_[i];
     if (!is_before(snapshot, step)) continue;
@@ -212,8 +216,9 @@ std::string Oracle::wrong_channel(const Snapshot& snapshot) const {
   return "";
 }
 
-// The theorem of the paper, carried out: take the steps before the cut first and those behind it
-// after them, each process's own order kept, and see that it is an execution.
+// Checks the paper's theorem by replay. Running all pre-recording steps first and all
+// post-recording steps afterwards, in their original order, must be a valid execution that passes
+// through the recorded state and ends in the actual state.
 void Oracle::replay(const Snapshot& snapshot, Judgement& judgement) const {
   Instant instant = snapshot.begin;
   std::vector<const Step*> behind;
@@ -245,8 +250,8 @@ void Oracle::replay(const Snapshot& snapshot, Judgement& judgement) const {
   }
 }
 
-// Takes one step where `instant` stands, by the program's own transitions. Empty, or why it cannot
-// be taken there.
+// Applies `step` to `instant` using the application's transition functions. Returns an error
+// message if the step cannot be taken there, or an empty string on success.
 std::string Oracle::perform(Instant& instant, const Step& step) const {
   sim::Payload& state = instant.states[step.at - 1];
   if (step.kind == Step::Kind::restart) {
@@ -272,7 +277,8 @@ std::string Oracle::perform(Instant& instant, const Step& step) const {
   return "";
 }
 
-// Takes the message that the step received off the front of its channel.
+// Removes the message that `step` received from the head of its channel. Returns an error message
+// if it is not at the head, or an empty string on success.
 std::string Oracle::take(Instant& instant, const Step& step) const {
   const Sent& wanted = messages_[step.received];
   std::vector<MessageId>& channel = instant.in_flight[index_of(wanted.ends)];

@@ -1,10 +1,10 @@
 #pragma once
-// Knows the true execution: every step of every process in the order of the world, which message
-// each took and which it sent. No process could know that; it judges what the processes recorded.
-// Of equal messages in one channel the one that was sent first is taken to arrive first: nobody
-// could tell them apart, and either way is an execution.
+// Checks recorded snapshots against the true execution. The oracle sees every step of every process
+// in global order, with the messages received and sent, which no real process could. Equal messages
+// on one channel are assumed to arrive in the order sent; they are indistinguishable, so either
+// order is a valid execution.
 //
-// Time and memory: a snapshot is judged in the steps taken between its first and its last record.
+// The cost of checking a snapshot depends on the number of steps taken while it was being recorded.
 
 #include <cstdint>
 #include <map>
@@ -18,79 +18,86 @@
 
 namespace ordeal::protocols::chandy_lamport {
 
-/// What the oracle finds of one snapshot. Empty texts: nothing is wrong.
+/// The oracle's verdict on one snapshot. Each string describes a violation, or is empty if there is
+/// none.
 struct Judgement {
-  std::string inconsistent;         ///< the cut has an effect without its cause, by the messages
-  std::string inconsistent_clocks;  ///< the same question, asked of vector clocks
-  std::string wrong_channel;        ///< a channel's record is not what was in it
-  std::string not_reachable;        ///< no legal order of the steps leads to what was recorded
-  std::string end_not_reachable;    ///< or none leads on to what came out
-  bool held_messages = false;       ///< some channel was not empty
-  bool was_no_instant = false;      ///< the state recorded never was, at any one time
+  std::string inconsistent;  ///< the cut contains a receive without its send
+  std::string inconsistent_clocks;  ///< the same check, using vector clocks
+  std::string wrong_channel;  ///< a recorded channel state is wrong
+  std::string not_reachable;  ///< the recorded state is unreachable from the starting state
+  std::string end_not_reachable;  ///< the final state is unreachable from the recorded state
+  bool held_messages = false;  ///< some recorded channel was not empty
+  /// a pre-recording step came after a post-recording step, so the cut matches no single instant
+  bool was_no_instant = false;
 };
 
 class Oracle {
  public:
   explicit Oracle(const Options& options);
 
-  // --- the execution, told in its order ----------------------------------------------------------
+  // Execution events, reported in global order
   void on_started(Place at, const sim::Payload& state);
   void on_acted(Place at, std::uint64_t choice, const sim::Payload& state);
-  /// False if that channel does not hold such a message: it was doubled on the way.
+  /// Records a receive. Returns false if the channel holds no such message, which means that it was
+  /// duplicated.
   bool on_received(Place at, Place from, const sim::Payload& message, const sim::Payload& state);
   void on_sends(Place from, Place to, const sim::Payload& message);
 
-  // --- what was recorded of it -------------------------------------------------------------------
-  /// False if that process has recorded for this snapshot already.
+  // Snapshot events
+  /// Records the cut position of process `at`. Returns false if it has already recorded for this
+  /// snapshot.
   bool on_recorded(Place at, SnapshotId id);
-  /// The judgement, once every process has finished its part.
+  /// Records a process's channel states. Returns the verdict when the last process finishes, and
+  /// nullopt otherwise.
   std::optional<Judgement> on_finished(Place at, const Finished& part);
 
-  // --- what is true ------------------------------------------------------------------------------
+  // The true state
   const sim::Payload& state_of(Place place) const { return states_[place - 1]; }
+  /// Returns the current global state.
   GlobalState now() const;
-  /// What held for good when the snapshot began.
+  /// Returns the stable property that held when `snapshot` began. Empty if none did.
   const std::string& stable_at_begin(SnapshotId snapshot) const {
     return snapshots_.at(snapshot).stable_at_begin;
   }
+  /// Returns the number of snapshots in progress.
   std::size_t under_way() const { return under_way_; }
 
  private:
   using MessageId = std::size_t;
   using Clock = std::vector<std::uint32_t>;
   using Ends = std::pair<Place, Place>;
-  using InFlight = std::vector<std::vector<MessageId>>;  // by index_of() the channel
+  using InFlight = std::vector<std::vector<MessageId>>;  // indexed by index_of(channel)
 
   struct Sent {
     Ends ends;
     sim::Payload message;
-    std::uint32_t sent_as = 0;  ///< the sender's how-many-eth step
-    Clock clock;                ///< of that step
+    std::uint32_t sent_as = 0;  ///< the sender's step number
+    Clock clock;  ///< vector clock of that step
   };
   struct Step {
     enum class Kind : std::uint8_t { act, receive, restart };
     Kind kind = Kind::act;
     Place at = 0;
-    std::uint32_t number = 0;  ///< its process's how-many-eth
+    std::uint32_t number = 0;  ///< step number within the process, from 1
     std::uint64_t choice = 0;
     MessageId received = 0;
     std::vector<MessageId> sent;
   };
-  /// A global state with its messages told apart.
+  /// A global state in which messages in flight are identified by id.
   struct Instant {
     std::vector<sim::Payload> states;
     InFlight in_flight;
   };
   struct Snapshot {
-    std::size_t first_step = 0;  ///< how many steps had been taken when it began
+    std::size_t first_step = 0;  ///< number of steps taken before it began
     Instant begin;
     std::string stable_at_begin;
-    std::vector<std::optional<std::uint32_t>> cut;  ///< steps of each process before its record
-    std::vector<Clock> clocks;                      ///< of those cut events
+    std::vector<std::optional<std::uint32_t>> cut;  ///< steps of each process before it recorded
+    std::vector<Clock> clocks;  ///< vector clocks at the cut
     std::vector<sim::Payload> states;
     std::map<Ends, std::vector<sim::Payload>> channels;
     std::set<Place> finished;
-    void forget_states();  ///< it is judged
+    void forget_states();  ///< frees memory after the verdict
   };
 
   Step& add_step(Step::Kind kind, Place at, const sim::Payload& state);
@@ -120,7 +127,7 @@ class Oracle {
   std::vector<sim::Payload> states_;
   InFlight in_flight_;
   std::vector<bool> has_started_;
-  std::vector<Clock> clocks_;  ///< entry q of process p's: how many steps of q it may know of
+  std::vector<Clock> clocks_;  ///< vector clock of each process
   std::vector<Step> steps_;
   std::vector<Sent> messages_;
   std::map<SnapshotId, Snapshot> snapshots_;

@@ -61,7 +61,8 @@ void SnapshotProperties::watch_program() {
   });
 }
 
-// The program below the layer is no part of the algorithm, and has to be right all the same.
+// Checks the application's own properties. It is not part of the algorithm, but must also be
+// correct.
 void SnapshotProperties::look_at_program(Place place, const sim::Payload& state) {
   if (options_.app.wrong) expect(program_is_right_, options_.app.wrong(oracle_.now()));
   if (options_.app.is_served && options_.app.is_served(state)) served_.insert(place);
@@ -107,7 +108,8 @@ void SnapshotProperties::on_finished(const Finished& fact, sim::Node& node) {
   if (judgement->was_no_instant) held(cut_was_no_instant_);
 }
 
-// What is stable and held when a snapshot began holds in it; what holds in it holds now.
+// Checks conservation and stable property detection. A stable property that held when the snapshot
+// began must hold in the snapshot, and one that holds in the snapshot must hold now.
 void SnapshotProperties::on_assembled(const Assembled& fact, sim::Node&) {
   begun_.erase(fact.snapshot);
   const bool is_conserved = fact.amount == amount_;

@@ -1,5 +1,6 @@
 #pragma once
-// What a snapshot has to be, put to the oracle that knows the true execution.
+// Checks the correctness of snapshots by comparing them with the true execution, which the oracle
+// tracks.
 
 #include <map>
 #include <set>
@@ -27,7 +28,7 @@ class SnapshotProperties final : public WatchingProperties {
 
   const Options options_;
   Oracle oracle_;
-  const std::int64_t amount_;  ///< of the program at its start
+  const std::int64_t amount_;  ///< the conserved quantity in the initial state
   const std::size_t received_was_sent_;
   const std::size_t recorded_once_;
   const std::size_t state_is_exact_;
@@ -49,7 +50,7 @@ class SnapshotProperties final : public WatchingProperties {
 
   sim::Time mended_{};
   std::set<Place> served_;
-  std::map<SnapshotId, sim::Time> begun_;  // and not assembled yet
+  std::map<SnapshotId, sim::Time> begun_;  // start times of unassembled snapshots
 };
 
 }  // namespace ordeal::protocols::chandy_lamport

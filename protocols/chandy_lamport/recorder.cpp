@@ -21,8 +21,8 @@ SnapshotId Recorder::begin() {
   return snapshot;
 }
 
-// The marker-sending rule: the state is recorded, and before anything else is sent a marker leaves
-// on every channel. Nothing here waits, so no message can come between.
+// Applies the marker-sending rule: records the local state, then sends a marker on every outgoing
+// channel before any further message. This function never blocks, so no message can intervene.
 Recorder::Recordings::iterator Recorder::record(SnapshotId snapshot) {
   const auto place = recordings_.emplace(snapshot, Recording{}).first;
   Recording& recording = place->second;
@@ -46,10 +46,10 @@ void Recorder::on_marker(const Marker& marker, sim::NodeId from) {
       return recording.second.open.contains(from);
     });
   }
-  // Where markers are late or mixed up, one may come for a snapshot that is whole here already: it
-  // would begin anew, and with it markers without end.
+  // If markers are delayed or misattributed, one may arrive for a snapshot that is already complete
+  // here. Ignore it; otherwise the recording would restart and markers would circulate forever.
   if (place == recordings_.end() && finished_.contains(marker.snapshot)) return;
-  // The first marker: what it closes is empty, for nothing is recorded of a channel before.
+  // On the first marker, record the local state. The marker's channel is recorded as empty.
   if (place == recordings_.end()) place = record(marker.snapshot);
   place->second.open.erase(from);
   finish_if_whole(place);

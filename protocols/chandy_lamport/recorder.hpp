@@ -1,11 +1,11 @@
 #pragma once
-// The snapshot algorithm of one process, for any number of snapshots at once. It sees the program's
-// messages go by and knows nothing of what is in them.
+// Implements the Chandy-Lamport algorithm for one process, with any number of concurrent snapshots.
+// The recorder observes application messages but treats them as opaque.
 //
-// Tolerates: channels of any delay that keep the order of sending and lose nothing, pauses, clocks
-// of any kind. Asks for, and breaks without: that order (network: {fifo: true}), that nothing is
-// lost or doubled, and that nobody crashes meanwhile; a process that comes back knows nothing of
-// the snapshots it had a part in. Every process must be reachable from the initiator by channels.
+// The algorithm tolerates arbitrary message delays, pauses and clock errors. It assumes that:
+// - Channels are FIFO (`network: {fifo: true}`) and neither lose nor duplicate messages.
+// - No process crashes during a snapshot. A restarted process forgets its earlier snapshots.
+// - Every process is reachable from the initiator through channels.
 
 #include <functional>
 #include <map>
@@ -18,34 +18,36 @@
 
 namespace ordeal::protocols::chandy_lamport {
 
-/// The rules that a broken variant leaves out. All true: Chandy and Lamport.
+/// Each broken variant sets one rule to false. With all true, the algorithm is as published.
 struct Rules {
-  bool marker_is_first = true;        ///< markers leave before any later message
-  bool channels_are_recorded = true;  ///< a state alone is half of it
-  bool markers_are_forwarded = true;  ///< whoever records sends markers too
-  bool snapshots_are_apart = true;    ///< a marker belongs to the snapshot that it names
-  bool records_anew = true;           ///< each snapshot has the state of its own time
+  bool marker_is_first = true;  ///< Markers are sent before any further message.
+  bool channels_are_recorded = true;  ///< Channel states are recorded as well as process states.
+  bool markers_are_forwarded = true;  ///< Every process sends markers when it records.
+  bool snapshots_are_apart = true;  ///< A marker applies only to the snapshot that it names.
+  bool records_anew = true;  ///< A process records its state afresh for each snapshot.
 };
 
 class Recorder {
  public:
-  /// `state` gives the program's state whenever it is to be recorded.
+  /// `from` and `to` are the peers on the incoming and outgoing channels. `state` returns the
+  /// application's current state.
   Recorder(sim::Node& node, const Rules& rules, std::vector<sim::NodeId> from,
            std::vector<sim::NodeId> to, std::function<sim::Payload()> state);
 
-  /// Begins a snapshot here.
+  /// Initiates a snapshot at this process and returns its id.
   SnapshotId begin();
-  /// The marker-receiving rule.
+  /// Applies the marker-receiving rule.
   void on_marker(const Marker& marker, sim::NodeId from);
-  /// A message of the program has arrived, and the program has not seen it yet.
+  /// Adds an application message to every recording that is still open for its channel. Call before
+  /// the application handles the message.
   void on_message(const sim::Payload& message, sim::NodeId from);
-  /// A message of the program has left.
+  /// Reports that an application message was sent. The variant that delays markers sends them now.
   void on_sent(sim::NodeId to);
 
  private:
-  struct Recording {  // what is known of one snapshot here
+  struct Recording {  // local state of one snapshot
     Part part;
-    std::set<sim::NodeId> open;  // channels whose marker is still to come
+    std::set<sim::NodeId> open;  // incoming channels still awaiting a marker
   };
 
   using Recordings = std::map<SnapshotId, Recording>;
@@ -60,10 +62,10 @@ class Recorder {
   const std::vector<sim::NodeId> to_;
   const std::function<sim::Payload()> state_;
   std::uint32_t begun_ = 0;
-  Recordings recordings_;  // of the snapshots under way
+  Recordings recordings_;  // snapshots in progress
   std::set<SnapshotId> finished_;
-  std::optional<sim::Payload> recorded_;             // the state that was recorded last
-  std::map<sim::NodeId, std::vector<Marker>> owed_;  // by the variant that sends markers late
+  std::optional<sim::Payload> recorded_;  // the last state recorded
+  std::map<sim::NodeId, std::vector<Marker>> owed_;  // markers delayed by a broken variant
 };
 
 }  // namespace ordeal::protocols::chandy_lamport

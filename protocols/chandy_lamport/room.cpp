@@ -41,7 +41,7 @@ const std::vector<Variant<Rules>>& variants() {
   return rows;
 }
 
-// The programs there are, and how to run a layer over each.
+// A registered application, with the function that boots a snapshot layer for it.
 struct AppRow {
   std::string name;
   AppTable table;
@@ -72,7 +72,8 @@ std::optional<sim::Distribution> unless_never(const SettingsReader& settings,
   return span;
 }
 
-// {operator: snapshot, at: n1} and {operator: move, at: n1}.
+// Runs `{operator: snapshot, at: n1}` or `{operator: move, at: n1}`. Returns an error message, or
+// an empty string on success.
 template <class Question>
 std::string ask(const Cluster& cluster, sim::Node& desk, const Command& command) {
   const auto at = command.words.find("at");
@@ -89,7 +90,7 @@ std::string operate(const Cluster& cluster, sim::Node& desk, const Command& comm
                                     : ask<Move>(cluster, desk, command);
 }
 
-// Where a snapshot cuts the lanes: each process records its state at a moment of its own.
+// Reports each snapshot's cut for diagrams: the point at which each process recorded its state.
 void watch_cuts(sim::World& world, const TellCut& tell) {
   world.watch<Recorded>([tell, &world](const Recorded& fact, const sim::Node&) {
     const std::string& initiator = world.node(fact.snapshot.initiator).name();
@@ -140,7 +141,7 @@ Room room() {
       {"snapshot", "begins a snapshot at a node", "{operator: snapshot, at: n1}", {{"at", "node"}}},
       {"move", "lets a node's program take a step", "{operator: move, at: n1}", {{"at", "node"}}},
   };
-  room.roles.emplace();  // none
+  room.roles.emplace();  // the protocol has no roles
   room.messages = {"Marker",      "Part",         "Transfer", "Token", "Work", "Timed",
                    "LockMessage", "TakeSnapshot", "Taken",    "Move",  "Moved"};
   room.rare = {

@@ -1,14 +1,15 @@
 #pragma once
-// Snapshots as the harness meets them.
+// Registers the Chandy-Lamport algorithm with the test harness.
 
 #include "protocols/chandy_lamport/layer.hpp"
 #include "protocols/common/room.hpp"
 
 namespace ordeal::protocols::chandy_lamport {
 
-/// The options that a cluster's settings and variant mean.
+/// Returns the options for the cluster's settings and variant.
 Options options_of(const Cluster& cluster);
 
+/// Returns the protocol descriptor for `chandy_lamport`.
 Room room();
 
 }  // namespace ordeal::protocols::chandy_lamport

@@ -1,5 +1,5 @@
 #pragma once
-// What one part of a transaction leaves of a key's value.
+// Applies one micro-operation of a transaction to a key's value.
 
 #include <cstdint>
 #include <vector>
@@ -8,8 +8,9 @@
 
 namespace ordeal::protocols {
 
-/// Changes `value`, which holds nothing for a key without any, one number for a register or an
-/// account, and any for a list. False if an account would fall below zero: it cannot be done.
+/// Applies `part` to `value` in place. `value` is empty for an absent key, has one element for a
+/// register or account, and any number of elements for a list. Returns false if an `add` makes the
+/// balance negative. The transaction must then fail; `value` has been modified regardless.
 inline bool apply_part(const MicroOperation& part, std::vector<std::int64_t>& value) {
   switch (part.function) {
     case MicroFunction::read:

@@ -1,5 +1,5 @@
 #pragma once
-// A question that is asked again until it is answered, as clients do.
+// Provides an RPC helper that retries until it gets a response, as clients typically do.
 
 #include <algorithm>
 #include <optional>
@@ -8,9 +8,9 @@
 
 namespace ordeal::protocols {
 
-/// Asks `to`, and again after each `patience` without an answer, until `deadline` on the machine's
-/// monotonic clock; empty if no answer has come by then. Whoever is asked has to bear copies of the
-/// question. Blocks.
+/// Calls `to` with `question`, resending whenever `patience` passes without a response. Blocks
+/// until a response arrives and returns it, or returns nullopt at `deadline`, an absolute time on
+/// the monotonic clock of `machine`. The receiver must tolerate duplicate requests.
 template <sim::Called Question>
 std::optional<typename Question::Reply> ask_until(sim::Node& machine, sim::NodeId to,
                                                   const Question& question, sim::Duration deadline,

@@ -1,5 +1,6 @@
 #pragma once
-// Transactions that are tried again when they were aborted: no fault of theirs, and no effect.
+// Retries aborted transactions with randomized exponential backoff. Such a transaction had no
+// effect and was not at fault, so it is safe to retry.
 
 #include <algorithm>
 #include <utility>
@@ -10,14 +11,17 @@
 
 namespace ordeal::protocols {
 
+/// The result of one attempt at a transaction.
 struct Attempted {
   Outcome outcome;
-  bool is_worth_another = false;  ///< it was aborted, and another one might not be
+  bool is_worth_another = false;  ///< True if the attempt was aborted and a retry might succeed.
 };
 
-/// Calls `attempt` until it is not worth another one, or there is no time left of `options`, which
-/// may also forbid it. Not at once, or two that meet would meet again: after a pause drawn from up
-/// to a quarter of `patience`, which doubles. Blocks.
+/// Calls attempt(deadline), which returns an Attempted, until the result is not retryable, and
+/// returns the last outcome. Stops early if `options.retries` is false or `options.timeout` would
+/// expire before the next attempt. Between attempts it sleeps for a random time so that conflicting
+/// transactions do not collide again. The maximum sleep starts at `patience / 4` and doubles up to
+/// `2 * patience`. Blocks.
 template <class Attempt>
 Outcome try_until_done(sim::Node& machine, const ClientOptions& options, sim::Duration patience,
                        const Attempt& attempt) {

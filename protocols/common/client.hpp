@@ -1,6 +1,7 @@
 #pragma once
-// A protocol's client: turns operations into the protocol's messages. One client serves one logical
-// process; the harness gives it one operation at a time, on a fiber of the client's own machine.
+// Defines the client interface, which translates workload operations into a protocol's messages.
+// Each client serves one logical process. The harness gives it one operation at a time, on a fiber
+// of the client's own node.
 
 #include "protocols/common/operation.hpp"
 
@@ -9,9 +10,9 @@ namespace ordeal::protocols {
 class Client {
  public:
   virtual ~Client() = default;
-  /// Performs the operation; blocks the fiber for at most the timeout the
-  /// client was made with (plus one message round). Promises: Ending::fail
-  /// only if the operation certainly did not and will not happen.
+  /// Performs `operation` and returns its outcome. Blocks the calling fiber for at most the
+  /// client's timeout plus one message round trip. May return Ending::fail only if the operation
+  /// certainly did not and never will take effect.
   virtual Outcome perform(const Operation& operation) = 0;
 };
 

@@ -1,6 +1,6 @@
 #pragma once
-// The locks of one machine (K. Eswaran, J. Gray, R. Lorie, I. Traiger 1976): who holds what, who
-// waits for whom, and where that goes round in a circle.
+// Implements a single node's lock table, with shared and exclusive locks, and deadlock detection on
+// the wait-for graph. Source: K. Eswaran, J. Gray, R. Lorie and I. Traiger, 1976.
 
 #include <algorithm>
 #include <map>
@@ -11,24 +11,28 @@
 
 namespace ordeal::protocols {
 
-/// The wait-for graph: who waits, and for whom.
+/// A wait-for graph, as a list of (waiter, holder) edges.
 template <class Transaction>
 using WaitsFor = std::vector<std::pair<Transaction, Transaction>>;
 
-/// `Transaction` is ordered by age: the greater is the younger. `Item` is what a lock is on.
+/// Tracks the locks that transactions hold and wait for. Its methods never block. `Transaction`
+/// must be ordered by age, with younger transactions comparing greater. `Item` identifies a
+/// lockable object.
 template <class Transaction, class Item = std::string>
 class LockTable {
  public:
-  /// Locks the item, for reading or (exclusive) for writing; true if the transaction holds it so
-  /// now. Else it waits, until a later call is granted or it releases. There is no queue: whoever
-  /// asks first after a release has it. So the edges of the wait-for graph all lead to holders.
+  /// Tries to lock `item` in shared or exclusive mode, and returns true on success. Otherwise
+  /// records the transaction as waiting until one of its later requests succeeds or it calls
+  /// release(). There is no wait queue: the first transaction to retry after a release gets the
+  /// lock. Edges of the wait-for graph therefore always point to holders.
   bool acquire(const Transaction& transaction, const Item& item, bool exclusive) {
     if (!is_free_for(transaction, item, exclusive)) return false;
     bool& holds_for_writing = held_[item][transaction];
     holds_for_writing = holds_for_writing || exclusive;
     return true;
   }
-  /// The same for a lock that is given back at once: true if nobody stands in the way now.
+  /// Like acquire(), for a lock that is released immediately. Returns true if no other transaction
+  /// holds a conflicting lock, and otherwise records the transaction as waiting.
   bool is_free_for(const Transaction& transaction, const Item& item, bool exclusive) {
     const auto holders = held_.find(item);
     const bool is_free =
@@ -42,13 +46,13 @@ class LockTable {
     }
     return is_free;
   }
-  /// Frees all locks of the transaction; it waits for nothing any more.
+  /// Releases all locks of the transaction and cancels its wait, if any.
   void release(const Transaction& transaction) {
     waiting_.erase(transaction);
     for (auto& [item, holders] : held_) holders.erase(transaction);
     std::erase_if(held_, [](const auto& lock) { return lock.second.empty(); });
   }
-  /// Frees its locks for reading only.
+  /// Releases only the transaction's shared locks.
   void release_reads(const Transaction& transaction) {
     for (auto& [item, holders] : held_) {
       const auto holder = holders.find(transaction);
@@ -56,7 +60,7 @@ class LockTable {
     }
   }
 
-  /// The transactions that a waiting one waits for; none if it does not wait.
+  /// Returns the transactions whose locks block `waiter`. Empty if it is not waiting.
   std::vector<Transaction> in_the_way_of(const Transaction& waiter) const {
     std::vector<Transaction> in_the_way;
     const auto request = waiting_.find(waiter);
@@ -70,6 +74,7 @@ class LockTable {
     }
     return in_the_way;
   }
+  /// Returns the current wait-for graph.
   WaitsFor<Transaction> edges() const {
     WaitsFor<Transaction> edges;
     for (const auto& [waiter, request] : waiting_) {
@@ -78,7 +83,7 @@ class LockTable {
     return edges;
   }
 
-  /// By item and holder: exclusively?
+  /// Returns the holders of each item. The bool is true for an exclusive lock.
   const std::map<Item, std::map<Transaction, bool>>& held() const { return held_; }
 
  private:
@@ -90,11 +95,12 @@ class LockTable {
   std::map<Transaction, Request> waiting_;
 };
 
-/// Is `waiter` the youngest in some circle of the graph? Every circle has exactly one such, so of
-/// everybody who looks at the same graph one finds out that it is his to give up.
+/// Returns true if `waiter` is the youngest transaction in some cycle of the graph, which makes it
+/// the deadlock victim. Each cycle has exactly one youngest member, so transactions that examine
+/// the same graph agree on which one aborts.
 template <class Transaction>
 bool is_youngest_in_a_circle(const WaitsFor<Transaction>& edges, const Transaction& waiter) {
-  // Whatever it waits for, as far as older ones lead on from one to the next.
+  // Depth-first search from `waiter`, passing only through older transactions.
   std::set<Transaction> reached;
   std::vector<Transaction> ahead{waiter};
   while (!ahead.empty()) {

@@ -1,5 +1,5 @@
 #pragma once
-// What a client asks of a replicated object, and how it ended, in Jepsen's words.
+// Defines client operations on a replicated object and their outcomes, using Jepsen's terminology.
 
 #include <boost/describe/class.hpp>
 #include <boost/describe/enum.hpp>
@@ -12,97 +12,107 @@
 
 namespace ordeal::protocols {
 
-/// What clients ask for. A workload says which of them it uses; function_table() says how people
-/// write them.
+/// The function that an operation invokes. Each workload uses a subset. function_table() gives
+/// their text syntax.
 enum class Function : std::uint8_t {
   read,
-  write,  ///< under a lock: with the token that came with it, in `expected`
-  cas,    ///< a write where the key has the expected value, and nothing else
+  write,  ///< Under a lock, `expected` carries the fencing token.
+  cas,  ///< Writes only if the key has the value `expected`.
   add,
   transaction,
-  remove,    ///< a key's value, as if nobody had ever written it
-  enqueue,   ///< ok when the value is in the queue
-  dequeue,   ///< ok with the value that came out, or with none from an empty queue
-  acquire,   ///< ok with the lock, and with its fencing token, if the lock has any
-  release,   ///< the lock that the process holds
-  generate,  ///< ok with an id that nobody else gets
-  send,      ///< a message to a log; ok with its offset
-  poll,      ///< ok with messages of a log behind those that came last, as pairs in `parts`
-  other,     ///< a room's own: `word` says which
+  remove,  ///< Deletes the key, as if it had never been written.
+  enqueue,  ///< Succeeds once the value is in the queue.
+  dequeue,  ///< Returns the dequeued value, or none if the queue is empty.
+  acquire,  ///< Acquires a lock and returns its fencing token, if any.
+  release,  ///< Releases the lock that the process holds.
+  generate,  ///< Returns a unique id.
+  send,  ///< Appends a message to a log and returns its offset.
+  poll,  ///< Returns the log messages after those last polled, in Outcome::parts.
+  other,  ///< A protocol-specific function, named by Operation::word.
 };
 BOOST_DESCRIBE_ENUM(Function, read, write, cas, add, transaction, remove, enqueue, dequeue, acquire,
                     release, generate, send, poll, other)
 
-/// How an operation is written: "dequeue q", "write x = 2", "cas x 1 -> 2", "add x 2".
+/// The text syntax of an operation. In enumerator order: "dequeue q", "write x = 2", "cas x 1 ->
+/// 2", "add x 2".
 enum class Spelling : std::uint8_t { key, assignment, swap, amount };
 
+/// Describes the text syntax of one Function.
 struct FunctionRow {
   Function function;
-  std::string_view word;  ///< "delete"
+  std::string_view word;  ///< The keyword, e.g. "delete".
   Spelling spelling;
-  bool returns = false;  ///< an ok one has seen something
+  bool returns = false;  ///< True if a successful operation returns a value.
 };
 
-/// Every function but `transaction` and `other`: those that people write as one word.
+/// Returns an entry for every function that has a fixed keyword, i.e. all except `transaction` and
+/// `other`.
 std::span<const FunctionRow> function_table();
 
-/// What a transaction does to one key (Elle's micro-operations). `add` changes a number by `value`
-/// and makes the whole transaction fail where the sum would fall below zero, as a bank would.
+/// The function of a micro-operation (Elle's term for a transaction's access to one key). `add`
+/// adds `value` to a number, and fails the whole transaction if the result would be negative, like
+/// an overdrawn bank account.
 enum class MicroFunction : std::uint8_t { read, write, append, add };
 BOOST_DESCRIBE_ENUM(MicroFunction, read, write, append, add)
 
+/// One step of a transaction.
 struct MicroOperation {
   MicroFunction function = MicroFunction::read;
   std::string key;
-  std::int64_t value = 0;  ///< what is written, appended or added; unused by a read
+  std::int64_t value = 0;  ///< The value to write, append or add; unused by reads.
 };
 BOOST_DESCRIBE_STRUCT(MicroOperation, (), (function, key, value))
 
-/// One operation as a process invokes it.
+/// An operation as invoked by a client process.
 struct Operation {
   Function function = Function::read;
   std::string key;
-  std::int64_t value = 0;               ///< what a write writes, a cas sets, an add adds
-  std::int64_t expected = 0;            ///< what a cas compares with, or the token of a write
-  std::vector<MicroOperation> parts{};  ///< of a transaction, in their order
-  /// The node to turn to, by name, and to stay with; empty: the client's choice. Scripts use it.
+  std::int64_t value = 0;  ///< The argument of a write, cas, add, enqueue or send.
+  std::int64_t expected = 0;  ///< The expected value of a cas, or the fencing token of a write.
+  std::vector<MicroOperation> parts{};  ///< The micro-operations of a transaction, in order.
+  /// The name of the node that the client must use, without failing over. If empty, the client
+  /// chooses. Set by scripts.
   std::string through{};
-  std::string word{};  ///< of a function that is a room's own: "reserve"
+  std::string word{};  ///< The function's name for Function::other, e.g. "reserve".
 };
 
-/// How an operation is written; for a room's own, with a value that is not zero. Requires one that
-/// is no transaction.
+/// Returns the syntax of `operation`. A protocol-specific operation is written with its value only
+/// if that is nonzero.
+/// REQUIRES: `operation` is not a transaction.
 FunctionRow row_of(const Operation& operation);
-/// "write x = 1203". Requires one that is no transaction.
+/// Formats an operation, e.g. "write x = 1203".
+/// REQUIRES: `operation` is not a transaction.
 std::string operation_text(const Operation& operation);
 
-/// How it ended: it happened; it did not and never will; nobody can say.
+/// The completion type, as in Jepsen. `ok`: the operation took effect. `fail`: it did not and never
+/// will. `info`: the outcome is unknown.
 enum class Ending : std::uint8_t { ok, fail, info };
 
-/// The end of one operation. The four functions say all that most clients have to say.
+/// The result of one operation. The four factory functions cover the needs of most clients.
 struct Outcome {
-  /// It happened, and this was seen.
+  /// Returns an `ok` outcome: the operation took effect and returned `value`.
   static Outcome ok(std::optional<std::int64_t> value = std::nullopt);
-  /// It did not happen and never will: nobody was there to do it.
+  /// Returns a `fail` outcome: the operation was not served and will never take effect.
   static Outcome failed(std::string why);
-  /// The same, and the object itself said no.
+  /// Returns a `fail` outcome for an operation that was served but rejected (see `is_refusal`).
   static Outcome refused(std::string why);
-  /// It may have happened, or may happen yet.
+  /// Returns an `info` outcome: the operation may have taken effect, or may still do so.
   static Outcome in_doubt(std::string why);
 
   Ending ending = Ending::info;
-  /// What an ok operation saw or got: a value, a token, an id, an offset; empty for nothing there.
+  /// The result of a successful operation: a value, token, id or offset. Empty if there is none.
   std::optional<std::int64_t> value;
-  std::string error;      ///< why not ok: "timeout", "not the expected value"
-  std::string served_by;  ///< for people: "n3, leader of term 5"; may be empty
-  /// What an ok read of a set saw, or all that concurrent writes left in a register (siblings).
+  std::string error;  ///< The reason if not `ok`, e.g. "timeout" or "not the expected value".
+  std::string served_by;  ///< Optional, for display, e.g. "n3, leader of term 5".
+  /// The result of a successful read that returns several values: the elements of a set, or the
+  /// siblings left in a register by concurrent writes.
   std::vector<std::int64_t> values{};
-  /// Of an ok transaction, for each of its parts: what a read saw, as a list of one or more values
-  /// in their order; empty for a key without any, and for parts that do not read. Of an ok poll the
-  /// messages, each as {offset, value}.
+  /// For a successful transaction, one list per micro-operation with the values it read, in order.
+  /// A list is empty if the key is absent or the micro-operation is not a read. For a successful
+  /// poll, one {offset, value} pair per message.
   std::vector<std::vector<std::int64_t>> parts{};
-  /// Of a failed one: the object said no, as to a cas of another value or a transfer of money that
-  /// is not there. Else it was not served.
+  /// For a failed operation, true if the object rejected it, e.g. a cas mismatch or a transfer with
+  /// insufficient funds. False if it was not served at all.
   bool is_refusal = false;
 };
 

@@ -1,5 +1,5 @@
 #pragma once
-// Keys that are spread over nodes.
+// Provides static partitioning of keys across nodes.
 
 #include <string>
 #include <vector>
@@ -8,8 +8,9 @@
 
 namespace ordeal::protocols {
 
-/// The node that has the key, the same for everybody and for ever: x, y and z, and a1, a2 and a3,
-/// are on three that follow each other. Requires a node.
+/// Returns the node that owns `key`, which depends only on the arguments. Consecutive keys, such as
+/// x, y, z or a1, a2, a3, map to consecutive nodes.
+/// REQUIRES: `nodes` is not empty.
 inline sim::NodeId owner_among(const std::vector<sim::NodeId>& nodes, const std::string& key) {
   std::size_t sum = 0;
   for (const char c : key) sum += static_cast<unsigned char>(c);

@@ -1,6 +1,6 @@
 #pragma once
-// A file to which records are only ever added, each with a checksum: a node's memory of what it
-// did, read back by its next life.
+// Implements an append-only file of checksummed records, for use as a write-ahead log that a node
+// replays after a restart.
 
 #include <cstdint>
 #include <string>
@@ -12,19 +12,21 @@
 
 namespace ordeal::protocols {
 
+/// A log of `Record` values in one file on the node's disk.
 template <sim::Described Record>
 class RecordFile {
  public:
   RecordFile(sim::Node& node, const char* name) : file_(node, name) {}
 
-  /// Gives every record that an earlier life left to `take`, up to the first that is torn or
-  /// missing, and removes what is behind. Nothing there was promised to anybody, for a promise
-  /// waits for sync(). Once, before the first append().
+  /// Calls `take` for each record written by earlier incarnations, up to the first torn or missing
+  /// one, and truncates the file there. The discarded records were never acknowledged, provided
+  /// that callers acknowledge only after sync().
+  /// REQUIRES: called once, before the first append().
   ///
-  /// Trap: a checksum over its own record alone is not enough. Records are cut off, others of the
-  /// same size are written, the machine crashes again, and the disk has kept the new bytes but not
-  /// the cut: then what was cut off follows the new records, each record valid by itself. So a
-  /// checksum covers the one before it too.
+  /// Each checksum also covers the previous checksum, because independent per-record checksums are
+  /// not enough. Suppose that recovery truncates some records, new records of the same size are
+  /// appended, and the node crashes again. If the disk keeps the new bytes but not the truncation,
+  /// the truncated records reappear after the new ones, each with a valid checksum.
   template <class Take>
   void recover(Take take) {
     const std::string bytes = file_.read();
@@ -42,7 +44,7 @@ class RecordFile {
     if (whole < bytes.size()) file_.truncate(whole);
   }
 
-  /// Not durable before sync().
+  /// Appends a record. It is not guaranteed to be durable until sync() returns.
   void append(const Record& record) {
     checksum_ = sim::fold(checksum_, sim::hash_of(record));
     std::string bytes;
@@ -50,12 +52,13 @@ class RecordFile {
     sim::encode(bytes, checksum_);
     file_.append(bytes);
   }
-  /// Returns when everything appended before the call is durable. Blocks, unless it is already.
+  /// Blocks until all records appended before the call are durable. Returns immediately if they
+  /// already are.
   void sync() { file_.sync(); }
 
  private:
   StableFile file_;
-  std::uint64_t checksum_ = 0;  // of the last record
+  std::uint64_t checksum_ = 0;  // Checksum of the last record.
 };
 
 }  // namespace ordeal::protocols

@@ -1,6 +1,7 @@
 #pragma once
-// A room: everything the harness must know to run one protocol. The list of them is
-// protocols/registry.cpp, or a user's own main.
+// Defines `Room`, the specification of a protocol: everything the harness needs in order to run it.
+// Built-in protocols are listed in protocols/registry.cpp; users can supply their own list in their
+// main().
 
 #include <functional>
 #include <map>
@@ -15,56 +16,64 @@
 
 namespace ordeal::protocols {
 
-/// A protocol's own settings as a scenario gives them: {"heartbeat", "50ms"}. The room reads and
-/// checks them; see Room::settings for what there is.
+/// Protocol-specific settings from a scenario, as text, e.g. {"heartbeat", "50ms"}. Room::settings
+/// declares the valid names. The protocol parses and validates the values (see SettingsReader).
 using Settings = std::map<std::string, std::string>;
 
-/// One setting of a room.
+/// Declares one setting of a protocol.
 struct SettingRow {
-  std::string name;  ///< "election_timeout"
-  /// "duration", "durations" (a range, 150ms..300ms), the same above zero, "timeout" and
-  /// "timeouts", "count", "flag", or the words to choose from: "wall|lamport"
+  std::string name;  ///< E.g. "election_timeout".
+  /// The type of the value, one of:
+  /// - "duration", or "durations" for a range such as 150ms..300ms;
+  /// - "timeout" or "timeouts", which are the same but must be positive;
+  /// - "count" (a positive integer) or "flag";
+  /// - a list of alternatives such as "wall|lamport".
   std::string kind;
-  std::string standard;  ///< the default, as text: "150ms..300ms"
+  std::string standard;  ///< The default value as text, e.g. "150ms..300ms".
   std::string about;
 };
 
-/// One broken variant: the protocol with one rule left out.
+/// Declares a broken variant: the protocol with one rule deliberately omitted.
 struct VariantRow {
-  std::string name;   ///< "read_without_heartbeat"
-  std::string about;  ///< the rule that is missing, and what it breaks
+  std::string name;  ///< E.g. "read_without_heartbeat".
+  std::string about;  ///< Describes the omitted rule and the consequence.
 };
 
-/// A word of a command.
+/// Declares one argument of an admin command.
 struct CommandWord {
-  std::string name;  ///< "at"
-  /// "node", one of the scenario's; the words to choose from, "commit|abort"; or "text"
+  std::string name;  ///< E.g. "at".
+  /// The type of the value: "node" (a node name in the scenario), "text", or a list of alternatives
+  /// such as "commit|abort".
   std::string kind = "text";
   bool is_needed = true;
 };
 
-/// Something an operator may tell the cluster to do, besides what clients ask: "snapshot",
-/// "decide".
+/// Declares an admin command that an operator can issue outside the client workload, e.g.
+/// "snapshot" or "decide".
 struct CommandRow {
   std::string name;
   std::string about;
-  std::string example;                  ///< as a script says it: "{operator: snapshot, at: n1}"
-  std::vector<CommandWord> words = {};  ///< empty: not told, and any word passes
-  /// Clients see what it did, and their history does not tell of it: no checker can judge that.
+  std::string example;  ///< In script syntax, e.g. "{operator: snapshot, at: n1}".
+  std::vector<CommandWord> words = {};  ///< The arguments. If empty, they are not validated.
+  /// True if the command changes data visible to clients. Such changes are missing from the
+  /// history, so no checker can check it.
   bool changes_data = false;
 };
 
-/// A command as it is given: its own words, {"at", "n1"}; checked where the row lists them.
+/// An invocation of an admin command. `words` holds its arguments, e.g. {"at", "n1"}, which are
+/// validated if CommandRow::words declares them.
 struct Command {
   std::string name;
   std::map<std::string, std::string> words;
 };
 
-/// Messages and marks that only a setting brings, or only an operator.
+/// Message types and failpoints that occur only with a certain setting, or only after an admin
+/// command.
 struct RareWords {
   std::vector<std::string> words;
-  std::string setting;  ///< "pre_vote"; empty: an operator's command brings them
-  std::string value;    ///< "on"; empty: any but the standard one
+  /// The enabling setting, e.g. "pre_vote"; empty if an admin command is needed.
+  std::string setting;
+  std::string value;  ///< The enabling value, e.g. "on"; empty means any non-default value.
 };
 
 /// A condition without which some settings or variants have no effect. If a name appears in several
@@ -81,32 +90,36 @@ inline constexpr const char* kNeedsWorkload = "workload.kind";
 /// Prerequisite::key for an operator command that some step gives.
 inline constexpr const char* kNeedsCommand = "operator";
 
-/// Where one run's cluster lives.
+/// The cluster of one run, as passed to the callbacks of `Room`.
 struct Cluster {
   sim::World& world;
-  std::vector<sim::NodeId> nodes;  ///< the protocol's machines, n1..
-  std::string variant;             ///< empty for the protocol as written
-  Settings settings;               ///< only names and kinds that Room::settings lists; checked
-  /// Room::boot may keep here what all versions of one node's program share beside its disk.
+  std::vector<sim::NodeId> nodes;  ///< The protocol's nodes: n1, n2, and so on.
+  std::string variant;  ///< The broken variant, or empty for the correct protocol.
+  Settings settings;  ///< Already validated against Room::settings.
+  /// Storage in which Room::boot may keep per-node state, other than the disk, that all versions of
+  /// the node's program share.
   mutable std::map<sim::NodeId, std::shared_ptr<const void>> shared_by_versions = {};
 };
 
-/// One row of what a node holds, as pictures draw it: a log, a key.
+/// One row of a node's state in a diagram, such as a log or a key.
 struct StateRow {
-  std::string name;                ///< "log"
-  std::vector<std::string> cells;  ///< "2", the term of an entry; equal cells look alike
-  std::size_t settled = 0;         ///< so many of them, from the front, can no longer change
+  std::string name;  ///< E.g. "log".
+  /// E.g. the term of each log entry. Equal cells are drawn alike.
+  std::vector<std::string> cells;
+  std::size_t settled = 0;  ///< Number of leading cells that can no longer change.
 };
+/// A callback that reports the current state of a node for diagrams.
 using TellState = std::function<void(const sim::Node&, std::vector<StateRow>)>;
 
-/// What happens now belongs to that cut: events of several nodes through which pictures draw one
-/// line, such as a global snapshot, or the end of one transaction everywhere. `words`: what it is
-/// here, "commits"; may be empty.
+/// A callback that adds the current event to the named cut. A cut is a set of events on different
+/// nodes that diagrams connect with a line, such as a global snapshot or the end of one transaction
+/// on all participants. `words` is an optional label for this event, e.g. "commits".
 using TellCut = std::function<void(const std::string& cut, const std::string& words)>;
 
+/// The options with which a Client is created.
 struct ClientOptions {
-  sim::Duration timeout{};  ///< of one operation, retries included
-  bool retries = true;      ///< may it send an operation again?
+  sim::Duration timeout{};  ///< Time limit for one operation, including retries.
+  bool retries = true;  ///< Whether the client may resend an operation.
   /// A client calls this whenever the service answers that a blocking operation must keep waiting,
   /// for example for a lock that another client holds. The availability check counts it as service.
   std::function<void()> on_blocked = [] {};
@@ -122,72 +135,80 @@ struct LeaderCondition {
   bool tolerates_partial_cuts = false;
 };
 
+/// The specification of one protocol: its metadata, and the factories for its nodes, clients and
+/// properties. See simple_room.hpp for a shortcut.
 struct Room {
-  std::string name;   ///< "raft": as scenarios say it
-  std::string about;  ///< one line
-  std::string paper;  ///< whose algorithm, where written
+  std::string name;  ///< The name used in scenarios, e.g. "raft".
+  std::string about;  ///< A one-line description.
+  std::string paper;  ///< Citation of the algorithm's source.
   std::vector<VariantRow> variants;
   std::vector<SettingRow> settings;
   /// A scenario that uses a setting or variant without its prerequisite gets a warning.
   std::vector<Prerequisite> prerequisites;
-  /// The workloads this room's clients can serve: "register".
+  /// The workloads that the protocol's clients support, e.g. "register".
   std::vector<std::string> workloads;
-  /// What those ask for and this room's clients cannot do: "cas".
+  /// Functions of those workloads that the clients do not support, e.g. "cas".
   std::vector<std::string> unserved;
-  /// By workload, the checker that judges a scenario without `check`, where the room promises less
-  /// than the workload's first one demands: {"set", "set"}. An empty name: only its properties do.
+  /// Maps a workload to the checker used when a scenario has no `check` key, e.g. {"set", "set"}.
+  /// Needed if the protocol guarantees less than the workload's default checker requires. An empty
+  /// checker name means that only the protocol's properties are checked.
   std::map<std::string, std::string> checkers;
   std::vector<CommandRow> commands;
-  /// The types of its messages, and the marks its code reaches (Node::reached), for scripts and
-  /// faults that name them; empty: not told, and any word passes.
+  /// The protocol's message types and failpoints (see Node::reached()), used to validate the names
+  /// in scripts and faults. If a list is empty, any name is accepted.
   std::vector<std::string> messages;
   std::vector<std::string> marks;
-  /// Luck does not aim at them where they cannot come.
+  /// Message types and failpoints that random fault generators use as triggers only when they can
+  /// occur.
   std::vector<RareWords> rare;
-  /// The roles its nodes take (Node::take_role), for scripts and faults that name them; not given:
-  /// not told, and any word passes.
+  /// The roles that nodes take (see Node::take_role()), used to validate the names in scripts and
+  /// faults. If unset, any name is accepted.
   std::optional<std::vector<std::string>> roles;
-  /// What the number beside a role is: "term". Empty: nothing that people have to know.
+  /// The name of the number that accompanies a role, e.g. "term". Empty if the number is of no
+  /// interest to users.
   std::string role_number;
-  /// Does it ask for links that keep the order of messages? Then they do, unless a scenario says
-  /// no.
+  /// True if the protocol requires FIFO links. Links are then FIFO unless the scenario specifies
+  /// otherwise.
   bool needs_fifo = false;
-  /// What is wrong with these settings together, for so many nodes; empty: nothing. Null: nothing
-  /// ever is.
+  /// Validates the combination of settings for a cluster of `nodes` nodes. Returns an error
+  /// message, or an empty string if it is valid. If null, all combinations are valid.
   std::function<std::string(const Settings&, std::size_t nodes)> object;
-  /// What it tolerates: the cluster serves whoever asks while so many of its nodes, whichever they
-  /// are, are up and connected to each other and to clients, whatever befalls the others. Null: it
-  /// needs them all.
+  /// Returns the number of healthy nodes that the protocol needs to stay available. The cluster
+  /// must serve requests as long as any set of that many nodes is up and connected to each other
+  /// and to the clients, regardless of faults on the other nodes. If null, all nodes are needed.
   std::function<std::size_t(const Settings&, std::size_t nodes)> serves_with;
   /// Restricts `serves_with` for these settings. Null: no restriction.
   std::function<LeaderCondition(const Settings&)> leader_condition;
-  /// What the machine `node` of the cluster runs. It is asked again for each version, with that
-  /// version's variant and settings.
+  /// Returns the program factory for `node`. Called again for each version of the program, with
+  /// that version's variant and settings.
   std::function<std::shared_ptr<const sim::Boot>(const Cluster&, sim::NodeId node)> boot;
-  /// Adds the machines that there are beside the nodes, running; null: none. No fault finds them.
+  /// Adds and starts auxiliary nodes, which faults do not target. Null if there are none.
   std::function<void(const Cluster&)> furnish;
-  /// The client of process `process`, on machine `machine`; null if the room has no clients.
+  /// Creates the client for the logical process `process`, running on `machine`. Null if the
+  /// protocol has no clients.
   std::function<std::unique_ptr<Client>(const Cluster&, sim::Node& machine, int process,
                                         const ClientOptions&)>
       client;
-  /// Gives a command, on a fiber of the operator's own machine `desk`: sends what has to be sent
-  /// and returns when it has been answered or given up. Empty: what went well; else what is wrong
-  /// with the command, or why it was refused. Null if the room has no commands.
+  /// Executes an admin command on a fiber of `desk`, the admin client's node. Blocks until the
+  /// command has been answered or abandoned. Returns an empty string on success, or a message that
+  /// explains why the command is invalid or was refused. Null if the protocol has no commands.
   std::function<std::string(const Cluster&, sim::Node& desk, const Command&)> operate;
-  /// The properties to watch; may be empty.
+  /// Creates the properties to check during a run. May be null.
   std::function<std::unique_ptr<Properties>(const Cluster&)> properties;
-  /// Watches the world, and tells what a node holds when that has changed. Only for pictures; null:
-  /// they show what nodes note.
+  /// Installs observers that report a node's state whenever it changes. Used only for diagrams. If
+  /// null, diagrams show the events that nodes emit.
   std::function<void(sim::World&, const TellState&)> watch_states;
-  /// Watches the world, and tells of cuts. Only for pictures; null: there are none.
+  /// Installs observers that report cuts (see TellCut). Used only for diagrams. Null if there are
+  /// no cuts.
   std::function<void(sim::World&, const TellCut&)> watch_cuts;
 };
 
-/// Those of its messages or its marks that come with such settings, without an operator.
+/// Filters `words`, a list of message types or failpoints, to those that can occur with `settings`
+/// and without admin commands (see Room::rare).
 std::vector<std::string> words_with(const Room& room, const Settings& settings,
                                     std::vector<std::string> words);
 
-/// The room of that name, or null.
+/// Returns the protocol named `name`, or null if there is none.
 const Room* find_room(const std::vector<Room>& rooms, const std::string& name);
 
 }  // namespace ordeal::protocols

@@ -1,6 +1,6 @@
 #pragma once
-// One question to several nodes at once, and their answers as they come: the step of which every
-// quorum protocol is made.
+// Sends one request to several nodes in parallel and collects the responses as they arrive. This is
+// the basic step of quorum protocols.
 
 #include <cstddef>
 #include <memory>
@@ -12,8 +12,8 @@
 
 namespace ordeal::protocols {
 
-/// Shared by who asked and by the fibers that wait for answers: these go on after the asker has
-/// seen enough.
+/// One round of parallel RPCs. It must be owned by a shared_ptr (see ask_all()), because the fibers
+/// that wait for responses keep running after the caller has reached its quorum.
 template <sim::Called Question>
 class Round : public std::enable_shared_from_this<Round<Question>> {
  public:
@@ -25,7 +25,8 @@ class Round : public std::enable_shared_from_this<Round<Question>> {
 
   explicit Round(sim::Node& node) : node_(node), changed_(node) {}
 
-  /// Asks each of `whom`, once. Does not wait.
+  /// Sends `question` once to each node in `whom`, each call with the given timeout. Does not
+  /// block.
   void ask(const std::vector<sim::NodeId>& whom, const Question& question, sim::Duration timeout) {
     pending_ += whom.size();
     for (const sim::NodeId to : whom) {
@@ -41,22 +42,23 @@ class Round : public std::enable_shared_from_this<Round<Question>> {
       });
     }
   }
-  /// An answer that needs no question: the asker's own.
+  /// Adds a response without an RPC, typically the caller's own.
   void add(sim::NodeId from, Reply reply) { answers_.push_back({from, std::move(reply)}); }
 
-  /// Waits for `count` answers in all; false once it is certain that so many will not come. Blocks.
+  /// Blocks until there are `count` responses in total or all calls have finished. Returns true if
+  /// there are at least `count` responses.
   bool wait_for(std::size_t count) {
     changed_.wait([&] { return answers_.size() >= count || pending_ == 0; });
     return answers_.size() >= count;
   }
-  /// Waits until everybody has answered or has kept silent for the timeout. Blocks.
+  /// Blocks until every call has been answered or has timed out.
   void wait_for_all() {
     changed_.wait([&] { return pending_ == 0; });
   }
 
-  /// In the order in which they came.
+  /// Returns the responses so far, in arrival order.
   const std::vector<Answer>& answers() const { return answers_; }
-  /// Who did not answer in time.
+  /// Returns the nodes whose calls have ended without a response.
   const std::vector<sim::NodeId>& silent() const { return silent_; }
 
  private:
@@ -67,7 +69,8 @@ class Round : public std::enable_shared_from_this<Round<Question>> {
   std::vector<sim::NodeId> silent_;
 };
 
-/// Asks each of `whom`, on fibers of `node`.
+/// Starts and returns a Round that sends `question` to each node in `whom`, using fibers of `node`.
+/// Does not block.
 template <sim::Called Question>
 std::shared_ptr<Round<Question>> ask_all(sim::Node& node, const std::vector<sim::NodeId>& whom,
                                          const Question& question, sim::Duration timeout) {

@@ -1,6 +1,6 @@
 #pragma once
-// A room's settings, read. The harness has checked that their names are listed in Room::settings;
-// that the texts are of their kind is checked here, and a text that is not fails a contract.
+// Parses the settings of a protocol. The harness has already checked their names against
+// Room::settings. A value that does not parse as the requested type fails a require() check.
 
 #include <cstdint>
 #include <string>
@@ -10,18 +10,22 @@
 
 namespace ordeal::protocols {
 
+/// Provides typed access to Settings. Each getter returns the default, `standard`, if the setting
+/// is absent.
 class SettingsReader {
  public:
-  /// Requires that `settings` outlives the reader.
+  /// REQUIRES: `settings` outlives the reader.
   explicit SettingsReader(const Settings& settings) : settings_(settings) {}
 
-  /// Each answers `standard` for a setting that is not given.
+  /// Returns a non-negative duration such as "50ms".
   sim::Duration duration(const std::string& name, sim::Duration standard) const;
-  /// A range, "150ms..300ms", drawn from uniformly; or one duration.
+  /// Returns the uniform distribution over a range such as "150ms..300ms". A single duration is
+  /// also accepted.
   sim::Distribution durations(const std::string& name, const sim::Distribution& standard) const;
-  /// A positive integer.
+  /// Returns a positive integer.
   std::uint64_t count(const std::string& name, std::uint64_t standard) const;
-  /// One of the words that the setting lists.
+  /// Returns the text of a setting that has a list of alternatives. The value is not validated
+  /// here.
   std::string word(const std::string& name, const std::string& standard) const;
 
  private:
@@ -30,9 +34,9 @@ class SettingsReader {
   const Settings& settings_;
 };
 
-/// Can `text` be read as a setting of that kind ("duration",
-/// "timeout", "durations", "timeouts", "count", "one|of|these")? For whoever checks settings before
-/// a run.
+/// Returns true if `text` is a valid value of type `kind`: "duration", "timeout", "durations",
+/// "timeouts", "count", or alternatives such as "one|of|these". Returns false for any other kind,
+/// including "flag". Used to validate settings before a run.
 bool is_setting(const std::string& text, const std::string& kind);
 
 }  // namespace ordeal::protocols

@@ -1,6 +1,7 @@
 #pragma once
-// A room in few lines, for a protocol whose nodes all run one program and whose clients are one
-// function: it asks the nodes for one operation, and says how that ended.
+// Provides a shortcut for specifying a protocol whose nodes all run the same program and whose
+// client is a single function. That function performs one operation against the nodes and returns
+// its outcome:
 //
 //   Outcome perform(const Request& request) {
 //     if (request.operation.function != Function::read) return Outcome::failed("reads only");
@@ -9,8 +10,8 @@
 //   }
 //   ... simple_room<Keeper>("keeper", "a register in memory", {"register"}, &perform)
 //
-// Whatever else a room may have (variants, settings, properties) is added to what this returns; the
-// program hears of it by its Place.
+// Variants, settings and properties can be added to the returned `Room`. The program receives the
+// selected variant and settings through `Place`.
 
 #include <memory>
 #include <string>
@@ -25,15 +26,16 @@
 
 namespace ordeal::protocols {
 
-/// One operation that a client performs, and with what.
+/// An operation to perform, with the client's context.
 struct Request {
   const Operation& operation;
-  sim::Node& machine;  ///< the client's own
+  sim::Node& machine;  ///< The client's own node.
   const std::vector<sim::NodeId>& nodes;
-  sim::Duration timeout;  ///< of the whole operation
-  int process = 0;        ///< unique in its run
+  sim::Duration timeout;  ///< Time limit for the whole operation.
+  int process = 0;  ///< The logical process id, unique within a run.
 
-  /// Asks the node that the operation names, or else the first one, and waits for the answer.
+  /// Calls the node named by `operation.through`, or the first node by default, and blocks. Returns
+  /// the reply, or nullopt if there was none (see Node::call()).
   template <class M>
   auto ask(M message) const {
     const sim::Node* through = machine.world().find(operation.through);
@@ -42,13 +44,14 @@ struct Request {
   }
 };
 
+/// A client function, which performs one operation and returns its outcome.
 using Perform = Outcome (*)(const Request& request);
 
-/// What a program may be told of its cluster, if its constructor takes it behind its Node:
+/// Information about the cluster, passed to a program whose constructor accepts it after the Node:
 ///   Office(sim::Node& node, const protocols::Place& place)
 struct Place {
-  std::vector<sim::NodeId> nodes;  ///< all of them, this one too
-  std::string variant;             ///< as Cluster has them
+  std::vector<sim::NodeId> nodes;  ///< All nodes, including this one.
+  std::string variant;  ///< `variant` and `settings` are copied from Cluster.
   Settings settings;
 };
 
@@ -78,8 +81,9 @@ class FunctionClient final : public Client {
 
 }  // namespace simple_room_detail
 
-/// `Program` is made from its Node alone. `workloads`: what its clients serve, `sim list
-/// workloads`.
+/// Returns the specification of a protocol whose nodes run `Program` and whose clients call
+/// `perform`. `Program` must be constructible from (Node&) or (Node&, const Place&). `workloads`
+/// names the supported workloads (see `sim list workloads`).
 template <class Program>
 Room simple_room(std::string name, std::string about, std::vector<std::string> workloads,
                  Perform perform) {

@@ -1,6 +1,6 @@
 #pragma once
-// A file of a node's disk that knows whether it is durable. Whoever promises something that has to
-// survive a crash answers nobody before the promise is on disk.
+// Wraps a file on a node's disk and tracks which changes are durable. A node must sync any state
+// that has to survive a crash before it sends a response that depends on that state.
 
 #include <algorithm>
 #include <cstdint>
@@ -11,6 +11,8 @@
 
 namespace ordeal::protocols {
 
+/// A file with numbered changes. Changes are visible immediately but may be lost in a crash until
+/// they are synced.
 class StableFile {
  public:
   StableFile(sim::Node& node, const char* name) : disk_(node.disk()), name_(name) {}
@@ -21,6 +23,7 @@ class StableFile {
     ++changes_;
     disk_.append(name_, bytes);
   }
+  /// Overwrites the file from offset 0 without truncating it.
   void rewrite(std::string_view bytes) {
     ++changes_;
     disk_.write(name_, 0, bytes);
@@ -29,20 +32,23 @@ class StableFile {
     ++changes_;
     disk_.truncate(name_, size);
   }
-  /// The number of the latest change of this life, and whether that of a number surely survives a
-  /// crash, and with it all before it.
+  /// Returns the sequence number of the latest change made through this object, or 0 if there is
+  /// none.
   std::uint64_t changes() const { return changes_; }
+  /// Returns true if the given change and all earlier ones are guaranteed to survive a crash.
   bool is_durable(std::uint64_t change) const { return change <= durable_; }
-  /// Returns when every change made before the call is durable, whoever
-  /// made it: a handler that found another's entries already written
-  /// must wait for them too. Blocks, unless nothing is left to do.
+  /// Blocks until all changes made before the call are durable, including those made by other
+  /// fibers: a handler that finds its entries already written by another handler must still wait
+  /// for them. Returns immediately if there is nothing to sync. If the sync fails, the node
+  /// crashes.
   void sync() {
     if (durable_ == changes_) return;
     const std::uint64_t covered = changes_;
     disk_.sync(name_);
     durable_ = std::max(durable_, covered);
   }
-  /// The same for who goes on when the disk fails: false, and what was not durable is undone.
+  /// Like sync(), but returns false on failure instead of crashing the node. The unsynced changes
+  /// are then rolled back.
   bool try_sync() {
     if (durable_ == changes_) return true;
     const std::uint64_t covered = changes_;
@@ -54,8 +60,8 @@ class StableFile {
  private:
   sim::Disk& disk_;
   std::string name_;
-  std::uint64_t changes_ = 0;  // of this life
-  std::uint64_t durable_ = 0;  // how many of them surely survive a crash
+  std::uint64_t changes_ = 0;  // Number of changes in this incarnation.
+  std::uint64_t durable_ = 0;  // Number of changes known to be durable.
 };
 
 }  // namespace ordeal::protocols

@@ -1,5 +1,5 @@
 #pragma once
-// How pictures write what a key holds.
+// Formats the value of a key for diagrams.
 
 #include <cstdint>
 #include <string>
@@ -7,7 +7,7 @@
 
 namespace ordeal::protocols {
 
-/// "x=1,2"
+/// Returns the key and its values as text, e.g. "x=1,2".
 inline std::string state_cell(const std::string& key, const std::vector<std::int64_t>& value) {
   std::string cell = key + '=';
   for (const std::int64_t element : value) {

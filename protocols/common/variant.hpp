@@ -1,6 +1,6 @@
 #pragma once
-// Broken variants as data: a room states its rules as flags, all true, and each variant leaves one
-// of them out.
+// Provides helpers for declaring broken variants as data. A protocol defines a `Rules` struct with
+// one flag per rule, all true by default, and each variant turns one flag off.
 
 #include <string>
 #include <vector>
@@ -9,14 +9,14 @@
 
 namespace ordeal::protocols {
 
-/// A broken variant: the rule it leaves out, a flag of the room's own `Rules`.
+/// A broken variant and the flag in `Rules` that it turns off.
 template <class Rules>
 struct Variant {
   VariantRow row;
   bool Rules::*rule;
 };
 
-/// The rows alone, as Room::variants wants them.
+/// Returns the descriptors of `variants`, for Room::variants.
 template <class Rules>
 std::vector<VariantRow> rows_of(const std::vector<Variant<Rules>>& variants) {
   std::vector<VariantRow> rows;
@@ -25,7 +25,8 @@ std::vector<VariantRow> rows_of(const std::vector<Variant<Rules>>& variants) {
   return rows;
 }
 
-/// The rules of the variant of that name; all of them for the empty name, the protocol as written.
+/// Returns the rules of the variant named `name`. All rules are enabled if `name` is empty (the
+/// correct protocol) or unknown.
 template <class Rules>
 Rules rules_of(const std::vector<Variant<Rules>>& variants, const std::string& name) {
   Rules rules;

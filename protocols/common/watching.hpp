@@ -1,6 +1,6 @@
 #pragma once
-// Properties of a world that is watched: what breaks is told with its time and its place in the
-// trace.
+// Provides a base class for properties that observe a World. It records each violation with the
+// current simulation time and trace index.
 
 #include <cstddef>
 #include <string>
@@ -12,16 +12,17 @@ namespace ordeal::protocols {
 
 class WatchingProperties : public Properties {
  protected:
-  /// Of `world`, which outlives them.
+  /// REQUIRES: `world` outlives this object.
   explicit WatchingProperties(sim::World& world) : world_(world) {}
 
-  /// The claim was put to the test just now. `words()` are made only for one that fails.
+  /// Records one check of `property`. If `holds` is false, records a violation described by
+  /// words(), which is called only in that case.
   void expect(std::size_t property, bool holds, const auto& words) {
     if (holds) [[likely]]
       return held(property);
     broke(property, words(), world_.now(), world_.trace().count());
   }
-  /// The same where what is wrong is known in words; empty: nothing.
+  /// Records one check of `property`, given an error message that is empty if the property holds.
   void expect(std::size_t property, const std::string& complaint) {
     expect(property, complaint.empty(), [&] { return complaint; });
   }

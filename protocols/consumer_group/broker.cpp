@@ -32,7 +32,7 @@ std::optional<Assignment> Broker::on(const JoinGroup& request, sim::NodeId) {
 
 Fetched Broker::on(const Fetch& request, sim::NodeId) {
   if (!group_.hear(request.member, request.generation)) return {.must_join = true};
-  if (request.positions.empty()) return {};  // there are more members than partitions
+  if (request.positions.empty()) return {};  // more members than partitions
   const auto lag = [&](const auto& at) { return input_.at(at.first).records.size() - at.second; };
   const auto slowest = *std::ranges::max_element(request.positions, {}, lag);
   Batch batch{slowest.first, slowest.second, {}};
@@ -42,9 +42,10 @@ Fetched Broker::on(const Fetch& request, sim::NodeId) {
   return {.batch = batch};
 }
 
-// Trap: n1 fetches a record and is paused. It is expelled, and n2 processes the record. Then n1
-// wakes and stores it, in a transaction as good as any (KIP-447). Output alone is never fenced:
-// what takes it knows nothing of groups.
+// Zombie fencing (KIP-447). Suppose n1 fetches a record and is paused. It is expelled from the
+// group, and n2 processes the record. When n1 resumes, it stores the record again in an otherwise
+// valid transaction, so the broker must reject it by its generation. A request that only writes
+// output is never fenced: it models an external sink that is unaware of consumer groups.
 Stored Broker::on(const Store& request, sim::NodeId from) {
   std::uint64_t& last = stored_[request.member];
   if (options_.rules.retry_counts_once && request.sequence <= last) return {};

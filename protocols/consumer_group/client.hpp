@@ -1,5 +1,6 @@
 #pragma once
-// A client adds to the group's input and reads its output, so a read shows what has been processed.
+// The workload client produces records to the group's input and reads the group's output, so a read
+// returns the records that have been processed.
 
 #include "protocols/common/ask_until.hpp"
 #include "protocols/common/room.hpp"
@@ -10,7 +11,7 @@ namespace ordeal::protocols::consumer_group {
 
 class Producer final : public Client {
  public:
-  /// `process` is unique in its run.
+  /// `process` is the producer id and must be unique within the run.
   Producer(sim::Node& machine, int process, const Options& options, const ClientOptions& client)
       : machine_(machine),
         broker_(options.broker),
@@ -18,6 +19,8 @@ class Producer final : public Client {
         patience_(client.retries ? options.request_timeout : client.timeout),
         process_(static_cast<std::uint64_t>(process)) {}
 
+  /// Produces a record for `add`, and otherwise reads the output. On timeout, an `add` returns
+  /// `info` and a read returns `fail`.
   Outcome perform(const Operation& operation) override {
     const sim::Duration deadline = machine_.clock().monotonic() + timeout_;
     if (operation.function == Function::add) {

@@ -11,7 +11,8 @@ typename Request::Reply Consumer::ask(const Request& request) {
   }
 }
 
-// Trap: a commit of the last life may still be under way. So each life is another member.
+// Each incarnation joins as a new member, because a commit from the previous incarnation may still
+// be in flight.
 void Consumer::start() {
   self_ = {node_.id(), node_.clock().wall().time_since_epoch().count()};
   while (true) {
@@ -24,7 +25,7 @@ void Consumer::start() {
   }
 }
 
-// Returns when the generation is over.
+// Fetches and processes batches. Returns when the consumer must rejoin the group.
 void Consumer::consume() {
   while (true) {
     const Fetched fetched = ask(Fetch{self_, assignment_.generation, assignment_.positions});
@@ -38,7 +39,9 @@ void Consumer::consume() {
   }
 }
 
-// Two things have to happen, and a crash may fall between them. Returns false when it is fenced.
+// Writes the batch's output and commits its offset, in the order selected by `Options::commit`.
+// Unless both happen in one transaction, a crash can occur between them. Returns false if the
+// consumer was fenced.
 bool Consumer::process(const Batch& batch) {
   Positions offsets = {{batch.partition, batch.end()}};
   if (!options_.rules.offset_is_next) --offsets[batch.partition];

@@ -1,19 +1,24 @@
 #pragma once
-// A consumer group as Kafka has it: consumers share the partitions of a log, process its records
-// and commit how far they are. J. Kreps, N. Narkhede and J. Rao, "Kafka: a Distributed Messaging
-// System for Log Processing" (2011), sections 3.2 and 3.3; G. Wang and others, "Consistency and
-// Completeness" (2021), section 4, for exactly once.
+// Implements a Kafka consumer group: consumers divide the partitions of a log among themselves,
+// process the records and commit their offsets. Sources: J. Kreps, N. Narkhede and J. Rao, "Kafka:
+// a Distributed Messaging System for Log Processing" (2011), sections 3.2 and 3.3; for exactly-once
+// semantics, G. Wang et al., "Consistency and Completeness" (2021), section 4.
 //
-// The nodes are the consumers. Tolerates: crashes and pauses of all of them; messages lost,
-// delayed, doubled and out of order; any clocks. Records are processed while one of them reaches
-// the broker.
+// The cluster's nodes are the consumers. The protocol tolerates crashes and pauses of all
+// consumers; lost, delayed, duplicated and reordered messages; and arbitrary clocks. It makes
+// progress as long as one consumer can reach the broker.
 //
-//   consumer.cpp   fetches, processes, commits      group.cpp    members and generations
-//   broker.cpp     input, output, offsets           properties.hpp   what must hold
+//   consumer.cpp     fetch, process and commit loop
+//   group.cpp        group membership and generations
+//   broker.cpp       input, output and committed offsets
+//   properties.hpp   safety and liveness properties
 //
-// Simpler than Kafka: there is one broker, which never fails (the room partitioned_log replicates
-// it), so a transaction is one request and needs no markers. The coordinator deals out partitions,
-// not a member; a fetch is the heartbeat. Not built: incremental rebalances, static members.
+// Simplifications compared with Kafka:
+// - There is a single broker, which never fails (see `partitioned_log` for replication). A
+//   transaction is therefore one request and needs no transaction markers.
+// - The coordinator assigns the partitions; in Kafka, a group member does.
+// - Fetch requests double as heartbeats.
+// - Incremental rebalancing and static membership are not implemented.
 
 #include "protocols/consumer_group/messages.hpp"
 #include "protocols/consumer_group/options.hpp"
@@ -24,6 +29,7 @@ namespace ordeal::protocols::consumer_group {
 class Consumer {
  public:
   Consumer(sim::Node& node, const Options& options) : node_(node), options_(options) {}
+  // Joins the group and consumes records, rejoining after each rebalance. Never returns.
   void start();
 
  private:
@@ -36,8 +42,8 @@ class Consumer {
   sim::Node& node_;
   const Options options_;
   Member self_;
-  Assignment assignment_;       // its positions move on; committed offset <= position
-  std::uint64_t sequence_ = 0;  // of the last Store
+  Assignment assignment_;  // positions advance; committed offset <= position
+  std::uint64_t sequence_ = 0;  // sequence number of the last `Store`
 };
 
 }  // namespace ordeal::protocols::consumer_group

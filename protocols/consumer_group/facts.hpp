@@ -1,32 +1,34 @@
 #pragma once
-// What consumers and the broker note, for traces, properties and pictures.
+// Defines the trace events that consumers and the broker emit for property checks and diagrams.
 
 #include "protocols/consumer_group/messages.hpp"
 
 namespace ordeal::protocols::consumer_group {
 
-/// A consumer works on these partitions from now on; on none, if it has given them back.
+/// A consumer now owns the partitions in `assignment`. An empty assignment means that it has
+/// revoked its partitions.
 struct Owns {
   Member member;
   Assignment assignment;
 };
 BOOST_DESCRIBE_STRUCT(Owns, (), (member, assignment))
 
-/// The coordinator has not heard a member of that generation for a session.
+/// The coordinator has removed a member from `generation` because its session timed out.
 struct Expelled {
   Member member;
   Generation generation = 0;
 };
 BOOST_DESCRIBE_STRUCT(Expelled, (), (member, generation))
 
-/// The broker has added a consumer's batch to the output.
+/// The broker has appended a consumer's batch to the output.
 struct Processed {
   sim::NodeId by;
   Batch batch;
 };
 BOOST_DESCRIBE_STRUCT(Processed, (), (by, batch))
 
-/// The broker has refused a commit.
+/// The broker has rejected an offset commit from a zombie: a consumer that is not a member of the
+/// current generation.
 struct Fenced {
   Member member;
   Generation generation = 0;

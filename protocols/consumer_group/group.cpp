@@ -6,7 +6,8 @@
 
 namespace ordeal::protocols::consumer_group {
 
-// Trap: a copy of the last request to join gives nothing back. Its sender may be at work.
+// A duplicate of an earlier `JoinGroup` must not count as rejoining: its sender has revoked nothing
+// and may be processing its partitions.
 bool Group::join(const Member& member, Generation last) {
   Seat& seat = seats_[member];
   if (seat.generation > last) return true;
@@ -17,8 +18,8 @@ bool Group::join(const Member& member, Generation last) {
   return changed_.wait(options_.request_timeout, is_in);
 }
 
-// Trap: a member that is heard and hears nothing never joins. Were its session kept alive, it would
-// stop the whole group.
+// A rejected heartbeat must not extend the session. A member that can send but not receive never
+// rejoins, so keeping its session alive would block the rebalance for the whole group.
 bool Group::hear(const Member& member, Generation generation) {
   if (is_rebalancing_ || !is_member(member, generation)) return false;
   seats_.at(member).heard_at = node_.clock().monotonic();
@@ -42,7 +43,8 @@ void Group::watch_sessions() {
   }
 }
 
-// Begins one, and ends it if it can: partitions are dealt out in turn.
+// Starts a rebalance, and completes it if all members have rejoined. Partitions are assigned
+// round-robin.
 void Group::rebalance() {
   is_rebalancing_ = true;
   const auto is_awaited = [](const auto& seat) { return !seat.second.has_joined; };

@@ -1,7 +1,7 @@
 #pragma once
-// The group coordinator, with Kafka's eager rebalance: when a member comes or goes, all give back
-// their partitions and join again. Once each has done so or is expelled, the next generation
-// begins.
+// Implements the group coordinator with Kafka's eager rebalance protocol. When a member joins or
+// leaves, all members revoke their partitions and rejoin. The next generation begins once every
+// member has rejoined or been expelled.
 
 #include <map>
 #include <vector>
@@ -14,27 +14,31 @@ namespace ordeal::protocols::consumer_group {
 
 class Group {
  public:
-  /// `options` outlive it.
+  /// REQUIRES: `options` outlives this object.
   Group(sim::Node& node, const Options& options) : node_(node), options_(options), changed_(node) {}
 
-  /// Waits for the rebalance, at most a request's timeout. True: the member is in generation().
+  /// Joins `member`, whose previous generation was `last`, and waits up to `request_timeout` for
+  /// the rebalance to complete. Returns true if the member belongs to `generation()`, or false on
+  /// timeout.
   bool join(const Member& member, Generation last);
-  /// Takes a heartbeat. False: the member has to join.
+  /// Records a heartbeat. Returns false if the member must rejoin.
   bool hear(const Member& member, Generation generation);
-  /// Expels silent members. Never returns.
+  /// Periodically expels members whose session has timed out. Never returns.
   void watch_sessions();
 
   Generation generation() const { return generation_; }
+  /// Returns true if `member` is in the group and was last assigned to `generation`.
   bool is_member(const Member& member, Generation generation) const;
-  /// Requires a member of generation().
+  /// Returns the partitions assigned to `member`.
+  /// REQUIRES: `member` belongs to `generation()`.
   const std::vector<std::uint64_t>& partitions_of(const Member& member) const {
     return seats_.at(member).partitions;
   }
 
  private:
   struct Seat {
-    Generation generation = 0;  // generation_, or 0 before its first one
-    bool has_joined = false;    // the next generation; implies is_rebalancing_
+    Generation generation = 0;  // equals `generation_`, or 0 for a new member
+    bool has_joined = false;  // has joined the next generation; implies `is_rebalancing_`
     sim::Duration heard_at{};
     std::vector<std::uint64_t> partitions;
   };

@@ -1,6 +1,6 @@
 #pragma once
-// What producers, consumers and the broker say to each other. All of it may be lost, doubled or
-// late.
+// Defines the messages exchanged by producers, consumers and the broker. Any message may be lost,
+// duplicated or delayed.
 
 #include <compare>
 #include <cstdint>
@@ -14,15 +14,15 @@
 namespace ordeal::protocols::consumer_group {
 
 using Offset = std::uint64_t;
-/// Counts the rebalances of the group; 0 stands for none.
+/// The group's generation id, incremented by each rebalance. 0 means none.
 using Generation = std::uint64_t;
-/// The next record of each of some partitions.
+/// Maps a partition number to the offset of the next record to consume.
 using Positions = std::map<std::uint64_t, Offset>;
 
-/// One life of a consumer.
+/// A member id, which identifies one incarnation of a consumer.
 struct Member {
   sim::NodeId node;
-  std::int64_t born_ns = 0;  ///< by its own wall clock
+  std::int64_t born_ns = 0;  ///< start time on the consumer's wall clock
   auto operator<=>(const Member&) const = default;
 };
 BOOST_DESCRIBE_STRUCT(Member, (), (node, born_ns))
@@ -33,7 +33,7 @@ struct Record {
 };
 BOOST_DESCRIBE_STRUCT(Record, (), (key, value))
 
-/// Records that follow one another in a partition.
+/// Consecutive records of one partition, starting at offset `first`.
 struct Batch {
   std::uint64_t partition = 0;
   Offset first = 0;
@@ -42,12 +42,13 @@ struct Batch {
 };
 BOOST_DESCRIBE_STRUCT(Batch, (), (partition, first, records))
 
-// --- clients -------------------------------------------------------------------------------------
+// Client requests
 
 struct Produced {};
 BOOST_DESCRIBE_STRUCT(Produced, (), ())
 
-/// Appends to the input. A producer counts its records from 1.
+/// Appends a record to the input. Each producer numbers its records from 1, so that the broker can
+/// discard duplicates.
 struct Produce {
   using Reply = Produced;
   std::uint64_t producer = 0;
@@ -61,22 +62,24 @@ struct Output {
 };
 BOOST_DESCRIBE_STRUCT(Output, (), (values))
 
-/// Asks for all that consumers have written of a key.
+/// Requests all values that consumers have written to the output for `key`.
 struct Read {
   using Reply = Output;
   std::string key;
 };
 BOOST_DESCRIBE_STRUCT(Read, (), (key))
 
-// --- consumers -----------------------------------------------------------------------------------
+// Consumer requests
 
+/// A member's partitions in one generation, with the offset at which to consume each.
 struct Assignment {
   Generation generation = 0;
   Positions positions;
 };
 BOOST_DESCRIBE_STRUCT(Assignment, (), (generation, positions))
 
-/// "I have given back what I had in that generation." It is answered when a later one stands.
+/// Joins the group, confirming that the sender has revoked the partitions it owned in `generation`.
+/// The coordinator responds once a later generation is established.
 struct JoinGroup {
   using Reply = Assignment;
   Member member;
@@ -85,12 +88,12 @@ struct JoinGroup {
 BOOST_DESCRIBE_STRUCT(JoinGroup, (), (member, generation))
 
 struct Fetched {
-  bool must_join = false;  ///< the group rebalances, or has done so without this member
-  Batch batch = {};        ///< of the partition that lags most; may be empty
+  bool must_join = false;  ///< a rebalance is in progress, or completed without this member
+  Batch batch = {};  ///< from the partition with the largest lag; may be empty
 };
 BOOST_DESCRIBE_STRUCT(Fetched, (), (must_join, batch))
 
-/// Asks for records, and is the member's heartbeat.
+/// Requests records, and also serves as the member's heartbeat.
 struct Fetch {
   using Reply = Fetched;
   Member member;
@@ -100,11 +103,12 @@ struct Fetch {
 BOOST_DESCRIBE_STRUCT(Fetch, (), (member, generation, positions))
 
 struct Stored {
-  bool is_fenced = false;  ///< the sender's generation is over
+  bool is_fenced = false;  ///< rejected because the sender's generation has ended
 };
 BOOST_DESCRIBE_STRUCT(Stored, (), (is_fenced))
 
-/// Writes output, commits offsets, or does both or neither. A member counts these from 1.
+/// Writes output, commits offsets, or does both atomically. Each member numbers these requests from
+/// 1, so that the broker can discard duplicates.
 struct Store {
   using Reply = Stored;
   Member member;

@@ -1,5 +1,5 @@
 #pragma once
-// What a scenario may set, and the rules that broken variants leave out.
+// Defines the consumer group's configuration and the rules that its broken variants disable.
 
 #include <cstdint>
 
@@ -8,32 +8,34 @@
 
 namespace ordeal::protocols::consumer_group {
 
-/// All true: the protocol.
+/// The correct protocol has every rule enabled. Each broken variant disables one.
 struct Rules {
-  bool rebalance_waits = true;      ///< partitions are dealt out when everybody has given them back
-  bool silent_are_expelled = true;  ///< a member that is not heard for a session is none any more
-  bool commit_is_fenced = true;     ///< only a member of the present generation commits
-  bool offset_is_next = true;       ///< a committed offset names the first record still to be done
-  bool resumes_at_commit = true;    ///< the next owner of a partition begins at that offset
-  bool retry_counts_once = true;    ///< what is sent again with the same sequence changes nothing
+  bool rebalance_waits = true;  ///< partitions are reassigned only after all are revoked
+  bool silent_are_expelled = true;  ///< a member is removed when its session times out
+  bool commit_is_fenced = true;  ///< only members of the current generation can commit
+  bool offset_is_next = true;  ///< the committed offset is the next record to process
+  bool resumes_at_commit = true;  ///< a partition's new owner starts at the committed offset
+  bool retry_counts_once = true;  ///< a `Store` with a repeated sequence number is ignored
 };
 
-/// When a consumer commits the offset behind a batch.
+/// Specifies when a consumer commits the offset of a batch, which determines the delivery
+/// semantics.
 enum class CommitPoint : std::uint8_t {
-  before,       ///< it processes the batch: at most once
-  after,        ///< it has written the output: at least once
-  with_output,  ///< in one transaction: exactly once
+  before,  ///< before processing the batch: at most once
+  after,  ///< after writing the output: at least once
+  with_output,  ///< in one transaction with the output: exactly once
 };
 
 struct Options {
   sim::NodeId broker;
   std::uint64_t partitions = 3;
   CommitPoint commit = CommitPoint::after;
-  std::uint64_t batch_max = 10;                            ///< records in one fetch
-  sim::Duration work = std::chrono::milliseconds(2);       ///< for each record
-  sim::Duration poll = std::chrono::milliseconds(100);     ///< the pause of an idle consumer
-  sim::Duration session = std::chrono::milliseconds(600);  ///< above a poll, and a batch's work
-  sim::Duration request_timeout = std::chrono::milliseconds(100);  ///< then a request is sent again
+  std::uint64_t batch_max = 10;  ///< maximum records per fetch
+  sim::Duration work = std::chrono::milliseconds(2);  ///< processing time per record
+  sim::Duration poll = std::chrono::milliseconds(100);  ///< poll interval when idle
+  /// Session timeout. Must exceed `poll` and the processing time of a batch.
+  sim::Duration session = std::chrono::milliseconds(600);
+  sim::Duration request_timeout = std::chrono::milliseconds(100);  ///< retry interval
   Rules rules;
 };
 

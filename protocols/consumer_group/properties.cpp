@@ -29,7 +29,7 @@ GroupProperties::GroupProperties(sim::World& world, const Options& options)
 
 void GroupProperties::on_owns(const Owns& fact) {
   owned_.erase(fact.member);
-  if (fact.assignment.generation <= expelled_in_[fact.member]) return;  // it hears late
+  if (fact.assignment.generation <= expelled_in_[fact.member]) return;  // already expelled
   for (const auto& other : owned_) {
     for (const auto& position : fact.assignment.positions) {
       expect(one_owner_, !other.second.positions.contains(position.first), [&] {
@@ -66,7 +66,8 @@ void GroupProperties::before_mending() {
   }
 }
 
-// To catch up takes some rebalances and the backlog. A run that ends before is not asked to.
+// Catching up takes a few rebalances plus the time to process the backlog. Nothing is checked here
+// if the run ends earlier.
 void GroupProperties::finish() {
   if (!had_time_to_converge()) return;
   for (std::uint64_t i = 0; i < ends_when_mended_.size(); ++i) {

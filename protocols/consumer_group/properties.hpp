@@ -1,11 +1,16 @@
 #pragma once
-// What a consumer group promises.
+// Checks the guarantees of a consumer group.
 //
-//   one-owner-a-partition (always)   a consumer that still works on it was expelled
-//   at-most-once (always)            unless offsets are committed after the output
-//   at-least-once (eventually)       unless they are committed before it
-//   group-catches-up (eventually)    the offsets reach what was there when the faults ended
-//   record-repeated, record-skipped, member-expelled, zombie-fenced (sometimes)
+// - `one-owner-a-partition` (always): a partition has at most one owner, not counting expelled
+//   consumers that still work on it.
+// - `at-most-once` (always): no record is processed twice. Not checked if offsets are committed
+//   after the output.
+// - `at-least-once` (eventually): no record is skipped. Not checked if offsets are committed before
+//   the output.
+// - `group-catches-up` (eventually): the committed offsets cover all records that existed when the
+//   faults ended.
+// - `record-repeated`, `record-skipped`, `member-expelled`, `zombie-fenced` (sometimes): record
+//   whether a run reached these situations.
 
 #include <map>
 #include <utility>
@@ -23,7 +28,7 @@ class GroupProperties final : public WatchingProperties {
   void before_mending() override;
   void finish() override;
   bool had_time_to_converge() const override { return world_.now() >= caught_up_by_; }
-  /// Counts the records that were processed once, more often, and never.
+  /// Reports how many records were processed, repeated and skipped.
   std::vector<Finding> findings() const override;
 
  private:
@@ -46,7 +51,7 @@ class GroupProperties final : public WatchingProperties {
 
   std::map<Member, Assignment> owned_;
   std::map<Member, Generation> expelled_in_;
-  std::map<Place, sim::NodeId> processed_by_;  // first
+  std::map<Place, sim::NodeId> processed_by_;  // first consumer to process each record
   sim::Time caught_up_by_{};
   std::vector<Offset> ends_when_mended_;
 };

@@ -65,7 +65,7 @@ void watch_states(sim::World& world, const TellState& tell) {
 Options options_of(const Cluster& cluster) {
   const SettingsReader settings(cluster.settings);
   Options options;
-  // The first machine beside the consumers: Room::furnish.
+  // The broker is the first node after the consumers; `Room::furnish` adds it.
   options.broker = sim::NodeId{static_cast<std::uint32_t>(cluster.nodes.size())};
   const std::string commit = settings.word("commit", "after");
   if (commit == "before") options.commit = CommitPoint::before;
@@ -90,7 +90,9 @@ Room room() {
   room.variants = rows_of(variants());
   room.settings = settings();
   room.workloads.emplace_back("set");
-  room.checkers = {{"set", ""}};  // the output lags; `commit` says whether it may repeat or skip
+  // The output lags behind the input, and `commit` determines whether it may repeat or skip
+  // records.
+  room.checkers = {{"set", ""}};
   room.messages = {"Produce",    "Produced", "Read",    "Output", "JoinGroup",
                    "Assignment", "Fetch",    "Fetched", "Store",  "Stored"};
   room.marks = {"output_unwritten", "output_written"};

@@ -1,14 +1,16 @@
 #pragma once
-// A consumer group, as the harness meets it.
+// Describes the consumer group protocol to the test harness.
 
 #include "protocols/common/room.hpp"
 #include "protocols/consumer_group/options.hpp"
 
 namespace ordeal::protocols::consumer_group {
 
-/// The options that a cluster's settings and variant mean.
+/// Returns the options selected by the cluster's settings and variant.
 Options options_of(const Cluster& cluster);
 
+/// Returns the protocol descriptor: settings, variants, and factories for nodes, clients and
+/// properties.
 Room room();
 
 }  // namespace ordeal::protocols::consumer_group

@@ -39,8 +39,8 @@ Outcome CoordinationClient::perform(const Operation& operation) {
   }
 }
 
-// Versions are compared, and not values: so the value is read first, with its version. A new
-// version has another value, for no value comes twice.
+// ZooKeeper's conditional update compares versions rather than values, so this first reads the
+// value and its version. The two comparisons are equivalent because no value is written twice.
 Outcome CoordinationClient::compare_and_set(const Operation& operation, sim::Duration deadline) {
   const Answer found = ask(about(operation, Action::get), deadline);
   if (found.status != Status::ok) return Outcome::failed("timeout");
@@ -61,7 +61,8 @@ Request CoordinationClient::about(const Operation& operation, Action action) con
 
 Answer CoordinationClient::ask(Request request, sim::Duration deadline) {
   static constexpr sim::Duration kRetreat = std::chrono::milliseconds(10);
-  const sim::Duration patience = 3 * settings_.answer_timeout;  // the server asks its leader first
+  // Allow time for the server to forward the request to the leader.
+  const sim::Duration patience = 3 * settings_.answer_timeout;
   request.session = session_;
   request.xid = ++xid_;
   request.seen = seen_;

@@ -1,6 +1,7 @@
 #pragma once
-// The client of a coordination service: stays with one server, and turns to the next one when it is
-// not answered. It tells each what it has seen, so that none answers with less.
+// The ZooKeeper client talks to one server and fails over to the next when a request is not served.
+// Each request carries the last zxid that the client has seen, so that no server responds from an
+// older state.
 
 #include <cstdint>
 #include <map>
@@ -16,25 +17,27 @@ namespace ordeal::protocols::coordination {
 
 class CoordinationClient final : public Client {
  public:
-  /// `process` is unique in its run.
+  /// `process` must be unique within the run, because the session id is derived from it.
   CoordinationClient(sim::Node& machine, int process, const Options& settings,
                      const ClientOptions& options);
   ~CoordinationClient() override { end_session(); }
 
-  /// Endings: a read without an answer is `fail`, for it changed nothing; anything else is `info`,
-  /// for it may yet be agreed on.
+  /// Runs one operation. On timeout, a read returns `fail` because it has no effect. An update
+  /// returns `info` because it may still be committed.
   Outcome perform(const Operation& operation) override;
 
  private:
-  static constexpr std::uint64_t kSessions = 1 << 20;  // more than there are processes
+  // session id stride; exceeds the process count
+  static constexpr std::uint64_t kSessions = 1 << 20;
 
   Request about(const Operation& operation, Action action) const;
-  /// Asks until it is answered, by whomever, or until the deadline: then not_served. Blocks.
+  /// Sends `request`, failing over between servers, and blocks until a server responds. Returns
+  /// `not_served` if the deadline passes first, or after the first timeout if retries are disabled.
   Answer ask(Request request, sim::Duration deadline);
   Outcome compare_and_set(const Operation& operation, sim::Duration deadline);
   Outcome ending_of(const Answer& answer) const;
 
-  // locks.cpp
+  // Locks and sessions (locks.cpp)
   Outcome acquire(const Operation& operation, sim::Duration deadline);
   Outcome abandon(const Operation& operation);
   std::int64_t next_in_the_way(const Answer& lock, std::int64_t number, bool is_shared) const;
@@ -43,7 +46,7 @@ class CoordinationClient final : public Client {
   void keep_session();
   void end_session();
 
-  // recipes.cpp
+  // Groups, barriers and watches (recipes.cpp)
   Outcome follow_recipe(const Operation& operation, sim::Duration deadline);
   Answer join(const Operation& operation, bool is_shared, sim::Duration deadline);
   Outcome read(const Operation& operation, sim::Duration deadline);
@@ -52,15 +55,15 @@ class CoordinationClient final : public Client {
   sim::Node& machine_;
   const Options settings_;
   const ClientOptions options_;
-  std::size_t target_;   // the place of the server to ask
-  sim::NodeId through_;  // or the one that a script has named
-  sim::NodeId server_;   // who was asked last
+  std::size_t target_;  // index of the server to contact
+  sim::NodeId through_;  // server named by a script; overrides `target_`
+  sim::NodeId server_;  // server contacted last
   std::uint64_t session_;
   std::uint64_t xid_ = 0;
   Zxid seen_;
-  std::shared_ptr<bool> is_kept_;             // the session, by pings; null: it has no need
-  std::map<std::string, std::int64_t> held_;  // by lock or group, our number
-  std::map<std::string, std::uint64_t> changes_seen_;  // by znode
+  std::shared_ptr<bool> is_kept_;  // the ping fiber runs while true; null if not pinging
+  std::map<std::string, std::int64_t> held_;  // our sequence number per lock or group
+  std::map<std::string, std::uint64_t> changes_seen_;  // last change count read, per znode
 };
 
 }  // namespace ordeal::protocols::coordination

@@ -1,6 +1,8 @@
-// Phase 0: fast leader election. Everybody votes for who knows most, as far as it has heard, and
-// goes over to a better candidate; whom a quorum votes for leads. So the leader need not fetch
-// anything from its followers. An election may err: phase 1 finds out.
+// Implements phase 0, fast leader election. Each server votes for the candidate with the most
+// up-to-date history that it has heard of, and switches its vote when it learns of a better
+// candidate. A candidate with a quorum of votes becomes the prospective leader, and so does not
+// need to fetch history from its followers. The election may choose the wrong server; phase 1
+// detects that.
 #include <algorithm>
 
 #include "protocols/coordination/facts.hpp"
@@ -70,9 +72,9 @@ void Server::on(const Vote& vote, sim::NodeId from) {
   if (vote.leads) {
     vote_ = vote;
   } else if (vote.round < vote_.round) {
-    return node_.send(from, vote_);  // it has come late, or comes from who has
+    return node_.send(from, vote_);  // the vote was delayed, or its sender is in an old round
   } else {
-    // Trap: without rounds, votes for a server that has crashed would go round for ever.
+    // Without election rounds, votes for a crashed server would circulate forever.
     const bool is_new_round = vote.round > vote_.round;
     if (is_new_round) {
       vote_ = {vote.round, history_.standing(), node_.id(), false};
@@ -87,12 +89,13 @@ void Server::on(const Vote& vote, sim::NodeId from) {
   changed_.notify_all();
 }
 
-// The later epoch first: what its leader did not have counts for nothing, however much it is.
+// Returns true if history `a` is more up to date than `b`. Epochs are compared first: a transaction
+// that the leader of a later epoch did not have is obsolete, however long the older history is.
 bool Server::is_newer(const Standing& a, const Standing& b) const {
   return options_.rules.epoch_comes_first ? a > b : a.last.counter > b.last.counter;
 }
 
-// Of two that know the same, one has to be chosen.
+// Returns true if `a` names a better candidate than `b`. Ties are broken by server id.
 bool Server::is_better(const Vote& a, const Vote& b) const {
   if (is_newer(a.standing, b.standing)) return true;
   return !is_newer(b.standing, a.standing) && a.candidate > b.candidate;

@@ -1,54 +1,57 @@
 #pragma once
-// What a server notes of itself, for traces, properties and reports: Node::note(Led{...}).
+// Defines the trace events that servers and clients emit for property checks and reports, as in
+// `Node::note(Led{...})`.
 
 #include "protocols/coordination/messages.hpp"
 
 namespace ordeal::protocols::coordination {
 
-/// A server is about to promise this epoch.
+/// A server is about to send its promise for `epoch`.
 struct Promised {
   Epoch epoch = 0;
 };
 BOOST_DESCRIBE_STRUCT(Promised, (), (epoch))
 
-/// A quorum follows this server in that epoch.
+/// A server has become the established leader of `epoch`: a quorum follows it.
 struct Led {
   Epoch epoch = 0;
 };
 BOOST_DESCRIBE_STRUCT(Led, (), (epoch))
 
-/// A server is about to tell others how much it has.
+/// A server is about to report its current epoch and last zxid in a vote or an acknowledgment.
 struct Told {
   Standing standing;
 };
 BOOST_DESCRIBE_STRUCT(Told, (), (standing))
 
-/// A follower throws away so many transactions that its new leader does not have.
+/// A follower truncates its history, discarding this many transactions that its new leader does not
+/// have.
 struct Cut {
   std::uint64_t transactions = 0;
 };
 BOOST_DESCRIBE_STRUCT(Cut, (), (transactions))
 
-/// The transactions at these places of the history have been applied here; the first one has 1.
+/// A server has delivered the transactions at history positions `first` to `last`, inclusive.
+/// Positions start at 1.
 struct Delivered {
   std::uint64_t first = 0;
   std::uint64_t last = 0;
 };
 BOOST_DESCRIBE_STRUCT(Delivered, (), (first, last))
 
-/// The leader has not heard of this session's client for too long, and ends it.
+/// The leader expires a session because it received no ping within the session timeout.
 struct Expired {
   std::uint64_t session = 0;
 };
 BOOST_DESCRIBE_STRUCT(Expired, (), (session))
 
-/// A client that reads this znode has seen more elsewhere than this server knows.
+/// A read of `path` comes from a client that has seen a later zxid than this server has delivered.
 struct BehindClient {
   std::string path;
 };
 BOOST_DESCRIBE_STRUCT(BehindClient, (), (path))
 
-/// A client believes that it has the lock now, alone or as one of several readers.
+/// A client believes that it now holds the lock, either exclusively or as one of several readers.
 struct Locked {
   std::string path;
   std::int64_t number = 0;
@@ -56,7 +59,8 @@ struct Locked {
 };
 BOOST_DESCRIBE_STRUCT(Locked, (), (path, number, is_shared))
 
-/// A client has looked at a barrier for so many, as it was at `seen`, and passes or waits on.
+/// A client has read the state, as of zxid `seen`, of a barrier for `count` clients, and either
+/// passes it or keeps waiting.
 struct AtBarrier {
   std::string path;
   std::int64_t count = 0;

@@ -1,6 +1,7 @@
 #pragma once
-// What locks guard. It knows no locks, only the greatest token that each file was written with:
-// whoever comes with a smaller one had the lock before, and does not know that it has it no longer.
+// Models the external storage that the locks protect. It is unaware of locks and only remembers the
+// highest fencing token used to write each file. A write with a lower token is rejected: it comes
+// from a former lock holder that has not noticed losing the lock.
 
 #include <algorithm>
 #include <map>

@@ -1,5 +1,6 @@
-// The three phases of Zab as a follower sees them (section 4 of the paper): one question after the
-// other to its leader, until one is not answered, or not by the leader of this epoch.
+// Implements the follower's side of Zab's three phases (Zab paper, section 4). The follower sends
+// its leader one request at a time. It returns to leader election when a request times out or the
+// response does not come from the leader of the expected epoch.
 #include <algorithm>
 
 #include "protocols/common/ask_until.hpp"
@@ -20,17 +21,18 @@ void Server::follow(sim::NodeId leader) {
   const auto offer = ask(FollowerInfo{history_.promised()});
   if (!offer || offer->epoch == 0 || offer->epoch < history_.promised()) return;
   const Epoch epoch = offer->epoch;
-  // Trap: two that want to lead may have chosen the same epoch. Whoever is promised it by a quorum
-  // has it; so a promise that was given before, perhaps to the other one, does not count.
+  // Two prospective leaders may propose the same epoch, and only the one that collects promises
+  // from a quorum may use it. A repeated promise must therefore not count, since the first may have
+  // gone to the other leader.
   const bool is_new = epoch > history_.promised();
   if (is_new) history_.promise(epoch);
   node_.note(Promised{epoch});
   const auto start = ask(AckEpoch{epoch, is_new, history_.standing()});
   if (!start || start->epoch != epoch) return;
 
-  // Phase 2: synchronisation.
+  // Phase 2: synchronization.
   history_.adopt(*start);
-  delivered_ = std::min(delivered_, history_.size());  // less only where a rule is left out
+  delivered_ = std::min(delivered_, history_.size());  // decreases only in broken variants
   epoch_ = epoch;
   is_serving_ = true;
   node_.take_role("follower", epoch);

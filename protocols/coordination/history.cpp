@@ -28,9 +28,10 @@ void History::promise(Epoch epoch) {
   if (rules_.promise_is_synced) sync();
 }
 
-// Trap: the epoch and the history that belongs to it go to the disk together. Who crashes with the
-// new epoch and the old history is taken for the one who knows most, and leads; and what it never
-// got is cut from everybody. ZooKeeper did that (ZOOKEEPER-4643).
+// The new epoch and its history must be persisted atomically. A server that crashes with the new
+// epoch but its old history appears the most up to date and can win the next election. The
+// transactions that it never received are then truncated from every server. ZooKeeper had this bug
+// (ZOOKEEPER-4643).
 void History::adopt(const NewLeader& start) {
   if (!rules_.history_comes_with_epoch) {
     write({promised_, start.epoch, last(), {}});

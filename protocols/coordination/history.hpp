@@ -1,6 +1,6 @@
 #pragma once
-// All that survives a crash of a server: the transactions in their order, the epoch that it is in,
-// and the latest that it has promised (Zab, section 4: h, f.a and f.p).
+// Holds a server's persistent state: its transaction history, its current epoch, and the last epoch
+// that it promised. These are h, f.a and f.p in section 4 of the Zab paper.
 
 #include <cstdint>
 #include <vector>
@@ -12,7 +12,8 @@
 
 namespace ordeal::protocols::coordination {
 
-/// A record of the file: the epochs from now on, and how the history goes on behind `after`.
+/// A record of the write-ahead log. It sets both epochs and replaces the history after zxid `after`
+/// with `transactions`.
 struct Change {
   Epoch promised = 0;
   Epoch current = 0;
@@ -23,29 +24,31 @@ BOOST_DESCRIBE_STRUCT(Change, (), (promised, current, after, transactions))
 
 class History {
  public:
-  /// Recovers what an earlier life had on disk.
+  /// Recovers the state that the previous incarnation wrote to disk.
   History(sim::Node& node, const Rules& rules);
 
-  /// standing().epoch <= promised()
+  /// Returns the last epoch promised (f.p). Invariant: `standing().epoch <= promised()`.
   Epoch promised() const { return promised_; }
+  /// Returns the current epoch (f.a) and the last zxid.
   Standing standing() const { return {current_, last()}; }
   Zxid last() const { return end(size()); }
   std::uint64_t size() const { return transactions_.size() - 1; }
-  /// The transaction at that place, from 1 to size().
+  /// Returns the transaction at position `place`, from 1 to `size()`.
   const Transaction& at(std::uint64_t place) const { return transactions_[place]; }
-  /// The zxid at that place; 0.0 at place 0.
+  /// Returns the zxid at position `place`, or 0.0 for position 0.
   Zxid end(std::uint64_t place) const { return transactions_[place].zxid; }
-  /// A hash of all transactions up to that place, in order.
+  /// Returns an order-dependent hash of all transactions up to position `place`.
   std::uint64_t fingerprint(std::uint64_t place) const { return fingerprints_[place]; }
-  /// The last place whose zxid is not above that one.
+  /// Returns the last position whose zxid is at most `zxid`, or 0 if there is none.
   std::uint64_t place_of(const Zxid& zxid) const;
+  /// Returns all transactions whose zxid is greater than `zxid`.
   std::vector<Transaction> after(const Zxid& zxid) const;
 
-  /// Blocks until the promise is durable.
+  /// Records a promise for `epoch` and blocks until it is durable.
   void promise(Epoch epoch);
-  /// Takes over a leader's history, and with it its epoch. Blocks until both are durable.
+  /// Adopts a new leader's history and epoch, and blocks until both are durable.
   void adopt(const NewLeader& start);
-  /// Not durable before sync().
+  /// Appends `transactions`. They are not durable until `sync()` returns.
   void append(const std::vector<Transaction>& transactions);
   void sync() { file_.sync(); }
 
@@ -58,8 +61,8 @@ class History {
   RecordFile<Change> file_;
   Epoch promised_ = 0;
   Epoch current_ = 0;
-  std::vector<Transaction> transactions_;    // [0] is before the first; zxids grow
-  std::vector<std::uint64_t> fingerprints_;  // as many
+  std::vector<Transaction> transactions_;  // in zxid order; [0] is a sentinel
+  std::vector<std::uint64_t> fingerprints_;  // parallel to `transactions_`
 };
 
 }  // namespace ordeal::protocols::coordination

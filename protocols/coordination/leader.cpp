@@ -1,5 +1,6 @@
-// The three phases of Zab as their leader sees them (section 4 of the paper). One fiber leads. What
-// followers ask waits until it has got as far.
+// Implements the leader's side of Zab's three phases (Zab paper, section 4). A single fiber drives
+// the phases. The handlers for follower requests block until that fiber has reached the matching
+// phase.
 #include <algorithm>
 
 #include "protocols/coordination/facts.hpp"
@@ -7,7 +8,7 @@
 
 namespace ordeal::protocols::coordination {
 
-// Returns when it leads no longer.
+// Runs all three phases. Returns when this server stops leading.
 void Server::lead() {
   role_ = Role::leader;
   leader_ = node_.id();
@@ -29,8 +30,9 @@ void Server::lead() {
   }
 }
 
-// Phase 1: a quorum promises to follow no epoch below ours, which is above all that it has
-// promised.
+// Phase 1, discovery: chooses an epoch greater than any promised by a quorum of servers, then waits
+// for a quorum to promise not to follow an earlier epoch. Returns false on timeout or if the leader
+// must step down.
 bool Server::discover() {
   if (!wait_for_quorum_of(joined_)) return false;
   Epoch latest = 0;
@@ -57,8 +59,9 @@ bool Server::wait_for_quorum_of(const auto& servers) {
   return changed_.wait(options_.silence, is_over) && !gives_up_;
 }
 
-// A follower may know that we lead before we do. One that has promised more can never follow us,
-// and would wait for the next leader: so there has to be one.
+// A follower may learn the election result before the winner does, so wait briefly for the election
+// to end. A follower that has promised a later epoch can never follow this leader and would be left
+// waiting for the next, so step down to force a new election.
 NewEpoch Server::on(const FollowerInfo& info, sim::NodeId from) {
   changed_.wait(options_.heartbeat, [&] { return role_ != Role::looking; });
   if (role_ != Role::leader) return {};
@@ -69,7 +72,8 @@ NewEpoch Server::on(const FollowerInfo& info, sim::NodeId from) {
   return {role_ == Role::leader ? epoch_ : 0};
 }
 
-// Elected by old votes, we may know less than a quorum. Then somebody else has to lead.
+// A leader elected by stale votes may be less up to date than a follower in its quorum. It must
+// then step down in favor of another server.
 NewLeader Server::on(const AckEpoch& ack, sim::NodeId from) {
   if (!leads(ack.epoch)) return {};
   const auto has_quorum = [&] { return history_.standing().epoch == ack.epoch; };
@@ -84,7 +88,8 @@ NewLeader Server::on(const AckEpoch& ack, sim::NodeId from) {
   return {ack.epoch, after, history_.after(after)};
 }
 
-// Phase 3: whatever a quorum has is decided. An answer waits until there is something to tell.
+// Phase 3, broadcast: a transaction is committed once a quorum has acknowledged it. The response is
+// delayed until there is a new proposal or commit, or for at most one heartbeat interval.
 Proposals Server::on(const Ack& ack, sim::NodeId from) {
   if (!leads(ack.epoch)) return {};
   heard_at_[from] = node_.clock().monotonic();

@@ -1,7 +1,8 @@
-// A lock without a herd (Hunt and others 2010, section 2.4): who wants it makes a sequential,
-// ephemeral znode, and has it when no smaller number is left. Until then it watches the next
-// smaller one only, so that nobody else wakes when the lock is given back. The number is its
-// fencing token. A reader waits for writers only. An election is a lock that its winner keeps.
+// Implements locks without the herd effect, and read/write locks (Hunt et al. 2010, section 2.4). A
+// client creates a sequential ephemeral znode and holds the lock once no znode with a lower
+// sequence number remains. Until then it watches only its predecessor, so a release does not wake
+// the other waiters. The sequence number serves as the fencing token. A reader waits only for
+// writers. Leader election uses the same recipe, with a winner that never releases the lock.
 #include <algorithm>
 
 #include "protocols/coordination/client.hpp"
@@ -23,10 +24,11 @@ Outcome CoordinationClient::acquire(const Operation& operation, sim::Duration de
     const std::int64_t before = next_in_the_way(lock, number, is_shared);
     if (before == 0) break;
     options_.on_blocked();
-    // Trap: whoever was before may have given up, and not given back: somebody else has the lock.
+    // Check again after the predecessor is deleted: it may have abandoned its request without ever
+    // holding the lock, in which case another client still holds it.
     Request watch = look;
     watch.path += "/" + std::to_string(before);
-    watch.watches = 1;  // it was made, and the next change is its end
+    watch.watches = 1;  // change 1 was its creation; the next is its deletion
     const Answer seen = ask(watch, deadline);
     if (seen.status != Status::ok) return abandon(operation);
     if (!seen.value && !settings_.rules.waiter_looks_again) break;
@@ -42,7 +44,8 @@ Outcome CoordinationClient::abandon(const Operation& operation) {
   return Outcome::in_doubt("timeout");
 }
 
-// Returns 0 if nobody is. Trap: the reader just before us may be waiting for a writer itself.
+// Returns the sequence number of the closest earlier znode that conflicts with ours, or 0 if there
+// is none. A reader must look past an earlier reader, which may itself be waiting for a writer.
 std::int64_t CoordinationClient::next_in_the_way(const Answer& lock, std::int64_t number,
                                                  bool is_shared) const {
   std::int64_t before = 0;
@@ -55,8 +58,8 @@ std::int64_t CoordinationClient::next_in_the_way(const Answer& lock, std::int64_
   return before;
 }
 
-// Trap: a client that was paused does not know that its session has ended and somebody else has the
-// lock. What the lock guards has to know.
+// Writes to the protected storage with a fencing token. A paused client cannot know that its
+// session has expired and that another client holds the lock, so the storage must check the token.
 Outcome CoordinationClient::write_guarded(const Operation& operation) {
   const WriteFile write{operation.key, operation.expected, operation.value};
   const auto written = machine_.call(settings_.files, write, options_.timeout);
@@ -64,15 +67,17 @@ Outcome CoordinationClient::write_guarded(const Operation& operation) {
   return written->is_let_in ? Outcome::ok() : Outcome::refused("fenced off");
 }
 
-// Whoever does not know whether it was given back lets the session end.
+// Deletes the lock znode. If the outcome is unknown, the client falls back on session expiry to
+// release the lock.
 Outcome CoordinationClient::release(const Operation& operation, sim::Duration deadline) {
   Request request = about(operation, Action::remove);
   request.path += "/" + std::to_string(held_[operation.key]);
   return ending_of(ask(request, deadline));
 }
 
-// Pings go to all servers, so it does not matter who leads. They end with the client, and then the
-// session does, too.
+// Starts a fiber that keeps the session alive, unless one is running. It pings every server, so it
+// need not know the leader. The pings stop when the client is destroyed, and the session then
+// expires.
 void CoordinationClient::keep_session() {
   if (is_kept_) return;
   is_kept_ = std::make_shared<bool>(true);

@@ -1,8 +1,11 @@
 #pragma once
-// What servers and clients say to each other, in the words of F. Junqueira, B. Reed, M. Serafini,
-// "Zab: High-performance broadcast for primary-backup systems" (2011), and of ZooKeeper. Followers
-// ask and leaders answer; so what the paper sends on links that keep their order is answers to one
-// question after the other. All of it may be lost, doubled or late.
+// Defines the messages exchanged by servers and clients. The names follow ZooKeeper and F.
+// Junqueira, B. Reed, M. Serafini, "Zab: High-performance broadcast for primary-backup systems"
+// (2011).
+//
+// The paper assumes FIFO channels. Here any message may be lost, duplicated or delayed, so a
+// follower preserves the order by sending one request at a time, and the leader's messages are the
+// responses.
 
 #include <compare>
 #include <cstdint>
@@ -14,10 +17,11 @@
 
 namespace ordeal::protocols::coordination {
 
-/// Numbers the leaders that a quorum has followed, from 1; 0 stands for none.
+/// Numbers successive leaderships, starting at 1. 0 means none.
 using Epoch = std::uint64_t;
 
-/// Orders transactions: `counter` counts those of one leader, from 1.
+/// A transaction id, which defines the total order of transactions. `counter` starts at 1 in each
+/// epoch.
 struct Zxid {
   Epoch epoch = 0;
   std::uint64_t counter = 0;
@@ -25,56 +29,61 @@ struct Zxid {
 };
 BOOST_DESCRIBE_STRUCT(Zxid, (), (epoch, counter))
 
-// --- what clients ask ----------------------------------------------------------------------------
+// Client requests
 
 enum class Action : std::uint8_t {
   get,
   set,
   remove,
-  queue,        ///< make a sequential, ephemeral znode under this one; value 1: as a reader
-  end_session,  ///< and with it all its ephemeral znodes; asked for by the leader
+  queue,  ///< create a sequential ephemeral child; `value` 1 marks a reader
+  end_session,  ///< close a session and delete its ephemeral znodes; issued by the leader
 };
 BOOST_DESCRIBE_ENUM(Action, get, set, remove, queue, end_session)
 
 enum class Status : std::uint8_t {
   ok,
-  session_ended,  ///< the client was not heard for too long
-  no_node,        ///< there was nothing to remove
-  bad_version,    ///< the znode has another version than the one that was asked for
-  not_served,     ///< the server has no leader, or lost it: ask again, perhaps somebody else
+  session_ended,  ///< the session has expired
+  no_node,  ///< the znode to delete does not exist
+  bad_version,  ///< the znode's version differs from the expected version
+  not_served,  ///< no leader, or a timeout; retry, possibly at another server
 };
 BOOST_DESCRIBE_ENUM(Status, ok, session_ended, no_node, bad_version, not_served)
 
+/// The response to a client `Request`.
 struct Answer {
   Status status = Status::not_served;
-  std::optional<std::int64_t> value = {};  ///< that was read, or the number of a sequential znode
+  /// The value read, or the sequence number of a created znode. Empty if the znode does not exist.
+  std::optional<std::int64_t> value = {};
   std::uint64_t version = 0;
-  std::vector<std::int64_t> queue = {};   ///< the numbers of the sequential znodes under it
-  std::vector<std::int64_t> shared = {};  ///< those of them that readers have made
-  std::uint64_t changes = 0;  ///< how often it, or a znode under it, was made, set or removed
-  Zxid seen = {};             ///< the server knew all transactions up to here
+  std::vector<std::int64_t> queue = {};  ///< sequence numbers of the children, ascending
+  std::vector<std::int64_t> shared = {};  ///< subset of `queue` created by readers
+  std::uint64_t changes = 0;  ///< count of creates, sets and deletes of the znode and its children
+  Zxid seen = {};  ///< last zxid that the server had delivered
 };
 BOOST_DESCRIBE_STRUCT(Answer, (), (status, value, version, queue, shared, changes, seen))
 
-/// What a client wants done with a znode. Sent again it bears the same session and xid.
+/// A client operation on a znode. A retry carries the same `session` and `xid`.
 struct Request {
   using Reply = Answer;
-  std::uint64_t session = 0;  ///< unique to a client
-  std::uint64_t xid = 0;      ///< counts the requests of a session
+  std::uint64_t session = 0;  ///< unique per client
+  std::uint64_t xid = 0;  ///< request number within the session
   Action action = Action::get;
   std::string path = {};
   std::int64_t value = 0;
-  std::optional<std::uint64_t> version = {};  ///< set it only if the znode has this one
-  std::optional<std::uint64_t> watches = {};  ///< get it once it has more changes, or after a while
-  bool syncs = false;                         ///< get what is there now, not what this server knows
-  Zxid seen = {};                             ///< the latest transaction that the client knows of
+  /// For `set`: update the znode only if it has this version.
+  std::optional<std::uint64_t> version = {};
+  /// For `get`: wait until the znode's change count exceeds this value, or until a timeout.
+  std::optional<std::uint64_t> watches = {};
+  bool syncs = false;  ///< for `get`: sync first, to avoid a stale read
+  Zxid seen = {};  ///< last zxid that the client has seen
 };
 BOOST_DESCRIBE_STRUCT(Request, (),
                       (session, xid, action, path, value, version, watches, syncs, seen))
 
-// --- election ------------------------------------------------------------------------------------
+// Leader election
 
-/// How much a server knows: the epoch whose leader it last had its history from, and its end.
+/// Describes how up to date a server's history is: the epoch of the last leader that it
+/// synchronized with, and its last zxid.
 struct Standing {
   Epoch epoch = 0;
   Zxid last;
@@ -82,16 +91,16 @@ struct Standing {
 };
 BOOST_DESCRIBE_STRUCT(Standing, (), (epoch, last))
 
-/// "This one should lead, as far as I know." Sent and not answered.
+/// A server's current vote in leader election. This is a one-way message.
 struct Vote {
-  std::uint64_t round = 0;  ///< of elections; votes of earlier ones count for nothing
-  Standing standing;        ///< of the candidate
+  std::uint64_t round = 0;  ///< election round; votes from earlier rounds do not count
+  Standing standing;  ///< the candidate's epoch and last zxid
   sim::NodeId candidate;
-  bool leads = false;  ///< it does already, and says so itself
+  bool leads = false;  ///< the sender is the candidate and is already leading
 };
 BOOST_DESCRIBE_STRUCT(Vote, (), (round, standing, candidate, leads))
 
-// --- the three phases ----------------------------------------------------------------------------
+// Discovery, synchronization and broadcast
 
 struct Transaction {
   Zxid zxid;
@@ -99,20 +108,22 @@ struct Transaction {
 };
 BOOST_DESCRIBE_STRUCT(Transaction, (), (zxid, request))
 
-/// NEWEPOCH: "promise me this one"; 0: "I am not your leader", and so in all answers of leaders.
+/// NEWEPOCH: the leader proposes a new epoch. In this and every other leader response, epoch 0
+/// means that the sender is not the leader.
 struct NewEpoch {
   Epoch epoch = 0;
 };
 BOOST_DESCRIBE_STRUCT(NewEpoch, (), (epoch))
 
-/// CEPOCH: "I follow you, and have promised this epoch."
+/// CEPOCH: a follower sends its prospective leader the last epoch that it promised.
 struct FollowerInfo {
   using Reply = NewEpoch;
   Epoch promised = 0;
 };
 BOOST_DESCRIBE_STRUCT(FollowerInfo, (), (promised))
 
-/// NEWLEADER: "this is the history": yours up to `after`, and these.
+/// NEWLEADER: the initial history of the new epoch, which is the follower's own history up to
+/// `after` followed by `transactions`.
 struct NewLeader {
   Epoch epoch = 0;
   Zxid after;
@@ -120,16 +131,16 @@ struct NewLeader {
 };
 BOOST_DESCRIBE_STRUCT(NewLeader, (), (epoch, after, transactions))
 
-/// ACK-E: "I have promised it."
+/// ACK-E: a follower confirms that it has promised `epoch`.
 struct AckEpoch {
   using Reply = NewLeader;
   Epoch epoch = 0;
-  bool is_new = true;  ///< else I had done so before, perhaps to somebody else
+  bool is_new = true;  ///< false if promised earlier, possibly to another leader
   Standing standing;
 };
 BOOST_DESCRIBE_STRUCT(AckEpoch, (), (epoch, is_new, standing))
 
-/// PROPOSE and COMMIT: "these are next, and all up to `decided` can be delivered."
+/// PROPOSE and COMMIT combined: proposes `transactions` and commits everything up to `decided`.
 struct Proposals {
   Epoch epoch = 0;
   std::vector<Transaction> transactions;
@@ -137,8 +148,8 @@ struct Proposals {
 };
 BOOST_DESCRIBE_STRUCT(Proposals, (), (epoch, transactions, decided))
 
-/// ACK: "I have all up to `last` on disk, and have delivered all up to `decided`." The first of an
-/// epoch is the paper's ACK-LD.
+/// ACK: the follower has stored all transactions up to `last` on disk and delivered those up to
+/// `decided`. The first `Ack` of an epoch is the paper's ACK-LD.
 struct Ack {
   using Reply = Proposals;
   Epoch epoch = 0;
@@ -147,13 +158,13 @@ struct Ack {
 };
 BOOST_DESCRIBE_STRUCT(Ack, (), (epoch, last, decided))
 
-/// The zxid that a request has got; none: this is no leader.
+/// The zxid assigned to a forwarded request. Empty if the responder is not an established leader.
 struct Place {
   std::optional<Zxid> zxid;
 };
 BOOST_DESCRIBE_STRUCT(Place, (), (zxid))
 
-/// "Give this request of a client of mine its place in the order."
+/// Forwards a client's request to the leader, which assigns it a zxid.
 struct Forward {
   using Reply = Place;
   Request request;
@@ -161,11 +172,12 @@ struct Forward {
 BOOST_DESCRIBE_STRUCT(Forward, (), (request))
 
 struct Written {
-  bool is_let_in = false;  ///< or fenced off: the file has seen a greater token
+  bool is_let_in = false;  ///< false if fenced: the file has seen a higher token
 };
 BOOST_DESCRIBE_STRUCT(Written, (), (is_let_in))
 
-/// The holder of a lock writes what the lock guards, which is no znode.
+/// A lock holder's write to the protected storage, which is outside ZooKeeper. `token` is the
+/// fencing token.
 struct WriteFile {
   using Reply = Written;
   std::string file;
@@ -174,7 +186,7 @@ struct WriteFile {
 };
 BOOST_DESCRIBE_STRUCT(WriteFile, (), (file, token, value))
 
-/// "This session's client is there." Clients send it, and nobody answers.
+/// A client's session heartbeat. This is a one-way message.
 struct Ping {
   std::uint64_t session = 0;
 };

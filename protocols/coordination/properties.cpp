@@ -52,8 +52,8 @@ void ZabProperties::on_promised(const Promised& fact, const sim::Node& node) {
   promised = std::max(promised, fact.epoch);
 }
 
-// A server remembers what it said before. What it has acknowledged goes only when a leader of a
-// later epoch does not have it.
+// Checks that a server has not forgotten its promises or acknowledgments. It may discard an
+// acknowledged transaction only if the leader of a later epoch does not have it.
 void ZabProperties::on_told(const Told& fact, const sim::Node& node) {
   auto& [promised, told] = words_[node.id()];
   const Epoch remembered = node.program<Server>()->history().promised();
@@ -75,7 +75,8 @@ void ZabProperties::on_led(const Led& fact, const sim::Node& node) {
            std::to_string(fact.epoch);
   });
   if (leaders_.size() > 1) held(leader_changed_);
-  // Of earlier epochs: it may have been slow, and have a successor already.
+  // Consider only earlier epochs: a slow leader may already have a successor that has delivered
+  // more.
   const auto is_earlier = [&](const Delivery& delivery) { return delivery.epoch < fact.epoch; };
   const auto end = std::ranges::partition_point(order_, is_earlier);
   const auto delivered = static_cast<std::uint64_t>(end - order_.begin()) - 1;
@@ -121,7 +122,8 @@ void ZabProperties::on_locked(const Locked& fact, const sim::Node& client) {
   });
 }
 
-// Nobody passes before enough are there, and nobody waits once somebody has passed.
+// Checks that no client passes a barrier before enough clients have entered, and that no client
+// keeps waiting after another has passed.
 void ZabProperties::on_barrier(const AtBarrier& fact, const sim::Node& client) {
   const auto opened = opened_.find(fact.path);
   if (!fact.passes) {
@@ -143,10 +145,10 @@ void ZabProperties::before_mending() {
   delivered_when_mended_ = order_.size() - 1;
 }
 
-// That everybody has delivered it is claimed only of a run that leaves time for a new leader after
-// its faults.
+// Checks that the servers' trees agree. Checks liveness only if the run continued long enough after
+// faults were healed to elect a new leader.
 void ZabProperties::finish() {
-  std::map<std::uint64_t, std::uint64_t> trees;  // what they have to be, by the count delivered
+  std::map<std::uint64_t, std::uint64_t> trees;  // expected tree hash by delivered count
   for (std::uint32_t i = 0; i < world_.node_count(); ++i) {
     const sim::Node& node = world_.node(sim::NodeId{i});
     const Server* server = node.program<Server>();

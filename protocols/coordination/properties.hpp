@@ -1,7 +1,8 @@
 #pragma once
-// Why Zab is safe (section 3 of the paper), watched from outside all servers: one leader an epoch,
-// who has all that was delivered before; one order for everybody; and promises that outlive a
-// crash.
+// Checks Zab's safety properties (Zab paper, section 3) from a global view of the cluster: each
+// epoch has at most one leader, a leader has all transactions delivered in earlier epochs, all
+// servers deliver in the same total order, and promises survive crashes. Also checks the lock and
+// barrier recipes, and that all servers eventually catch up.
 
 #include <cstdint>
 #include <map>
@@ -15,22 +16,23 @@ namespace ordeal::protocols::coordination {
 
 class ZabProperties final : public WatchingProperties {
  public:
-  /// Watches the servers of `world`, from before they start.
+  /// Observes the servers of `world`.
+  /// REQUIRES: the servers have not started yet.
   explicit ZabProperties(sim::World& world);
   void before_mending() override;
   void finish() override;
 
  private:
-  /// Every server catches up within this time after the last fault.
+  /// Liveness bound: every server must catch up within this time after faults are healed.
   static constexpr sim::Duration kCatchUp = std::chrono::seconds(2);
 
-  /// What a server has told others.
+  /// The highest epoch that a server has promised and the latest history that it has reported.
   struct Word {
     Epoch promised = 0;
     Standing told;
   };
 
-  /// A delivered transaction: its epoch, and the hash of the history up to it.
+  /// A delivered transaction's epoch, and the hash of the history up to that transaction.
   struct Delivery {
     Epoch epoch = 0;
     std::uint64_t fingerprint = 0;
@@ -59,10 +61,11 @@ class ZabProperties final : public WatchingProperties {
 
   std::map<Epoch, sim::NodeId> leaders_;
   std::map<sim::NodeId, Word> words_;
-  std::vector<Delivery> order_{Delivery{}};  // of what was delivered first; [0] is before the first
-  Tree tree_;                                // as all that was delivered has made it
-  std::map<std::string, std::int64_t> most_at_once_;  // by znode: how many were under it
-  std::map<std::string, Zxid> opened_;                // by barrier
+  // The global delivery order, set by the first server to deliver each position. [0] is a sentinel.
+  std::vector<Delivery> order_{Delivery{}};
+  Tree tree_;  // result of applying all of `order_`
+  std::map<std::string, std::int64_t> most_at_once_;  // peak number of children per znode
+  std::map<std::string, Zxid> opened_;  // zxid at which each barrier opened
   sim::Time mended_;
   std::uint64_t delivered_when_mended_ = 0;
 };

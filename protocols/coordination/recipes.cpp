@@ -1,5 +1,5 @@
-// Groups, barriers and watched values (Hunt and others 2010, section 2.4). Servers know none of
-// them: each is a few requests of a client.
+// Implements the recipes for group membership, barriers and watched values (Hunt et al. 2010,
+// section 2.4). They run entirely in the client, as sequences of ordinary requests.
 #include "protocols/coordination/client.hpp"
 #include "protocols/coordination/facts.hpp"
 
@@ -12,7 +12,8 @@ Outcome CoordinationClient::follow_recipe(const Operation& operation, sim::Durat
   return read(operation, deadline);
 }
 
-// A member is an ephemeral znode under that of its group, so it leaves when its session ends.
+// Joins a group by creating an ephemeral child of the group's znode, so the membership ends with
+// the session.
 Answer CoordinationClient::join(const Operation& operation, bool is_shared,
                                 sim::Duration deadline) {
   keep_session();
@@ -23,8 +24,9 @@ Answer CoordinationClient::join(const Operation& operation, bool is_shared,
   return made;
 }
 
-// A watch ends when the znode or its members have changed since this client last read them. It
-// tells that they have, and not how often (ZooKeeper 3.8.0).
+// Reads a znode and its children. A `watch` operation first waits until either has changed since
+// this client's last read. As in ZooKeeper 3.8.0, a watch reports that a change occurred, but not
+// how many.
 Outcome CoordinationClient::read(const Operation& operation, sim::Duration deadline) {
   Request request = about(operation, Action::get);
   if (operation.word == "watch") request.watches = changes_seen_[operation.key];
@@ -42,8 +44,10 @@ Outcome CoordinationClient::read(const Operation& operation, sim::Duration deadl
   }
 }
 
-// Waits until `value` clients have entered. Trap: the last one sees them all, passes and leaves.
-// A slow one looks only then, counts one too few, and waits for ever.
+// Enters a barrier and waits until `value` clients have entered. Counting the children is not
+// enough: the last client to arrive sees them all, passes and leaves, after which a slow client
+// counts one too few and waits forever. A client that finds the barrier full therefore marks it as
+// open.
 Outcome CoordinationClient::enter(const Operation& operation, sim::Duration deadline) {
   const Answer made = join(operation, false, deadline);
   if (made.status != Status::ok) return ending_of(made);

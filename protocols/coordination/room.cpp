@@ -71,7 +71,8 @@ std::string object(const Settings& given, std::size_t) {
   return silence > answer ? "" : "silence is not longer than answer_timeout: nobody asks twice";
 }
 
-// The epochs of the last transactions; those that are delivered are settled.
+// Returns the diagram row for a server: the epochs of its most recent transactions, with the
+// delivered transactions marked as `settled`.
 std::vector<StateRow> state_of(const Server& server) {
   constexpr std::uint64_t kShown = 16;
   const std::uint64_t delivered = server.delivered();
@@ -99,7 +100,7 @@ Options options_of(const Cluster& cluster) {
   Options options;
   options.rules = rules_of(variants(), cluster.variant);
   options.servers = cluster.nodes;
-  // The first machine beside the servers: Room::furnish.
+  // The storage node is the first node after the servers; `Room::furnish` adds it.
   options.files = sim::NodeId{static_cast<std::uint32_t>(cluster.nodes.size())};
   options.heartbeat = settings.duration("heartbeat", options.heartbeat);
   options.answer_timeout = settings.duration("answer_timeout", options.answer_timeout);

@@ -1,14 +1,16 @@
 #pragma once
-// The coordination service as the harness meets it.
+// Describes the ZooKeeper protocol (`coordination`) to the test harness.
 
 #include "protocols/common/room.hpp"
 #include "protocols/coordination/server.hpp"
 
 namespace ordeal::protocols::coordination {
 
-/// The options that a cluster's settings and variant mean.
+/// Returns the options selected by the cluster's settings and variant.
 Options options_of(const Cluster& cluster);
 
+/// Returns the protocol descriptor: settings, variants, and factories for nodes, clients and
+/// properties.
 Room room();
 
 }  // namespace ordeal::protocols::coordination

@@ -1,32 +1,33 @@
 #pragma once
-// The rules that a broken variant leaves out, one a line. All true: the protocol.
+// Lists the rules that the broken variants of ZooKeeper disable, one rule per variant. The correct
+// protocol has every rule enabled.
 
 namespace ordeal::protocols::coordination {
 
 struct Rules {
-  // discovery (Zab, phase 1)
-  bool promise_is_synced = true;  ///< an epoch is on disk before it is promised
-  bool epoch_comes_first = true;  ///< of two histories that of the later epoch is the newer one
+  // Discovery (Zab phase 1)
+  bool promise_is_synced = true;  ///< a promise is durable before it is sent
+  bool epoch_comes_first = true;  ///< histories are compared by epoch first
 
-  // synchronisation (phase 2)
-  bool tail_is_cut = true;               ///< what the leader does not have goes from all histories
-  bool history_comes_with_epoch = true;  ///< a follower is in the new epoch when it has its history
+  // Synchronization (phase 2)
+  bool tail_is_cut = true;  ///< followers truncate what the leader lacks
+  bool history_comes_with_epoch = true;  ///< the new epoch and history are stored atomically
 
-  // broadcast (phase 3)
-  bool ack_is_synced = true;  ///< a transaction is on disk before it is acknowledged
+  // Broadcast (phase 3)
+  bool ack_is_synced = true;  ///< a transaction is durable before it is acknowledged
 
-  // reads
-  bool sync_takes_its_place = true;  ///< a sync is agreed on as transactions are
-  bool client_is_not_ahead = true;   ///< a server answers when it knows what its client has seen
+  // Reads
+  bool sync_takes_its_place = true;  ///< a sync is committed by a quorum, like a write
+  bool client_is_not_ahead = true;  ///< a server first catches up to the client's last zxid
 
-  // sessions and locks
-  bool session_ends_everywhere = true;  ///< the end of a session is a transaction
-  bool waiter_looks_again = true;       ///< who waited for a lock looks who is first now
-  bool writes_are_fenced = true;        ///< a file refuses a smaller token than it has seen
+  // Sessions and locks
+  bool session_ends_everywhere = true;  ///< session expiry is a replicated transaction
+  bool waiter_looks_again = true;  ///< a waiter rechecks the queue when its watch fires
+  bool writes_are_fenced = true;  ///< storage rejects stale fencing tokens
 
-  // recipes
-  bool reader_minds_all_writers = true;  ///< not only one that stands just before it
-  bool barrier_stays_open = true;        ///< whoever opens a barrier leaves a znode that says so
+  // Recipes
+  bool reader_minds_all_writers = true;  ///< a reader waits for all earlier writers
+  bool barrier_stays_open = true;  ///< a znode records that the barrier has opened
 };
 
 }  // namespace ordeal::protocols::coordination

@@ -37,21 +37,22 @@ namespace ordeal::protocols::coordination {
 
 struct Options {
   std::vector<sim::NodeId> servers;
-  sim::NodeId files;  ///< where what locks guard is kept
-  /// How often an idle leader answers its followers.
+  sim::NodeId files;  ///< the storage node that the locks protect
+  /// The interval at which an idle leader responds to its followers.
   sim::Duration heartbeat = std::chrono::milliseconds(50);
-  /// A server repeats a request after this time without an answer. Must exceed heartbeat + a round
-  /// trip.
+  /// A server retries a request after this long without a response. Must exceed `heartbeat` plus a
+  /// round trip.
   sim::Duration answer_timeout = std::chrono::milliseconds(100);
-  /// A follower that does not hear its leader, or a leader that does not hear a quorum, for this
-  /// long starts an election.
+  /// A server starts an election after this long without hearing from its leader or, if it is the
+  /// leader, from a quorum.
   sim::Duration silence = std::chrono::milliseconds(300);
-  /// A session expires after this time without a ping, and its ephemeral znodes are removed.
+  /// A session expires after this long without a ping, and its ephemeral znodes are deleted.
   sim::Duration session_timeout = std::chrono::seconds(1);
-  bool reads_sync = true;  ///< clients ask for a sync before each read
+  bool reads_sync = true;  ///< clients sync before each read
   Rules rules;
 };
 
+/// A server's role. As in ZooKeeper, `looking` means that it is taking part in an election.
 enum class Role : std::uint8_t { looking, follower, leader };
 
 class Server {
@@ -59,6 +60,7 @@ class Server {
   using Handles = sim::Handles<Vote, FollowerInfo, AckEpoch, Ack, Forward, Request, Ping>;
 
   Server(sim::Node& node, const Options& options);
+  /// Spawns the fiber that alternates between leader election and leading or following.
   void start();
 
   void on(const Vote& vote, sim::NodeId from);
@@ -66,17 +68,19 @@ class Server {
   NewLeader on(const AckEpoch& ack, sim::NodeId from);
   Proposals on(const Ack& ack, sim::NodeId from);
   Place on(const Forward& forward, sim::NodeId from);
+  /// Serves a client request. Returns `not_served` if this server has no established leader or
+  /// cannot complete the request in time.
   Answer on(const Request& request, sim::NodeId from);
   void on(const Ping& ping, sim::NodeId from);
 
-  // --- for properties and pictures --------------------------------------------------------------
+  // Accessors for properties and diagrams
   const History& history() const { return history_; }
   const Tree& tree() const { return tree_; }
-  /// The number of transactions applied.
+  /// Returns the number of transactions applied to the tree.
   std::uint64_t delivered() const { return delivered_; }
 
  private:
-  // phase 0: election.cpp
+  // Phase 0 (election.cpp)
   sim::NodeId elect();
   void become_looking();
   void tell_vote();
@@ -84,7 +88,7 @@ class Server {
   bool is_better(const Vote& a, const Vote& b) const;
   std::size_t supporters() const;
 
-  // phases 1 to 3: leader.cpp
+  // Phases 1 to 3 as the leader (leader.cpp)
   void lead();
   bool discover();
   bool synchronise();
@@ -93,10 +97,10 @@ class Server {
   bool is_heard() const;
   void count_acks();
 
-  // and follower.cpp
+  // Phases 1 to 3 as a follower (follower.cpp)
   void follow(sim::NodeId leader);
 
-  // clients: service.cpp
+  // Client requests (service.cpp, sessions.cpp)
   std::optional<Zxid> place_of(const Request& request);
   Zxid propose(const Request& request);
   void expire_sessions();
@@ -109,29 +113,29 @@ class Server {
   const Options options_;
   std::vector<sim::NodeId> others_;
 
-  History history_;              // all that survives a crash
-  Tree tree_;                    // made of the first `delivered_` transactions of history_
+  History history_;  // all persistent state
+  Tree tree_;  // result of the first `delivered_` transactions
   std::uint64_t delivered_ = 0;  // <= history_.size()
 
   Role role_ = Role::looking;
-  Epoch epoch_ = 0;          // in which we lead or follow; 0: not yet
-  sim::NodeId leader_;       // whom we follow, ourselves included
-  bool is_serving_ = false;  // clients are answered
+  Epoch epoch_ = 0;  // epoch being led or followed; 0 if none yet
+  sim::NodeId leader_;  // the leader, which may be this server
+  bool is_serving_ = false;  // true while client requests are accepted
 
-  // of who looks for a leader
+  // Election state
   Vote vote_;
   std::map<sim::NodeId, Vote> votes_;  // of this round, ours included; empty until we have voted
 
-  // of a leader, who counts itself
-  bool gives_up_ = false;                // a follower has promised more than we lead, or knows more
-  std::map<sim::NodeId, Epoch> joined_;  // who follows, and which epoch it had promised before
-  std::set<sim::NodeId> promised_;       // who has promised ours, and before nobody else's like it
-  std::map<sim::NodeId, Zxid> acked_;    // who has our history, and how much
+  // Leader state. `joined_`, `promised_` and `acked_` include the leader itself.
+  bool gives_up_ = false;  // must step down: a follower has a later promise or a newer history
+  std::map<sim::NodeId, Epoch> joined_;  // each server's previously promised epoch
+  std::set<sim::NodeId> promised_;  // servers that promised our epoch to us first
+  std::map<sim::NodeId, Zxid> acked_;  // last zxid acknowledged by each server
   std::map<sim::NodeId, sim::Duration> heard_at_;
   std::map<std::uint64_t, sim::Duration> session_heard_at_;
 
-  sim::Condition changed_;   // any of the above
-  sim::Condition progress_;  // something was delivered
+  sim::Condition changed_;  // signaled when the state above changes
+  sim::Condition progress_;  // signaled when a transaction is delivered
 };
 
 }  // namespace ordeal::protocols::coordination

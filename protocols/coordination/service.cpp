@@ -1,5 +1,5 @@
-// What clients ask (Hunt and others 2010, section 4): any server answers reads from its own tree;
-// what changes it gets its place among the transactions from the leader.
+// Processes client requests (Hunt et al. 2010, section 4). Any server serves reads from its local
+// tree. Updates are forwarded to the leader, which orders them as transactions.
 #include <algorithm>
 
 #include "protocols/coordination/facts.hpp"
@@ -7,8 +7,8 @@
 
 namespace ordeal::protocols::coordination {
 
-// Trap: a client that was served elsewhere may know more than this server. Answered at once, it
-// would see time go back.
+// A client that has used another server may have seen a later zxid than this server has delivered.
+// The server must catch up before responding, or the client would see the state go back in time.
 Answer Server::on(const Request& request, sim::NodeId) {
   if (!is_serving_) return {};
   Zxid needed = options_.rules.client_is_not_ahead ? request.seen : Zxid{};
@@ -37,8 +37,8 @@ std::optional<Zxid> Server::place_of(const Request& request) {
   return place ? place->zxid : std::nullopt;
 }
 
-// Trap: a sync that only asks the leader how far it is, as ZooKeeper's does, asks one that may have
-// been replaced. So it takes a place among the transactions, and a quorum has to agree.
+// ZooKeeper's sync only asks the leader for its last zxid, so a deposed leader can cause a stale
+// read. Here a sync is proposed as a transaction, which a quorum must acknowledge.
 Place Server::on(const Forward& forward, sim::NodeId) {
   if (role_ != Role::leader || !is_serving_) return {};
   const bool is_sync = forward.request.action == Action::get;
@@ -46,8 +46,9 @@ Place Server::on(const Forward& forward, sim::NodeId) {
   return {propose(forward.request)};
 }
 
-// Phase 3 begins here: whoever asks next what there is, is told. Requires that we lead. Blocks
-// until it is on our disk.
+// Proposes `request` (phase 3) and returns its zxid. Followers receive the proposal in the response
+// to an `Ack`. Blocks until the proposal is on the leader's disk.
+// REQUIRES: this server is the leader.
 Zxid Server::propose(const Request& request) {
   const Epoch epoch = epoch_;
   const Zxid last = history_.last();

@@ -1,6 +1,6 @@
-// Sessions (Hunt and others 2010, sections 2.2 and 4.4): an ephemeral znode is there as long as its
-// client is heard. The leader decides when it is not, and everybody does it at the same place of
-// the history.
+// Implements sessions (Hunt et al. 2010, sections 2.2 and 4.4). An ephemeral znode exists as long
+// as its client keeps sending pings. The leader decides when a session expires and proposes the
+// expiry as a transaction, so every server applies it at the same position in the history.
 #include "protocols/coordination/facts.hpp"
 #include "protocols/coordination/server.hpp"
 
@@ -10,16 +10,17 @@ void Server::on(const Ping& ping, sim::NodeId) {
   if (role_ == Role::leader) session_heard_at_[ping.session] = node_.clock().monotonic();
 }
 
-// A new leader has heard nobody yet, and gives everybody the whole time.
+// Expires sessions that have timed out. A new leader has received no pings yet, so it grants every
+// session a full timeout.
 //
-// Trap: who was paused finds that time has passed, and not that pings are waiting. ZooKeeper's
-// leader ends sessions of healthy clients then, and so does this one.
+// A leader that resumes from a pause sees the elapsed time before it sees the queued pings, and
+// expires the sessions of healthy clients. ZooKeeper behaves the same way.
 void Server::expire_sessions() {
   const sim::Duration now = node_.clock().monotonic();
   for (const std::uint64_t session : tree_.sessions()) {
     const sim::Duration heard_at = session_heard_at_.try_emplace(session, now).first->second;
     if (now - heard_at < options_.session_timeout) continue;
-    session_heard_at_[session] = now;  // it is not ended again while that is under way
+    session_heard_at_[session] = now;  // avoid proposing the expiry again while it is pending
     node_.note(Expired{session});
     if (options_.rules.session_ends_everywhere) {
       propose({.session = session, .xid = Tree::kLast, .action = Action::end_session});

@@ -93,8 +93,9 @@ Answer Tree::change(const Request& request) {
   return {};
 }
 
-// Trap: a znode that is made anew counts from 0 again, as ZooKeeper's do. So a client that read
-// version 0 before it was removed changes another znode than the one it read.
+// As in ZooKeeper, a recreated znode restarts at version 0. This allows an ABA problem: a client
+// that read version 0 before the deletion can conditionally update the new znode, which it never
+// read.
 Status Tree::set(const Request& request) {
   const auto found = znodes_.find(request.path);
   const bool is_there = found != znodes_.end();

@@ -1,6 +1,7 @@
 #pragma once
-// The znodes, as one server knows them: what all transactions delivered so far have made of them.
-// The same transactions in the same order make the same tree everywhere. In memory only.
+// Implements a server's in-memory znode tree, the state machine to which delivered transactions are
+// applied. It is deterministic: the same transactions in the same order produce the same tree on
+// every server.
 
 #include <boost/unordered/unordered_flat_map.hpp>
 #include <cstdint>
@@ -15,33 +16,37 @@ namespace ordeal::protocols::coordination {
 
 class Tree {
  public:
-  /// The xid that ends a session: no later request of the session is applied.
+  /// The xid of the request that closes a session. No later request of that session is applied.
   static constexpr std::uint64_t kLast = std::numeric_limits<std::uint64_t>::max();
 
-  /// Applies a request once: a repeated one, from the network or from a client that was not
-  /// answered, changes nothing. (ZooKeeper does not do this: its links deliver once, and its
-  /// clients must not repeat.)
+  /// Applies a request at most once: network duplicates and client retries have no effect.
+  /// ZooKeeper does not deduplicate, because its connections never duplicate messages and its
+  /// clients must not retry.
   void apply(const Request& request);
+  /// Returns the znode's value, version, children and change count. The status is always `ok`; the
+  /// value is empty if the znode does not exist.
   Answer get(const std::string& path) const;
-  /// What watches wait for: Answer::changes.
+  /// Returns the change count that watches wait on (see `Answer::changes`).
   std::uint64_t changes(const std::string& path) const;
-  /// The answer to a request, if it is the last that was applied of its session; else not_served.
+  /// Returns the cached response to `request` if it is the last request applied in its session,
+  /// `session_ended` if the session is closed, and `not_served` otherwise.
   Answer answer_to(const Request& request) const;
-  /// The session of each ephemeral znode, in order of the paths.
+  /// Returns the owning session of each ephemeral znode, in path order.
   std::vector<std::uint64_t> sessions() const;
+  /// Deletes all ephemeral znodes owned by `session`.
   void end_session(std::uint64_t session);
-  /// A hash of all paths and values.
+  /// Returns a hash of all paths and values.
   std::uint64_t fingerprint() const;
 
  private:
   struct Znode {
-    std::int64_t value = 0;     // of a sequential one its number
-    std::uint64_t version = 0;  // counts the changes since it was made
-    std::uint64_t owner = 0;    // the session with which it goes; 0: it stays
-    bool is_shared = false;     // a reader has made it
+    std::int64_t value = 0;  // for a sequential znode, its sequence number
+    std::uint64_t version = 0;  // number of updates since creation
+    std::uint64_t owner = 0;  // owning session if ephemeral; 0 if persistent
+    bool is_shared = false;  // created by a reader of a read/write lock
   };
   struct Session {
-    std::uint64_t xid = 0;  // of its latest request applied
+    std::uint64_t xid = 0;  // xid of the last request applied
     Answer answer;
   };
 
@@ -50,9 +55,11 @@ class Tree {
   void touch(const std::string& path);
 
   std::map<std::string, Znode> znodes_;
-  boost::unordered_flat_map<std::string, std::int64_t> numbers_;  // of sequential znodes, the last
+  // The last sequence number assigned under each parent.
+  boost::unordered_flat_map<std::string, std::int64_t> numbers_;
   boost::unordered_flat_map<std::string, std::uint64_t> changes_;
-  boost::unordered_flat_map<std::uint64_t, Session> sessions_;  // none is ever iterated
+  // The unordered maps are never iterated, so their order cannot affect a run.
+  boost::unordered_flat_map<std::uint64_t, Session> sessions_;
 };
 
 }  // namespace ordeal::protocols::coordination

@@ -1,8 +1,9 @@
 #pragma once
-// The phi accrual failure detector (N. Hayashibara and others, 2004) answers with a level and not
-// with yes or no: at phi = 3, one living node in 10^3 is silent for so long. The level follows from
-// the recent times between heartbeats, so on a bad link the detector gets more patient. These times
-// are taken to be exponential, as in Cassandra (A. Lakshman, P. Malik 2010, section 5.3.1).
+// Implements the phi accrual failure detector (N. Hayashibara et al., 2004), which outputs a
+// suspicion level instead of a boolean. At phi = 3, a live node stays silent this long with
+// probability 10^-3. The level is computed from recent heartbeat inter-arrival times, so the
+// detector waits longer on a bad link. As in Cassandra (A. Lakshman, P. Malik 2010, section 5.3.1),
+// the inter-arrival times are assumed to be exponentially distributed.
 
 #include <array>
 #include <cstdint>
@@ -12,19 +13,22 @@
 
 namespace ordeal::protocols::gossip {
 
-/// When the heartbeats of one node came, by the listener's monotonic clock.
+/// A sliding window of one node's heartbeat inter-arrival times, measured on the receiver's
+/// monotonic clock.
 class Arrivals {
  public:
-  /// Begins as if they had come each `period` until `now`.
+  /// Initializes the window as if a heartbeat had arrived every `period` until `now`.
   Arrivals(sim::Duration now, sim::Duration period) : last_(now) { intervals_.fill(period); }
 
-  /// One has come. It learns the time since the last one, unless that is above `interval_max`.
+  /// Records a heartbeat. The interval since the previous heartbeat is added to the window unless
+  /// it exceeds `interval_max`.
   void add(sim::Duration now, sim::Duration interval_max) {
     if (silence(now) <= interval_max) intervals_[count_++ % kWindow] = silence(now);
     last_ = now;
   }
+  /// Returns the time since the last heartbeat.
   sim::Duration silence(sim::Duration now) const { return now - last_; }
-  /// Has phi = -log10(e^(-silence / mean)) reached that level?
+  /// Returns true if the suspicion level, -log10(e^(-silence / mean)), has reached `phi`.
   bool reaches(std::int64_t phi, sim::Duration now) const {
     constexpr std::int64_t kLogOfTenPerMille = 2303;
     const sim::Duration mean =

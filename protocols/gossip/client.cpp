@@ -40,7 +40,8 @@ Outcome GossipClient::read(sim::NodeId node, const std::string& key) {
   if (!shown) return Outcome::failed("timeout");
   Outcome outcome = Outcome::ok(shown->value);
   outcome.values = shown->members;
-  // Who wants one value of a set has to choose; everybody chooses the same.
+  // For workloads that expect a single value, pick one element deterministically, so that all
+  // clients make the same choice.
   if (!outcome.values.empty()) outcome.value = outcome.values.back();
   return outcome;
 }

@@ -1,6 +1,6 @@
 #pragma once
-// A client has a node of its own, and asks no other one: whoever went elsewhere might not find
-// there what it wrote here.
+// The gossip client is sticky: it always uses the same replica, because another replica might not
+// have received its writes yet.
 
 #include <string>
 
@@ -13,12 +13,14 @@ namespace ordeal::protocols::gossip {
 
 class GossipClient final : public Client {
  public:
-  /// `process` is unique in its run. `options` says what the keys hold.
+  /// `process` must be unique within the run. `options.type` selects the CRDT stored under each
+  /// key.
   GossipClient(const Cluster& cluster, sim::Node& machine, int process, const Options& options,
                const ClientOptions& client);
 
-  /// Asks again until the node answers, for a request counts once. Fails where the data has no such
-  /// operation, as a counter has no write.
+  /// Runs one operation, retrying until the node responds or the client's timeout expires. Retries
+  /// are safe because the node deduplicates requests. Fails if the data type does not support the
+  /// operation, such as a write to a counter.
   Outcome perform(const Operation& operation) override;
 
  private:

@@ -1,29 +1,29 @@
 #pragma once
-// What nodes note of themselves, for traces, properties and pictures.
+// Defines the trace events that gossip nodes emit for property checks and diagrams.
 
 #include "protocols/gossip/messages.hpp"
 
 namespace ordeal::protocols::gossip {
 
-/// A node is about to make this change.
+/// A node is about to apply a client's update locally.
 struct Changes {
   Record record;
 };
 BOOST_DESCRIBE_STRUCT(Changes, (), (record))
 
-/// And is about to say that it has made it.
+/// A node is about to acknowledge a client's update.
 struct Kept {
   Record record;
 };
 BOOST_DESCRIBE_STRUCT(Kept, (), (record))
 
-/// Two nodes have compared, and one of them has learned something.
+/// A node has received new state from node `from` through anti-entropy.
 struct Caught {
   sim::NodeId from;
 };
 BOOST_DESCRIBE_STRUCT(Caught, (), (from))
 
-/// A node has come to believe this of another one, or of itself.
+/// A node has changed its view of the status of member `who`, which may be the node itself.
 struct Believes {
   sim::NodeId who;
   Belief belief;

@@ -1,5 +1,6 @@
-// Failure detection by heartbeats: everybody tells everybody that it lives, and each judges the
-// silence alone, by a timeout or by phi. That takes n * n messages a period where SWIM takes 2 * n.
+// Implements all-to-all heartbeat failure detection. Every node sends heartbeats to every other
+// node and decides locally, by a fixed timeout or by phi accrual, which nodes have failed. This
+// takes n * n messages per period, compared with 2 * n for SWIM.
 #include "protocols/gossip/facts.hpp"
 #include "protocols/gossip/members.hpp"
 
@@ -19,8 +20,8 @@ void Members::beat_for_ever() {
   }
 }
 
-// Trap: a node that was down for a minute has not got a slow link. Whoever learns that time needs
-// half a minute to notice its next crash.
+// An outage must not be sampled as an inter-arrival time. A detector that treats a minute of
+// downtime as a slow link needs half a minute to detect the node's next crash.
 void Members::on(const Heartbeat&, sim::NodeId from) {
   const auto arrivals = arrivals_.find(from);
   if (arrivals == arrivals_.end()) return;  // this node runs SWIM

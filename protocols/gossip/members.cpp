@@ -24,7 +24,7 @@ void Members::start() {
   node_.spawn("heartbeats", [this] { beat_for_ever(); });
 }
 
-// --- who answers ---------------------------------------------------------------------------------
+// Failure detection
 
 void Members::ping_for_ever() {
   while (true) {
@@ -35,13 +35,14 @@ void Members::ping_for_ever() {
   }
 }
 
-// Everybody in turn, and not at random: so it is known how long a crash can stay unnoticed.
+// Returns the next ping target, or this node's id if there is none. Round-robin selection, unlike
+// random selection, bounds the time to detect a crash.
 sim::NodeId Members::next() {
   for (std::size_t tries = 0; tries < options_.nodes.size(); ++tries) {
     turn_ = (turn_ + 1) % options_.nodes.size();
     const sim::NodeId target = options_.nodes[turn_];
-    // Trap: a cut lasts longer than the suspicion, and each side holds the other one dead. If
-    // nobody asks the dead, the two never hear of each other again.
+    // Dead members must still be pinged. If a partition outlasts the suspicion timeout, each side
+    // declares the other dead, and without these pings they would never rediscover each other.
     const bool is_asked = options_.rules.dead_are_asked || !holds_dead(target);
     if (target != node_.id() && is_asked) return target;
   }
@@ -53,11 +54,13 @@ void Members::ping(sim::NodeId target) {
   const auto ack = node_.call(target, Ping{news_for(target)}, options_.answer_timeout);
   if (ack) return hear(ack->news);
   if (before.standing != Standing::alive || others_hear(target)) return;
-  // If it has refuted another suspicion meanwhile, this one is of an older incarnation and is lost.
+  // If the target has refuted another suspicion in the meantime, this suspicion has an older
+  // incarnation number and is ignored.
   learn(target, {before.incarnation, Standing::suspect});
 }
 
-// The way to the target may be cut, or slow, for this node alone.
+// Probes `target` indirectly, since only this node's link to it may be broken or slow. Returns true
+// if any helper relays an ack.
 bool Members::others_hear(sim::NodeId target) {
   std::vector<sim::NodeId> helpers;
   const std::size_t count = options_.nodes.size();
@@ -95,7 +98,7 @@ void Members::end_suspicions() {
   }
 }
 
-// --- what is said of whom ------------------------------------------------------------------------
+// Dissemination
 
 void Members::hear(const News& news) {
   for (const auto& [who, belief] : news) learn(who, belief);
@@ -103,8 +106,8 @@ void Members::hear(const News& news) {
 
 void Members::learn(sim::NodeId who, Belief heard) {
   Member& member = members_.at(who);
-  // Trap: this node has refuted that, and everybody was told often enough; but one was paused
-  // meanwhile, and accuses it still. So it says once more that it lives.
+  // Disseminate our own status again whenever we are accused. An earlier refutation may have
+  // stopped spreading while the accuser was paused, and so never reached it.
   if (who == node_.id() && heard.standing != Standing::alive) member.told = 0;
   if (heard <= member.belief) return;
   if (member.belief.standing == Standing::dead && !options_.rules.later_life_wins) return;
@@ -116,8 +119,9 @@ void Members::learn(sim::NodeId who, Belief heard) {
   node_.note(Believes{who, heard});
 }
 
-// A belief is news until it was told often enough to reach everybody (section 4.1). Who is held for
-// worse than alive hears of that whenever it is spoken to, or it could not refute it.
+// Returns the updates to piggyback on a message to `to`. Each update is sent O(log n) times, enough
+// to reach every member with high probability (SWIM paper, section 4.1). A message to a suspect or
+// dead member always includes that status, so that the member can refute it.
 News Members::news_for(sim::NodeId to) {
   const auto tellings = static_cast<std::uint64_t>(3 * std::bit_width(members_.size()));
   News news;

@@ -1,9 +1,12 @@
 #pragma once
-// Membership and failure detection by SWIM (A. Das, I. Gupta, A. Motivala, "SWIM: Scalable
-// Weakly-consistent Infection-style Process Group Membership Protocol", 2002). A node pings one
-// member at a time. Without an ack it asks some others to ping that member, and without an ack from
-// them it suspects it. A suspect refutes by a greater incarnation, or is declared dead after a
-// timeout. Updates are piggybacked on pings and acks. The other detectors are in heartbeats.cpp.
+// Implements membership and failure detection with SWIM (A. Das, I. Gupta, A. Motivala, "SWIM:
+// Scalable Weakly-consistent Infection-style Process Group Membership Protocol", 2002).
+//
+// A node pings one member per protocol period. If no ack arrives, it asks a few other members to
+// probe the target indirectly (ping-req). If that also fails, it marks the target as suspect. A
+// suspected member refutes the suspicion by incrementing its incarnation number; otherwise it is
+// declared dead after a timeout. Membership updates are piggybacked on pings and acks. The
+// heartbeat-based detectors are in heartbeats.cpp.
 
 #include <map>
 #include <optional>
@@ -16,20 +19,24 @@ namespace ordeal::protocols::gossip {
 
 class Members {
  public:
+  /// An entry in the local membership list.
   struct Member {
     Belief belief;
-    sim::Duration since{};   ///< when this node came to believe it, by its own clock
-    std::uint64_t told = 0;  ///< how often it has told others
+    sim::Duration since{};  ///< time of the last change, on the local clock
+    std::uint64_t told = 0;  ///< times this update has been piggybacked
   };
 
-  /// Believes that everybody lives.
+  /// Starts with every member considered alive.
   Members(sim::Node& node, const Options& options);
+  /// Spawns the failure detector selected by `Options::detector`.
   void start();
 
   Ack on(const Ping& ping, sim::NodeId from);
+  /// Pings the target on behalf of the sender. Returns nullopt if the target does not respond.
   std::optional<Ack> on(const AskPing& request, sim::NodeId from);
   void on(const Heartbeat& heartbeat, sim::NodeId from);
 
+  /// Returns true if this node has declared `node` dead.
   bool holds_dead(sim::NodeId node) const {
     return members_.at(node).belief.standing == Standing::dead;
   }
@@ -49,9 +56,9 @@ class Members {
 
   sim::Node& node_;
   const Options options_;
-  std::map<sim::NodeId, Member> members_;     // this node as well
-  std::size_t turn_ = 0;                      // of options_.nodes, who was pinged last
-  std::map<sim::NodeId, Arrivals> arrivals_;  // of the others; empty under SWIM
+  std::map<sim::NodeId, Member> members_;  // includes this node
+  std::size_t turn_ = 0;  // index in `options_.nodes` of the last ping target
+  std::map<sim::NodeId, Arrivals> arrivals_;  // per peer; empty under SWIM
 };
 
 }  // namespace ordeal::protocols::gossip

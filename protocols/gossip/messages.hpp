@@ -1,5 +1,6 @@
 #pragma once
-// What nodes and clients say to each other. Every message may come late, twice or never.
+// Defines the messages exchanged by gossip nodes and clients. Any message may be delayed,
+// duplicated or lost.
 
 #include <compare>
 #include <cstdint>
@@ -11,21 +12,22 @@
 
 namespace ordeal::protocols::gossip {
 
-// --- clients -------------------------------------------------------------------------------------
+// Client requests
 
-/// The change is on the node's disk.
+/// Acknowledges that the update is durable on the responding node.
 struct Updated {};
 BOOST_DESCRIBE_STRUCT(Updated, (), ())
 
 enum class Action : std::uint8_t {
-  add,     ///< to a counter a number, to a set or a sequence an element
-  remove,  ///< an element, as far as the node has seen it
-  write,   ///< in the place of all that the node holds
-  clear,   ///< all that the node holds
+  add,  ///< add a number to a counter, or an element to a set or sequence
+  remove,  ///< remove the occurrences of an element that the node has observed
+  write,  ///< replace the key's observed contents with one value
+  clear,  ///< remove the key's observed contents
 };
 BOOST_DESCRIBE_ENUM(Action, add, remove, write, clear)
 
-/// A process counts its requests from 1. Asked again, it is the same request.
+/// A client's update to one key. Each process numbers its requests from 1, and a retry reuses the
+/// same `serial`.
 struct Update {
   using Reply = Updated;
   std::uint64_t process = 0;
@@ -33,14 +35,14 @@ struct Update {
   Action action = Action::add;
   std::string key;
   std::int64_t value = 0;
-  std::optional<std::uint64_t> position = {};  ///< in a sequence, from 0; by default its end
+  std::optional<std::uint64_t> position = {};  ///< sequence index from 0; default: append
 };
 BOOST_DESCRIBE_STRUCT(Update, (), (process, serial, action, key, value, position))
 
-/// What a node holds, as clients see it.
+/// The client-visible value of a key at one replica.
 struct Shown {
-  std::optional<std::int64_t> value;  ///< of a counter or a register
-  std::vector<std::int64_t> members;  ///< of a set or a sequence
+  std::optional<std::int64_t> value;  ///< for a counter or a register
+  std::vector<std::int64_t> members;  ///< for a set or a sequence
 };
 BOOST_DESCRIBE_STRUCT(Shown, (), (value, members))
 
@@ -50,9 +52,10 @@ struct Read {
 };
 BOOST_DESCRIBE_STRUCT(Read, (), (key))
 
-// --- data ----------------------------------------------------------------------------------------
+// Replication
 
-/// What a change made of a key, and no more than that: it merges like everything else.
+/// A delta: the minimal CRDT state that contains one update to `key`. It is merged like a full
+/// state.
 struct Change {
   Dot dot;
   std::string key;
@@ -60,7 +63,8 @@ struct Change {
 };
 BOOST_DESCRIBE_STRUCT(Change, (), (dot, key, value))
 
-/// What a node remembers over a crash: each change of its own, and which request it was for.
+/// A write-ahead log record: an update that originated at this node, and the client request that
+/// caused it.
 struct Record {
   std::uint64_t process = 0;
   std::uint64_t serial = 0;
@@ -68,44 +72,48 @@ struct Record {
 };
 BOOST_DESCRIBE_STRUCT(Record, (), (process, serial, change))
 
+/// The response to a `Rumour`.
 struct Heard {
-  std::vector<Dot> known;  ///< those that were no news
+  std::vector<Dot> known;  ///< updates that the receiver already had
 };
 BOOST_DESCRIBE_STRUCT(Heard, (), (known))
 
-/// News.
+/// Pushes the sender's hot rumors, that is, the updates it is still spreading.
 struct Rumour {
   using Reply = Heard;
   std::vector<Change> changes;
 };
 BOOST_DESCRIBE_STRUCT(Rumour, (), (changes))
 
-/// All that a node holds; or nothing, where the other one has the same.
+/// A replica's full state, for anti-entropy. If `is_same`, the hashes matched and `store` is empty.
 struct Contents {
   bool is_same = false;
   Store store;
 };
 BOOST_DESCRIBE_STRUCT(Contents, (), (is_same, store))
 
+/// Starts an anti-entropy exchange.
 struct Compare {
   using Reply = Contents;
-  std::uint64_t hash = 0;  ///< of all that the sender holds
+  std::uint64_t hash = 0;  ///< hash of the sender's entire store
 };
 BOOST_DESCRIBE_STRUCT(Compare, (), (hash))
 
-// --- members -------------------------------------------------------------------------------------
+// Membership
 
 enum class Standing : std::uint8_t { alive, suspect, dead };
 BOOST_DESCRIBE_ENUM(Standing, alive, suspect, dead)
 
-/// What is believed of a node. It merges like data: the greater belief wins.
+/// A member's status as seen by one node. It merges like a CRDT: the higher incarnation number
+/// wins, and within an incarnation dead overrides suspect, which overrides alive.
 struct Belief {
-  std::uint64_t incarnation = 0;  ///< only the node itself raises it
+  std::uint64_t incarnation = 0;  ///< incremented only by the member itself
   Standing standing = Standing::alive;
   auto operator<=>(const Belief&) const = default;
 };
 BOOST_DESCRIBE_STRUCT(Belief, (), (incarnation, standing))
 
+/// Membership updates piggybacked on pings and acks.
 using News = std::vector<std::pair<sim::NodeId, Belief>>;
 
 struct Ack {
@@ -113,21 +121,22 @@ struct Ack {
 };
 BOOST_DESCRIBE_STRUCT(Ack, (), (news))
 
-/// Do you live?
+/// SWIM's direct probe.
 struct Ping {
   using Reply = Ack;
   News news;
 };
 BOOST_DESCRIBE_STRUCT(Ping, (), (news))
 
-/// Does that one live? I do not hear it. Only a yes is answered.
+/// SWIM's ping-req: asks the receiver to probe `target`, which has not responded to the sender. The
+/// receiver responds only if the probe succeeds.
 struct AskPing {
   using Reply = Ack;
   sim::NodeId target;
 };
 BOOST_DESCRIBE_STRUCT(AskPing, (), (target))
 
-/// I live.
+/// A one-way liveness signal, used by the timeout and phi accrual detectors.
 struct Heartbeat {};
 BOOST_DESCRIBE_STRUCT(Heartbeat, (), ())
 

@@ -1,5 +1,5 @@
 #pragma once
-// How the nodes are set up, and the rules that broken variants leave out.
+// Defines the gossip protocols' configuration and the rules that their broken variants disable.
 
 #include <cstdint>
 #include <vector>
@@ -9,56 +9,58 @@
 
 namespace ordeal::protocols::gossip {
 
-/// All true: the protocols.
+/// The correct protocols have every rule enabled. Each broken variant disables one.
 struct Rules {
-  // data
-  bool greater_tally_wins = true;      ///< of two tallies of a node the greater one is the newer
-  bool removal_names_changes = true;   ///< a removal removes what its node had seen, by name
-  bool removed_is_remembered = true;   ///< an element that was removed leaves its name behind
-  bool stamp_follows_seen = true;      ///< a write is later than what its node holds
-  bool change_is_synced = true;        ///< nobody hears of a change before it is on its node's disk
-  bool request_counts_once = true;     ///< a copy of a client's request changes nothing
-  bool newer_insert_is_nearer = true;  ///< of two behind one element the later one stands first
-  // members
-  bool accused_refutes = true;  ///< whoever hears that it is suspected says that it lives
-  bool later_life_wins = true;  ///< a greater incarnation lives, though a smaller one was dead
-  bool dead_are_asked = true;   ///< whoever is held dead is pinged in its turn, and told so
-  bool suspicion_ends = true;   ///< a suspect that does not refute in time is held dead
+  // CRDTs and replication
+  bool greater_tally_wins = true;  ///< counters merge by per-node maximum
+  bool removal_names_changes = true;  ///< a remove affects only the tags it observed
+  bool removed_is_remembered = true;  ///< a removed element leaves a tombstone
+  bool stamp_follows_seen = true;  ///< a write's timestamp exceeds the one it replaces
+  bool change_is_synced = true;  ///< an update is durable before it is exposed
+  bool request_counts_once = true;  ///< duplicate client requests are ignored
+  bool newer_insert_is_nearer = true;  ///< inserts after the same element go newest first
+  // Membership
+  bool accused_refutes = true;  ///< a suspected node refutes the suspicion
+  bool later_life_wins = true;  ///< a higher incarnation number overrides dead status
+  bool dead_are_asked = true;  ///< dead members are still pinged, so they can refute
+  bool suspicion_ends = true;  ///< an unrefuted suspect is declared dead after a timeout
   bool outage_is_no_interval =
-      true;  ///< phi learns how long heartbeats take, not how long crashes do
+      true;  ///< phi accrual does not sample outages as heartbeat intervals
 };
 
+/// The CRDT stored under every key: PN-Counter, OR-Set, LWW-Register or RGA.
 enum class DataType : std::uint8_t { counter, set, register_, sequence };
 
-/// How a node finds out who is down: it asks, or it judges the silence between heartbeats.
+/// The failure detector: SWIM probing, or heartbeats with either a fixed timeout or phi accrual.
 enum class Detector : std::uint8_t { swim, timeout, phi };
 
 struct Options {
   std::vector<sim::NodeId> nodes;
   DataType type = DataType::counter;
-  /// How often a node tells another one what is new to it; zero: never.
+  /// The interval between rumor-mongering rounds. Zero disables rumor mongering.
   sim::Duration rumours = std::chrono::milliseconds(50);
-  /// A node stops spreading a change after this many others already knew it.
+  /// A node stops spreading an update once this many recipients have reported already having it.
   std::uint64_t interest = 2;
-  /// How often a node compares all that it holds with another one; zero: never.
+  /// The interval between anti-entropy rounds. Zero disables anti-entropy.
   sim::Duration anti_entropy = std::chrono::milliseconds(200);
   Detector detector = Detector::swim;
-  /// The level of suspicion at which the detector phi holds a node dead.
+  /// The suspicion level at which the phi accrual detector declares a node dead.
   std::int64_t phi = 8;
-  /// How often a node pings another one, or sends all a heartbeat.
+  /// The protocol period: the interval between SWIM pings, or between heartbeats.
   sim::Duration period = std::chrono::milliseconds(100);
-  /// The timeout of a ping. Must exceed a round trip and a sync.
+  /// The timeout of a ping or other request between nodes. Must exceed a round trip plus a disk
+  /// sync.
   sim::Duration answer_timeout = std::chrono::milliseconds(25);
-  /// The number of members asked for an indirect ping; zero: none.
+  /// The number of members asked for an indirect probe. Zero disables indirect probes.
   std::uint64_t helpers = 2;
-  /// The time a suspect has to refute; the silence that the detector timeout allows.
+  /// For SWIM, the time a suspect has to refute. For `Detector::timeout`, the heartbeat timeout.
   sim::Duration suspicion = std::chrono::milliseconds(500);
   Rules rules;
 
-  /// A longer time between two heartbeats is an outage.
+  /// Returns the longest gap between heartbeats that is not treated as an outage.
   sim::Duration interval_max() const { return 5 * period; }
-  /// Every live node detects a crash within this time: one round of pings and the suspicion,
-  /// doubled because clocks may run slow.
+  /// Returns the time within which every live node must detect a crash. For SWIM, this is one full
+  /// round of pings plus the suspicion timeout. The bound is doubled because clocks may run slow.
   sim::Duration found_within() const {
     if (detector == Detector::phi) return 2 * (3 * phi * interval_max() + period);
     const auto turns = static_cast<std::int64_t>(nodes.size());

@@ -1,32 +1,41 @@
 #pragma once
-// Nodes that need no leader and no quorum. Each has a copy of everything, changes it at once, and
-// tells the others when it can; each finds out by itself who is down. Nothing here is agreed upon,
-// and so nothing has to wait: a node serves its clients while it is cut off from everybody.
+// Implements an eventually consistent store of CRDTs, replicated by gossip without a leader or
+// quorums. Each node holds a full replica, applies updates locally, propagates them asynchronously
+// and runs its own failure detector. No operation waits for another node, so a node remains
+// available even when it is partitioned from all others.
 //
-// Promises: a change that a node has acknowledged is never lost; once nothing is cut and nothing
-// changes, all nodes soon hold the same; and who is down is found out by everybody, while who lives
-// is not held dead for long. It does not promise that a read sees what others wrote before, nor
-// that a node still has after a crash what it had heard: others tell it again. It tolerates crashes
-// with the loss of anything not synced, messages that are lost, late, doubled and out of order,
-// partitions, pauses, and clocks that are wrong. Not built: sets without the names of removed
-// elements (A. Bieniusa and others, 2012), nodes that join or leave.
+// Guarantees:
+// - An acknowledged update is never lost.
+// - Once partitions heal and updates stop, all replicas converge.
+// - Every node eventually detects a crashed node, and a live node is not considered dead for long.
 //
-// Simpler than real libraries: the only map is that of the keys, so nothing is nested or moved (as
-// in Loro); a stamp is taken however far ahead it is (not in TinyBase); a write that changes
-// nothing still is one (not in Automerge); and registers go by stamps (in Yjs by their writers).
+// A read may miss earlier writes made at other nodes. A crash may also lose updates received from
+// other nodes, which then send them again.
 //
-//   value     counters, sets and registers that merge   (Shapiro and others 2011)
-//   sequence  lists that merge                          (Roh and others 2011)
-//   replica   clients, rumours, anti-entropy            (Demers and others 1987)
-//   members   who is there, and who is down             (Das and others 2002)
-//   heartbeats, arrivals   the same by timeouts and phi (Hayashibara and others 2004)
-//   properties.hpp   what must hold
+// The protocols tolerate crashes that lose unsynced writes; lost, delayed, duplicated and reordered
+// messages; partitions; pauses; and incorrect clocks. Not implemented: OR-Sets without tombstones
+// (A. Bieniusa et al., 2012), and nodes joining or leaving.
+//
+// Simplifications compared with real CRDT libraries:
+// - The only map is the top-level key space, so there is no nesting or move operation (Loro has
+//   both).
+// - A timestamp is accepted however far in the future it lies (unlike in TinyBase).
+// - A write of an unchanged value still counts as a write (unlike in Automerge).
+// - Registers resolve conflicts by timestamp (Yjs uses the writer's id).
+//
+//   value                 counter, set and register CRDTs     Shapiro et al. 2011
+//   sequence              list CRDT (RGA)                     Roh et al. 2011
+//   replica               clients, rumors, anti-entropy       Demers et al. 1987
+//   members               SWIM membership                     Das et al. 2002
+//   heartbeats, arrivals  timeout and phi accrual detectors   Hayashibara et al. 2004
+//   properties.hpp        safety and liveness properties
 
 #include "protocols/gossip/members.hpp"
 #include "protocols/gossip/replica.hpp"
 
 namespace ordeal::protocols::gossip {
 
+// A gossip node. Dispatches each message to the membership protocol or to the replica.
 class Peer {
  public:
   using Handles = sim::Handles<Update, Read, Rumour, Compare, Contents, Ping, AskPing, Heartbeat>;

@@ -24,7 +24,7 @@ GossipProperties::GossipProperties(const Cluster& cluster, const Options& option
   watch_members();
 }
 
-// --- data ----------------------------------------------------------------------------------------
+// Replicated data
 
 void GossipProperties::watch_data() {
   world_.watch<Changes>(
@@ -46,7 +46,7 @@ void GossipProperties::on_change(const Record& record, const sim::Node& node) {
     return node.name() + " makes its change " + std::to_string(change.dot.count) +
            " after it has acknowledged " + std::to_string(names_[node.id()]);
   });
-  // What a crash has taken back may be done again.
+  // Only acknowledged requests count: an update that was lost in a crash may be applied again.
   expect(requests_count_once_, !requests_.contains({record.process, record.serial}), [&] {
     return node.name() + " counts request " + std::to_string(record.serial) + " of process " +
            std::to_string(record.process) + " again";
@@ -65,7 +65,8 @@ void GossipProperties::on_change(const Record& record, const sim::Node& node) {
   merge(done_[change.key], change.value);
 }
 
-// Its writer finds a new element just behind the one that it meant.
+// Checks intention preservation: at the inserting node, the new element directly follows the
+// element that it was inserted after.
 void GossipProperties::check_insert(const Change& change, const sim::Node& node) {
   const Value& before = peer(node.id())->replica().store().at(change.key);
   const Anchor& anchor = change.value.anchors.at(change.dot);
@@ -113,7 +114,8 @@ void GossipProperties::finish() {
   }
 }
 
-// In the order in which values grow, a store lies between what was acknowledged and what was done.
+// Checks that, in the lattice order, the store lies between the merge of all acknowledged updates
+// and the merge of all attempted updates.
 void GossipProperties::check_store(const sim::Node& node, const Store& store) {
   Store with_all_kept = store;
   expect(nothing_kept_is_lost_, !merge(with_all_kept, kept_), [&] {
@@ -162,7 +164,7 @@ std::string GossipProperties::told(const Store& store, const std::string& key) c
   return told(held == store.end() ? Value() : held->second);
 }
 
-// --- members -------------------------------------------------------------------------------------
+// Membership
 
 void GossipProperties::Spans::add(sim::Duration span) {
   ++count;

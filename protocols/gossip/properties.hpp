@@ -1,8 +1,10 @@
 #pragma once
-// What nodes without a leader promise, watched from outside all of them. Of data: nothing that was
-// acknowledged is lost, nothing comes in that nobody did, and all hold the same in the end. Of
-// members: who is down is found (completeness), and who lives is not held dead for ever (accuracy;
-// T. Chandra, S. Toueg 1996). How many mistakes there were meanwhile is counted.
+// Checks the guarantees of the gossip protocols from a global view of the cluster.
+//
+// For the data: no acknowledged update is lost, replicas contain only updates that clients made,
+// and all replicas converge. For the failure detector (T. Chandra, S. Toueg 1996): crashed nodes
+// are detected (completeness), and live nodes are not considered dead forever (accuracy). Temporary
+// false positives are counted.
 
 #include <map>
 #include <set>
@@ -17,19 +19,21 @@ namespace ordeal::protocols::gossip {
 
 class GossipProperties final : public WatchingProperties {
  public:
-  /// Watches the nodes of the cluster, from before they start.
+  /// Observes the nodes of the cluster.
+  /// REQUIRES: the nodes have not started yet.
   GossipProperties(const Cluster& cluster, const Options& options);
   void before_mending() override;
   void finish() override;
   bool had_time_to_converge() const override { return world_.now() - mended_ >= kSettling; }
-  /// Says how long crashes stayed unnoticed, and how often somebody who lived was suspected.
+  /// Reports crash detection times, and how often live nodes were suspected or declared dead.
   std::vector<Finding> findings() const override;
 
  private:
-  /// Nodes converge within this time after the last fault and the last change: each pair has
-  /// compared twice. A live node is not held dead for longer either.
+  /// Replicas must converge within this time after the last fault and the last update, which allows
+  /// two anti-entropy exchanges per pair. It also bounds how long a live node may be considered
+  /// dead.
   static constexpr sim::Duration kSettling = std::chrono::seconds(3);
-  using Pair = std::pair<sim::NodeId, sim::NodeId>;  // who believes, and of whom
+  using Pair = std::pair<sim::NodeId, sim::NodeId>;  // (observer, subject)
   struct Spans {
     std::uint64_t count = 0;
     sim::Duration shortest = sim::Duration::max();
@@ -62,17 +66,18 @@ class GossipProperties final : public WatchingProperties {
   std::size_t somebody_was_held_dead_;
   std::size_t suspicion_was_refuted_;
 
-  Store kept_;                                                  // all that was acknowledged
-  Store done_;                                                  // all that anybody ever did
-  std::map<sim::NodeId, std::uint64_t> names_;                  // by node: the last change it kept
-  std::set<std::pair<std::uint64_t, std::uint64_t>> requests_;  // kept: process, serial
+  Store kept_;  // merge of all acknowledged updates
+  Store done_;  // merge of all attempted updates
+  std::map<sim::NodeId, std::uint64_t> names_;  // last acknowledged dot per node
+  std::set<std::pair<std::uint64_t, std::uint64_t>> requests_;  // acknowledged (process, serial)
   sim::Time last_change_{};
 
-  std::map<sim::NodeId, sim::Time> moved_;  // when each went up or down, or was paused or resumed
-  std::map<Pair, std::pair<Belief, sim::Time>> beliefs_;  // the last ones, and since when
-  Spans found_;                  // from a crash until somebody held the node dead
-  Spans mistaken_;               // while somebody held a node dead that was up
-  std::uint64_t suspected_ = 0;  // nodes that were up
+  // time of each node's last start, crash, pause or resume
+  std::map<sim::NodeId, sim::Time> moved_;
+  std::map<Pair, std::pair<Belief, sim::Time>> beliefs_;  // latest status and its time
+  Spans found_;  // times from a crash to its detection
+  Spans mistaken_;  // periods in which a live node was considered dead
+  std::uint64_t suspected_ = 0;  // false suspicions of live nodes
   sim::Time mended_{};
 };
 

@@ -24,13 +24,13 @@ void Replica::start() {
   }
 }
 
-// --- clients -------------------------------------------------------------------------------------
+// Client requests
 
 Updated Replica::on(const Update& update, sim::NodeId) {
   std::uint64_t& last = requests_[update.process];
   if (update.serial <= last && options_.rules.request_counts_once) {
-    // Trap: a copy may come while the first one is being written. Its answer is as much of a
-    // promise.
+    // A duplicate may arrive while the original is still being written. Its response is also an
+    // acknowledgment, so it must wait for the sync too.
     file_.sync();
     return {};
   }
@@ -47,13 +47,14 @@ Updated Replica::on(const Update& update, sim::NodeId) {
   return {};
 }
 
-// The least value that has this change in it.
+// Returns the delta for `update`: the smallest CRDT state that contains it.
 Value Replica::changed(const Update& update, const Dot& dot) {
   Value& held = store_[update.key];
   Value change;
   switch (options_.type) {
     case DataType::counter: {
-      // Only this node adds to its own tally, so the new one is above every older one.
+      // Only this node changes its own counter entry, so the new entry dominates all older
+      // versions.
       Tally& tally = change.tallies[node_.id()] = held.tallies[node_.id()];
       const auto amount = static_cast<std::uint64_t>(update.value);
       update.value < 0 ? tally.down -= amount : tally.up += amount;
@@ -73,8 +74,9 @@ Value Replica::changed(const Update& update, const Dot& dot) {
       }
       break;
     case DataType::register_: {
-      // Trap: the clock was set back, or another node's is ahead. By the clock alone this write
-      // would be older than what its writer has read, and nobody would ever see it.
+      // The local clock may have been set back, or another node's clock may be ahead. With the
+      // clock reading alone, this write could be older than a value that its writer has read, and
+      // would never become visible.
       const std::int64_t now = node_.clock().wall().time_since_epoch().count();
       const std::int64_t after = held.written.stamp + 1;
       change.written.stamp = options_.rules.stamp_follows_seen ? std::max(now, after) : now;
@@ -101,7 +103,7 @@ Shown Replica::shown(const Value& value, DataType type) {
   return list;
 }
 
-// --- rumours -------------------------------------------------------------------------------------
+// Rumor mongering
 
 void Replica::tell_for_ever() {
   while (true) {
@@ -114,8 +116,8 @@ void Replica::tell_for_ever() {
 void Replica::tell(sim::NodeId other) {
   Rumour rumour;
   for (const Hot& hot : hot_) rumour.changes.push_back(hot.change);
-  // Trap: nobody may hear of a change that a crash can still take back. This node would forget that
-  // it made it, and give its name, or its place in the tally, to the next one.
+  // Never send an update that a crash could still lose. After the crash this node would reuse the
+  // update's dot, or its counter value, for a different update.
   if (options_.rules.change_is_synced) file_.sync();
   const auto heard = node_.call(other, rumour, options_.answer_timeout);
   if (!heard) return;
@@ -142,9 +144,10 @@ Heard Replica::on(const Rumour& rumour, sim::NodeId) {
   return heard;
 }
 
-// --- anti-entropy --------------------------------------------------------------------------------
+// Anti-entropy
 
-// With everybody in turn: so two nodes that can reach each other have soon compared.
+// Picks partners round-robin, so any two nodes that can reach each other reconcile within a bounded
+// time.
 void Replica::compare_for_ever() {
   const auto self = std::ranges::find(options_.nodes, node_.id());
   for (auto turn = static_cast<std::size_t>(self - options_.nodes.begin()) + 1;; ++turn) {
@@ -168,7 +171,8 @@ Contents Replica::on(const Compare& question, sim::NodeId) {
 
 void Replica::on(const Contents& theirs, sim::NodeId from) { take(theirs, from); }
 
-// What it holds now, and not what comes while the disk is at work.
+// Returns a durable copy of the store. The copy is taken before the sync, which excludes updates
+// that arrive during it.
 Contents Replica::contents() {
   Contents all{false, store_};
   if (options_.rules.change_is_synced) file_.sync();

@@ -1,8 +1,8 @@
 #pragma once
-// A node's copy of everything. Clients change it, and it spreads in two ways (A. Demers and others,
-// "Epidemic Algorithms for Replicated Database Maintenance", 1987): as a rumour, which is quick and
-// dies out, perhaps before everybody has heard it; and by anti-entropy, in which two nodes compare
-// all that they hold, which is slow and certain.
+// Implements a node's full replica of the data. Client updates spread in two ways (A. Demers et
+// al., "Epidemic Algorithms for Replicated Database Maintenance", 1987). Rumor mongering is fast,
+// but a rumor may die out before it reaches every node. Anti-entropy, in which two nodes reconcile
+// their entire state, is slow but reliable.
 
 #include <map>
 #include <string>
@@ -17,8 +17,10 @@ namespace ordeal::protocols::gossip {
 
 class Replica {
  public:
-  /// Recovers what earlier lives changed; what others changed comes back from them.
+  /// Recovers this node's own updates from disk. Updates made elsewhere are received again by
+  /// gossip.
   Replica(sim::Node& node, const Options& options, const Members& members);
+  /// Spawns the rumor-mongering and anti-entropy fibers, if enabled.
   void start();
 
   Updated on(const Update& update, sim::NodeId from);
@@ -29,14 +31,14 @@ class Replica {
 
   const Store& store() const { return store_; }
   DataType type() const { return options_.type; }
-  /// What clients see of a value.
+  /// Returns the client-visible form of `value`.
   static Shown shown(const Value& value, DataType type);
 
  private:
-  /// A change that this node still tells.
+  /// A hot rumor: an update that this node is still spreading.
   struct Hot {
     Change change;
-    std::uint64_t known = 0;  ///< to so many whom it told
+    std::uint64_t known = 0;  ///< recipients that already had it
   };
 
   Value changed(const Update& update, const Dot& dot);
@@ -53,12 +55,12 @@ class Replica {
   const Members& members_;
   RecordFile<Record> file_;
 
-  // recovered
+  // State recovered from disk after a crash
   Store store_;
-  std::uint64_t changes_ = 0;                        // by this node
-  std::map<std::uint64_t, std::uint64_t> requests_;  // by process: the last one that counted
+  std::uint64_t changes_ = 0;  // number of updates made at this node
+  std::map<std::uint64_t, std::uint64_t> requests_;  // last serial applied per process
 
-  // of this life
+  // Volatile state
   std::vector<Hot> hot_;
 };
 

@@ -100,7 +100,7 @@ std::optional<std::int64_t> number_of(const std::string& text) {
 std::string operate(const Cluster& cluster, sim::Node& desk, const Command& command) {
   const std::optional<std::int64_t> element = number_of(command.words.at("element"));
   if (!element) return "element is a number";
-  // Requests of an operator need a process that no client is.
+  // Give each operator request a process id that no client uses.
   const std::uint64_t process = (std::uint64_t{1} << 32) + desk.kernel().trace().count();
   Update request{process, 1, Action::remove, command.words.at("key"), *element};
   if (command.name == "insert") {
@@ -114,7 +114,7 @@ std::string operate(const Cluster& cluster, sim::Node& desk, const Command& comm
   return done ? "" : "timeout";
 }
 
-// A row for each key, and two of members.
+// Returns a node's diagram rows: one per key, one for suspected members and one for dead members.
 std::vector<StateRow> state_of(const sim::World& world, const Peer& peer) {
   std::vector<StateRow> rows;
   for (const auto& [key, value] : peer.replica().store()) {
@@ -198,12 +198,12 @@ Room room() {
   room.prerequisites = prerequisites();
   room.settings = settings();
   room.workloads = {"counter", "set", "register"};
-  room.checkers = {{"counter", ""}, {"set", "set"}, {"register", ""}};  // reads may be old
+  room.checkers = {{"counter", ""}, {"set", "set"}, {"register", ""}};  // reads may be stale
   room.unserved = {"cas"};
   room.messages = {"Update",  "Updated",  "Read", "Shown", "Rumour",  "Heard",
                    "Compare", "Contents", "Ping", "Ack",   "AskPing", "Heartbeat"};
   room.rare = {{{"Heartbeat"}, "detector", ""}, {{"Ping", "Ack", "AskPing"}, "detector", "swim"}};
-  room.roles.emplace();  // none
+  room.roles.emplace();  // nodes have no roles
   room.marks = {"change_unsynced"};
   room.commands = commands();
   room.boot = [](const Cluster& cluster, sim::NodeId) {

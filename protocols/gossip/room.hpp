@@ -1,14 +1,16 @@
 #pragma once
-// Data and membership without agreement, as the harness meets them.
+// Describes the gossip protocol (CRDT replication and membership) to the test harness.
 
 #include "protocols/common/room.hpp"
 #include "protocols/gossip/options.hpp"
 
 namespace ordeal::protocols::gossip {
 
-/// The options that a cluster's settings and variant mean.
+/// Returns the options selected by the cluster's settings and variant.
 Options options_of(const Cluster& cluster);
 
+/// Returns the protocol descriptor: settings, variants, and factories for nodes, clients and
+/// properties.
 Room room();
 
 }  // namespace ordeal::protocols::gossip

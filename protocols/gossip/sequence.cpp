@@ -20,8 +20,8 @@ std::vector<Dot> in_order(const Value& sequence) {
   return order;
 }
 
-// Trap: names alone give an order, too, and the same everywhere. But n1 inserts between 1 and 2,
-// where 2 is n3's, and finds its element behind 2.
+// The rank preserves the writer's intention. Ordering by dot alone would also converge, but if n1
+// inserted between 1 and 2, where 2 was created by n3, the new element would appear after 2.
 Anchor anchor_at(const Value& sequence, std::optional<std::uint64_t> position, const Rules& rules) {
   std::vector<Dot> left = in_order(sequence);
   if (position) left.resize(std::min(*position, left.size()));

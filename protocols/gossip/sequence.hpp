@@ -1,9 +1,10 @@
 #pragma once
-// A list that merges: the replicated growable array (H.-G. Roh and others, "Replicated abstract
-// data types", 2011). Each element hangs behind the one that its writer saw on its left, and of
-// several behind the same one the newest comes first. A removed element keeps its place, unseen:
+// Implements a list CRDT, the replicated growable array or RGA (H.-G. Roh et al., "Replicated
+// abstract data types", 2011). Each element is anchored to its left neighbor at the time of
+// insertion. Among elements with the same anchor, the newest comes first. A removed element remains
+// as a tombstone, so it can still serve as an anchor:
 //
-//   all have [1, 2, 3];  n1 removes 2, while n2 inserts 9 behind 2;  all get [1, 9, 3]
+//   all nodes have [1, 2, 3]; n1 removes 2 while n2 inserts 9 after 2; all get [1, 9, 3]
 
 #include <cstdint>
 #include <optional>
@@ -13,10 +14,12 @@
 
 namespace ordeal::protocols::gossip {
 
-/// The elements that a reader sees, in order. One whose left neighbour has not arrived yet waits.
+/// Returns the dots of the visible elements in list order. An element whose anchor has not arrived
+/// yet is omitted.
 std::vector<Dot> in_order(const Value& sequence);
 
-/// The anchor of a new element at that position, from 0; at the end if it is beyond, or not given.
+/// Returns the anchor for a new element at the 0-based `position`. Anchors it at the end of the
+/// list if `position` is absent or out of range.
 Anchor anchor_at(const Value& sequence, std::optional<std::uint64_t> position, const Rules& rules);
 
 }  // namespace ordeal::protocols::gossip

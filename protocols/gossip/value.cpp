@@ -14,7 +14,8 @@ bool merge_tally(Tally& mine, const Tally& theirs, const Rules& rules) {
   return mine != before;
 }
 
-// Broken: whoever removes a value removes it from everybody, also from those who put it in again.
+// Used only by the broken variant `remove_by_value`. Removes every element that has a removed
+// value, including elements that were added again concurrently or later.
 void remove_by_value(std::map<Dot, Element>& elements) {
   std::set<std::int64_t> removed;
   for (const auto& [dot, element] : elements) {

@@ -1,9 +1,12 @@
 #pragma once
-// Data that merges: M. Shapiro, N. Preguica, C. Baquero, M. Zawirski, "Conflict-free Replicated
-// Data Types", 2011, and their "Comprehensive study", 3.1 to 3.3. Every node changes its own copy
-// at once, and asks nobody. Each change makes the copy greater in some order, and merging two
-// copies gives the least that is above both. So it does not matter in which order copies are
-// merged, in which groups, nor how often, and whoever has merged the same changes has the same.
+// Defines state-based CRDTs: PN-Counter, OR-Set and LWW-Register. Sources: M. Shapiro, N. Preguica,
+// C. Baquero, M. Zawirski, "Conflict-free Replicated Data Types", 2011, and their "Comprehensive
+// study", sections 3.1 to 3.3.
+//
+// Each node updates its own replica without coordination. The states form a join-semilattice: an
+// update only moves a state upward, and a merge computes the least upper bound. Merging is
+// therefore commutative, associative and idempotent, and replicas that have received the same
+// updates have the same state (strong eventual consistency).
 
 #include <compare>
 #include <cstdint>
@@ -16,7 +19,7 @@
 
 namespace ordeal::protocols::gossip {
 
-/// A change by name: the count-th that the node made.
+/// The unique id of an update: the `count`-th update made by `node`.
 struct Dot {
   sim::NodeId node;
   std::uint64_t count = 0;
@@ -24,8 +27,8 @@ struct Dot {
 };
 BOOST_DESCRIBE_STRUCT(Dot, (), (node, count))
 
-/// What one node has added to a counter, and what it has taken away. Both only grow, and nobody
-/// else changes them (PN-Counter).
+/// One node's entry in a PN-Counter: the totals of its increments and decrements. Both only grow,
+/// and no other node changes them.
 struct Tally {
   std::uint64_t up = 0;
   std::uint64_t down = 0;
@@ -33,46 +36,48 @@ struct Tally {
 };
 BOOST_DESCRIBE_STRUCT(Tally, (), (up, down))
 
-/// An element that somebody has put into a set, under the name of that change. Once it is removed
-/// it stays so; whoever puts the same value in again gives it another name (OR-Set).
+/// An OR-Set element, tagged with the dot of the update that added it. Removal turns it into a
+/// permanent tombstone. Adding the same value again creates a new element with a new tag.
 struct Element {
   std::int64_t value = 0;
   bool is_removed = false;
 };
 BOOST_DESCRIBE_STRUCT(Element, (), (value, is_removed))
 
-/// Where an element of a sequence was inserted. It never changes.
+/// The immutable insertion point of an RGA element.
 struct Anchor {
-  Dot behind;             ///< count 0: at the front
-  std::int64_t rank = 0;  ///< above that of all elements that its node had seen
+  Dot behind;  ///< left neighbor; count 0 means the head of the list
+  std::int64_t rank = 0;  ///< Lamport timestamp: exceeds every rank its node had seen
 };
 BOOST_DESCRIBE_STRUCT(Anchor, (), (behind, rank))
 
-/// The last write of a register, or its deletion (LWW-Register).
+/// The state of an LWW-Register: the latest write, or a deletion if `value` is empty.
 struct Written {
-  std::int64_t stamp = 0;  ///< nanoseconds of the writer's wall clock; 0: nobody has written
-  sim::NodeId writer;      ///< decides between equal stamps
+  std::int64_t stamp = 0;  ///< writer's wall clock in nanoseconds; 0 if never written
+  sim::NodeId writer;  ///< breaks timestamp ties
   std::optional<std::int64_t> value;
   auto operator<=>(const Written&) const = default;
 };
 BOOST_DESCRIBE_STRUCT(Written, (), (stamp, writer, value))
 
-/// What a key holds: one of the types of Options::type. A sequence is a set with anchors.
+/// The CRDT state of one key. `Options::type` determines which fields are used. A sequence is an
+/// OR-Set plus `anchors`.
 struct Value {
   std::map<sim::NodeId, Tally> tallies;
   std::map<Dot, Element> elements;
   Written written;
   std::map<Dot, Anchor> anchors = {};
 
+  /// Returns the value of the counter.
   std::int64_t sum() const;
-  /// The elements of the set, ascending, each once.
+  /// Returns the distinct elements of the set in ascending order.
   std::vector<std::int64_t> members() const;
 };
 BOOST_DESCRIBE_STRUCT(Value, (), (tallies, elements, written, anchors))
 
 using Store = std::map<std::string, Value>;
 
-/// Makes `mine` the least that is above both. True if that changed it.
+/// Sets `mine` to the least upper bound of both states. Returns true if `mine` changed.
 bool merge(Value& mine, const Value& theirs, const Rules& rules = {});
 bool merge(Store& mine, const Store& theirs, const Rules& rules = {});
 

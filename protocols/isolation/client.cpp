@@ -9,7 +9,7 @@
 namespace ordeal::protocols::isolation {
 namespace {
 
-// It was aborted. Whoever would have overdrawn an account need not try again.
+// Converts an abort status to an outcome. Every abort is retryable except an overdrawn account.
 Attempted refused(Status status) {
   switch (status) {
     case Status::overdrawn:

@@ -1,6 +1,6 @@
 #pragma once
-// A client of the store: holds the conversation that a transaction is, and begins another one where
-// it was aborted.
+// The client runs interactive transactions against the store, one request per statement, and
+// retries transactions that abort.
 
 #include <cstdint>
 #include <optional>
@@ -16,19 +16,20 @@ namespace ordeal::protocols::isolation {
 
 class TransactionClient final : public Client {
  public:
-  /// The store is the cluster's first node. Asks again what is not answered for `patience`, if
-  /// `options` lets it.
+  /// The store is the cluster's first node. If `options` allows retries, a request is resent after
+  /// `patience` without a response.
   TransactionClient(const Cluster& cluster, sim::Node& machine, const ClientOptions& options,
                     sim::Duration patience);
 
-  /// Requires a transaction. One that is aborted, but for an account overdrawn, is tried again as
-  /// long as there is time, if `options` lets it. Endings: `info` where a commit that has written
-  /// something is not answered; without an answer before that it is `fail`.
+  /// Runs a transaction. If `options` allows retries, an aborted transaction is retried until the
+  /// deadline, unless it aborted because of an overdrawn account. Returns `info` if the commit of a
+  /// transaction with writes times out, and `fail` for any other timeout.
+  /// REQUIRES: `operation` is a transaction.
   Outcome perform(const Operation& operation) override;
 
  private:
   Attempted attempt(const std::vector<MicroOperation>& parts);
-  /// Asks until the store has done its part, or has said no, or there is no time left.
+  /// Sends a request until the store responds. Returns nullopt if the deadline passes first.
   template <class M>
   std::optional<typename M::Reply> ask(const M& question);
   std::optional<Answer> ask_for(const TransactionId& id, std::uint64_t step,
@@ -38,8 +39,8 @@ class TransactionClient final : public Client {
   const sim::NodeId store_;
   const ClientOptions options_;
   const sim::Duration patience_;
-  sim::Duration deadline_{};  // of the operation that is performed
-  Stamp seen_ = 0;            // the last commit that we know of
+  sim::Duration deadline_{};  // deadline of the current operation
+  Stamp seen_ = 0;  // latest commit timestamp known to this client
 };
 
 }  // namespace ordeal::protocols::isolation

@@ -1,23 +1,23 @@
 #pragma once
-// What the store notes of itself, for traces, properties and reports.
+// Defines the trace events that the store emits for property checks and reports.
 
 #include "protocols/isolation/messages.hpp"
 
 namespace ordeal::protocols::isolation {
 
-/// A transaction waits for locks.
+/// A transaction is waiting for a lock.
 struct Blocked {
   TransactionId transaction;
 };
 BOOST_DESCRIBE_STRUCT(Blocked, (), (transaction))
 
-/// It is in the store now. It is told later, when it is on disk.
+/// A transaction has committed in memory. Its client is notified later, once the commit is durable.
 struct Committed {
   TransactionId transaction;
   Stamp began = 0;
   Stamp ended = 0;
-  std::map<std::string, Stamp> reads;  ///< by key, the version that it saw
-  std::vector<std::string> writes;     ///< keys
+  std::map<std::string, Stamp> reads;  ///< version read, per key
+  std::vector<std::string> writes;  ///< keys written
 };
 BOOST_DESCRIBE_STRUCT(Committed, (), (transaction, began, ended, reads, writes))
 
@@ -27,14 +27,14 @@ struct Aborted {
 };
 BOOST_DESCRIBE_STRUCT(Aborted, (), (transaction, why))
 
-/// Its client is about to be told how it ended.
+/// The store is about to report a transaction's outcome to its client.
 struct Told {
   TransactionId transaction;
   Status outcome = Status::unknown;
 };
 BOOST_DESCRIBE_STRUCT(Told, (), (transaction, outcome))
 
-/// A new life has read its log.
+/// The store has started and replayed its write-ahead log up to commit `latest`.
 struct Recovered {
   Stamp latest = 0;
 };

@@ -1,11 +1,13 @@
-// Who has to wait, and who gives up. A lock keeps others from what is not committed; how long it is
-// held for reading is what tells the levels apart (Berenson and others 1995, table 2).
+// Implements lock acquisition and deadlock resolution. Locks keep transactions away from
+// uncommitted data. The isolation levels differ in how long read locks are held (Berenson et al.
+// 1995, table 2).
 #include "protocols/isolation/facts.hpp"
 #include "protocols/isolation/store.hpp"
 
 namespace ordeal::protocols::isolation {
 
-// True when the transaction may go on with this part, or is no more.
+// Tries to acquire the locks for `part`, breaking any deadlock. Returns true if the transaction may
+// proceed or has been aborted, and false if it must wait.
 bool Store::lock(const TransactionId& id, const MicroOperation& part) {
   while (find(id) != nullptr && !acquire(id, part)) {
     if (options_.rules.circles_are_broken && break_a_circle()) continue;
@@ -15,9 +17,9 @@ bool Store::lock(const TransactionId& id, const MicroOperation& part) {
   return true;
 }
 
-// A read locks what it finds, and where it has looked. An append inserts: it changes nothing that
-// is there, so only the lock on the range keeps it from those who have looked. Any other write
-// replaces all that the key holds.
+// A read locks the existing rows (item lock) and the range that it scanned (predicate lock). An
+// append inserts a row without changing existing rows, so it conflicts with readers only through
+// the range lock. Any other write replaces the key's entire contents and needs both locks.
 bool Store::acquire(const TransactionId& id, const MicroOperation& part) {
   const Isolation& isolation = options_.isolation;
   if (isolation.view != View::in_place) return true;
@@ -36,7 +38,7 @@ bool Store::acquire(const TransactionId& id, const Lockable& item, bool exclusiv
   switch (held) {
     case Held::never:
       return true;
-    case Held::for_a_moment:  // nothing else happens before the part is done
+    case Held::for_a_moment:  // short lock: the statement runs without yielding
       return locks_.is_free_for(id, item, exclusive);
     case Held::to_the_end:
       return locks_.acquire(id, item, exclusive);
@@ -44,7 +46,8 @@ bool Store::acquire(const TransactionId& id, const Lockable& item, bool exclusiv
   return false;
 }
 
-// The youngest in a circle has done the least. True if there was one.
+// Aborts the youngest transaction in a waits-for cycle, since it has done the least work. Returns
+// true if there was a deadlock.
 bool Store::break_a_circle() {
   const auto edges = locks_.edges();
   for (const auto& [waiter, holder] : edges) {

@@ -1,7 +1,7 @@
 #pragma once
-// What clients and the store say to each other. A transaction is a conversation: each of its parts
-// is a question of its own, so others come in between. Every message may come late, twice or never;
-// a copy is told apart by its transaction and its step.
+// Defines the messages exchanged by clients and the store. Transactions are interactive: each
+// statement is a separate request, so transactions interleave. Any message may be delayed,
+// duplicated or lost. Duplicates are detected by transaction id and step number.
 
 #include <compare>
 #include <cstdint>
@@ -14,49 +14,53 @@
 
 namespace ordeal::protocols::isolation {
 
-/// Counts commits, from 1; the order in which they happened. 0: before all.
+/// A commit timestamp: commits are numbered from 1 in commit order. 0 means before the first
+/// commit.
 using Stamp = std::uint64_t;
-/// Nothing for a key that has no value; one for a register or an account; any number for a list.
+/// The value of a key: empty if the key is unset, one element for a register or an account, and any
+/// number of elements for a list.
 using Value = std::vector<std::int64_t>;
 
-/// Ordered by age: of two transactions the greater is the younger.
+/// Identifies a transaction. Ids are ordered by start time, so a greater id means a younger
+/// transaction.
 struct TransactionId {
-  std::uint64_t life = 0;    ///< of the store, counted on its disk
-  std::uint64_t number = 0;  ///< in that life, from 1
+  std::uint64_t life = 0;  ///< the store's incarnation, counted on disk
+  std::uint64_t number = 0;  ///< from 1 within that incarnation
   auto operator<=>(const TransactionId&) const = default;
 };
 BOOST_DESCRIBE_STRUCT(TransactionId, (), (life, number))
 
-/// What became of a part, or of a whole transaction. Whatever follows `waiting` has ended it.
+/// The result of a statement or a transaction. Every value after `waiting` means that the
+/// transaction was aborted.
 enum class Status : std::uint8_t {
   done,
-  waiting,    ///< for a lock; ask again
+  waiting,  ///< blocked on a lock; retry the request
   overdrawn,  ///< an account would have fallen below zero
-  deadlock,   ///< it was the youngest in a circle of those who wait
-  conflict,   ///< somebody else has committed what this one has read, or was about to replace
-  pivot,      ///< it would give somebody conflicts on both sides (serializable snapshots)
-  unknown,    ///< the store has given it up, or forgotten it in a crash
+  deadlock,  ///< chosen as the victim: the youngest in a waits-for cycle
+  conflict,  ///< a concurrent commit wrote a key that this transaction read or wrote
+  pivot,  ///< committing would create a pivot (serializable snapshot isolation)
+  unknown,  ///< rolled back, timed out, or lost in a crash
 };
 BOOST_DESCRIBE_ENUM(Status, done, waiting, overdrawn, deadlock, conflict, pivot, unknown)
 
 struct Answer {
   Status status = Status::unknown;
-  Value seen;        ///< by a read
-  Stamp latest = 0;  ///< the last commit that the store had seen
+  Value seen;  ///< the value read, for a read
+  Stamp latest = 0;  ///< the store's latest commit timestamp
 };
 BOOST_DESCRIBE_STRUCT(Answer, (), (status, seen, latest))
 
-/// Asks for a new transaction. A copy begins another one, which nobody uses.
+/// Starts a transaction. A duplicate request starts a second transaction, which is never used.
 struct Begin {
   using Reply = TransactionId;
-  Stamp seen = 0;  ///< the last commit that its client knows of
+  Stamp seen = 0;  ///< latest commit timestamp known to the client
 };
 BOOST_DESCRIBE_STRUCT(Begin, (), (seen))
 
 struct Read {
   using Reply = Answer;
   TransactionId transaction;
-  std::uint64_t step = 0;  ///< the parts of a transaction have steps that ascend, from 1
+  std::uint64_t step = 0;  ///< statement number within the transaction, from 1
   std::string key;
 };
 BOOST_DESCRIBE_STRUCT(Read, (), (transaction, step, key))
@@ -69,14 +73,16 @@ struct Write {
 };
 BOOST_DESCRIBE_STRUCT(Write, (), (transaction, step, part))
 
-/// Asks for the transaction's end, or what it was. May be asked again, over a crash too.
+/// Commits the transaction, or returns its outcome if it has already ended. Safe to retry, even
+/// across a crash of the store.
 struct Commit {
   using Reply = Answer;
   TransactionId transaction;
 };
 BOOST_DESCRIBE_STRUCT(Commit, (), (transaction))
 
-/// "I have given it up." Sent once: the store gives up by itself who is silent.
+/// Aborts the transaction. Sent only once, because the store also aborts idle transactions by
+/// timeout.
 struct Rollback {
   TransactionId transaction;
 };

@@ -1,7 +1,7 @@
 #pragma once
-// Ways to isolate transactions, as data: each is a row. The first four are locks that are held for
-// longer and longer (H. Berenson and others, "A Critique of ANSI SQL Isolation Levels", 1995, table
-// 2); the others let everybody go on, and look when a transaction wants to commit.
+// Defines the isolation levels as rows of a table. The first four use locks of increasing duration
+// (H. Berenson et al., "A Critique of ANSI SQL Isolation Levels", 1995, table 2). The others never
+// block and instead validate a transaction at commit.
 
 #include <array>
 #include <cstdint>
@@ -11,29 +11,30 @@
 
 namespace ordeal::protocols::isolation {
 
-/// How long a lock is held. The paper says: none, short, long.
+/// The duration of a lock. The paper calls these none, short and long.
 enum class Held : std::uint8_t { never, for_a_moment, to_the_end };
 
-/// What a transaction sees of others.
+/// Selects which version of a key a transaction reads.
 enum class View : std::uint8_t {
-  in_place,   ///< whatever is there: only locks keep it from what is not committed
-  committed,  ///< what was committed last
-  snapshot,   ///< what was committed when it began
+  in_place,  ///< the latest version; only locks prevent dirty reads
+  committed,  ///< the latest committed version
+  snapshot,  ///< the latest version committed before the transaction began
 };
 
-/// What is asked of a transaction that wants to commit.
+/// The check that a transaction must pass to commit.
 enum class Validation : std::uint8_t {
   none,
-  versions,  ///< each version that it has read is still the last
-  times,     ///< who has committed since it began has written nothing that it has read
-  writers,   ///< who has committed since it began has written nothing that it writes
-  pivots,    ///< the same, and nobody has conflicts on both sides
+  versions,  ///< every version that it read is still the latest
+  times,  ///< no transaction committed since it began wrote a key that it read
+  writers,  ///< first committer wins: no concurrent commit wrote a key that it writes
+  pivots,  ///< as `writers`, and committing creates no pivot (SSI)
 };
 
+/// An isolation level, described by the concurrency control mechanisms that implement it.
 struct Isolation {
   std::string_view name;
-  Held read_rows;   ///< locks on what a read has found
-  Held read_range;  ///< locks on where it has looked, against rows that come later
+  Held read_rows;  ///< duration of item read locks
+  Held read_range;  ///< duration of predicate read locks, which prevent phantoms
   View view;
   Validation validation;
 };
@@ -53,33 +54,36 @@ inline constexpr std::array kIsolations = {
     Isolation{"serializable_snapshot", Held::never, Held::never, View::snapshot,
               Validation::pivots},
 };
+/// The default level, `two_phase_locking`.
 inline constexpr Isolation kStandard = kIsolations[3];
 
-/// The rules of the store. Each can be left out, as a broken variant; room.cpp says what then
-/// breaks.
+/// The correct store has every rule enabled. Each broken variant disables one; `room.cpp` describes
+/// the resulting anomaly.
 struct Rules {
-  bool writes_stay_locked = true;     ///< what a transaction writes is locked until it ends
-  bool circles_are_broken = true;     ///< of those who wait in a circle one gives up
-  bool snapshot_is_kept = true;       ///< all reads of a transaction see one moment
-  bool snapshot_is_latest = true;     ///< which is not before it began
-  bool first_committer_wins = true;   ///< who would replace what it has not seen is aborted
-  bool past_conflicts_count = true;   ///< a conflict may be the second of who has committed
-  bool finish_counts = true;          ///< who began earlier and committed later is looked at, too
-  bool validation_is_commit = true;   ///< nobody commits between the two
-  bool step_is_done_once = true;      ///< a copy of a question changes nothing
-  bool silence_ends = true;           ///< a transaction whose client is gone is given up
-  bool outcome_is_remembered = true;  ///< who asks again hears what happened
-  bool commit_is_synced = true;       ///< a commit is told when it is on disk
-  bool reader_waits_for_disk = true;  ///< also to who has only read: what it saw must stay
+  bool writes_stay_locked = true;  ///< write locks are held until the transaction ends
+  bool circles_are_broken = true;  ///< a deadlock is broken by aborting a victim
+  bool snapshot_is_kept = true;  ///< all reads of a transaction use one snapshot
+  bool snapshot_is_latest = true;  ///< the snapshot includes all earlier commits
+  bool first_committer_wins = true;  ///< a write-write conflict aborts the later committer
+  bool past_conflicts_count = true;  ///< SSI also detects pivots that have committed
+  bool finish_counts = true;  ///< validation covers older, overlapping transactions
+  bool validation_is_commit = true;  ///< validation and commit are one atomic step
+  bool step_is_done_once = true;  ///< duplicate requests have no effect
+  bool silence_ends = true;  ///< transactions of unresponsive clients are aborted
+  bool outcome_is_remembered = true;  ///< a retried commit returns the original outcome
+  bool commit_is_synced = true;  ///< a commit is durable before it is acknowledged
+  bool reader_waits_for_disk = true;  ///< read-only transactions also wait for the sync
 };
 
 struct Options {
   Isolation isolation = kStandard;
-  /// The store says after so long that a transaction still waits for a lock.
+  /// The store responds with `Status::waiting` after a request has waited this long for a lock.
   sim::Duration lock_patience = std::chrono::milliseconds(20);
-  /// A transaction whose client says nothing for so long is given up. More than answer_timeout.
+  /// A transaction is aborted after this long without a request from its client. Must exceed
+  /// `answer_timeout`.
   sim::Duration silence_max = std::chrono::seconds(1);
-  /// A client asks again after so long. More than lock_patience, a round trip and a sync.
+  /// A client retries a request after this long. Must exceed `lock_patience` plus a round trip and
+  /// a disk sync.
   sim::Duration answer_timeout = std::chrono::milliseconds(100);
   Rules rules;
 };

@@ -43,8 +43,9 @@ IsolationProperties::IsolationProperties(sim::World& world, const Options& optio
   });
 }
 
-// The serial order of locks and of optimistic validation is that of commits: a transaction has seen
-// all that came before it. A snapshot is of when it began.
+// Under two-phase locking and optimistic validation, the serial order is the commit order, so a
+// transaction must have read the latest versions as of its commit. Under snapshot isolation, it
+// must have read the latest versions as of its start.
 void IsolationProperties::on_committed(const Committed& fact, const sim::Node& node) {
   ++ended_[Status::done];
   const Isolation& isolation = options_.isolation;
@@ -97,7 +98,8 @@ void IsolationProperties::on_told(const Told& fact) {
   });
 }
 
-// What nobody was told of may be gone. Who has only read is not in the log, and asks for nothing.
+// A crash may lose commits that were never exposed to a client. Read-only transactions are not
+// logged, so the store need not remember their outcomes.
 void IsolationProperties::on_recovered(const Recovered& fact) {
   expect(what_was_told_stays_, fact.latest >= must_stay_, [&] {
     return "after the crash the last commit is " + std::to_string(fact.latest) +

@@ -1,7 +1,7 @@
 #pragma once
-// What each way to isolate promises, watched from outside the store: which moment a transaction
-// sees, that no update is lost, and that what was told stays. The order of commits is kept here, by
-// key, where no crash can lose it.
+// Checks the guarantees of each isolation level by observing the store: a transaction reads the
+// correct versions, no update is lost, and acknowledged commits are durable. The checker keeps its
+// own per-key commit order, which crashes of the store do not erase.
 
 #include <map>
 #include <set>
@@ -16,10 +16,12 @@ namespace ordeal::protocols::isolation {
 
 class IsolationProperties final : public WatchingProperties {
  public:
-  /// Watches the store of `world`, from before it starts.
+  /// Observes the store in `world`.
+  /// REQUIRES: the store has not started yet.
   IsolationProperties(sim::World& world, const Options& options);
   void finish() override;
-  /// How transactions ended: what it costs to wait, and what to try again.
+  /// Reports the number of commits, aborts by cause, and lock waits. These show what the level
+  /// costs in blocking and retries.
   std::vector<Finding> findings() const override;
 
  private:
@@ -27,18 +29,18 @@ class IsolationProperties final : public WatchingProperties {
   void on_told(const Told& fact);
   void on_recovered(const Recovered& fact);
   void on_blocked(const Blocked& fact, const sim::Node& node);
-  /// The last commit up to then that wrote the key; 0: none.
+  /// Returns the last commit at or before `moment` that wrote `key`, or 0 if there is none.
   Stamp last_write(const std::string& key, Stamp moment) const;
 
   struct Deed {
     bool has_written = false;
-    Stamp needs = 0;  // its own commit, or the last that it has seen
+    Stamp needs = 0;  // its own commit or, if read-only, the latest that it read
   };
 
   const Options options_;
-  std::map<std::string, std::vector<Stamp>> writes_;  // by key, the commits that wrote it
+  std::map<std::string, std::vector<Stamp>> writes_;  // commits that wrote each key
   std::map<TransactionId, Deed> committed_;
-  Stamp must_stay_ = 0;  // the last one that anybody was told of
+  Stamp must_stay_ = 0;  // latest commit exposed to a client; must survive crashes
   std::map<Status, std::uint64_t> ended_;
   std::uint64_t blocked_ = 0;
 

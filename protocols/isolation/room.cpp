@@ -66,7 +66,8 @@ std::string names_of_isolations() {
   return names;
 }
 
-// What it has committed, and what each transaction would write.
+// Returns the diagram rows: the committed values, and the pending writes of each active
+// transaction.
 std::vector<StateRow> state_of(const Store& store) {
   StateRow stored{"stored", {}, 0};
   for (const auto& [key, versions] : store.versions().all()) {

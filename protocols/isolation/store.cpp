@@ -1,4 +1,4 @@
-// A transaction from its beginning to its end, and what a crash leaves of it.
+// Implements the transaction lifecycle, from begin to commit or abort, and crash recovery.
 #include "protocols/isolation/store.hpp"
 
 #include <utility>
@@ -23,8 +23,8 @@ Store::Store(sim::Node& node, const Options& options)
     }
   });
   node_.note(Recovered{latest_});
-  // A transaction is named after the life that began it. So no late message of a former life speaks
-  // of a transaction of this one.
+  // Transaction ids include the incarnation number, so a delayed message from an earlier
+  // incarnation cannot refer to a transaction of this one.
   ++life_;
   log_.append({});
   log_.sync();
@@ -44,7 +44,7 @@ TransactionId Store::on(const Begin& begin, sim::NodeId) {
   return id;
 }
 
-// --- the parts -----------------------------------------------------------------------------------
+// Reads and writes
 
 Answer Store::on(const Read& read, sim::NodeId) {
   return perform(read.transaction, read.step, {MicroFunction::read, read.key, 0});
@@ -55,7 +55,8 @@ Answer Store::on(const Write& write, sim::NodeId) {
 }
 
 Answer Store::perform(const TransactionId& id, std::uint64_t step, const MicroOperation& part) {
-  // True for a copy of a question, too: it must not ask for locks again.
+  // True if the transaction has ended or the request is a duplicate, which must not acquire locks
+  // again.
   const auto is_settled = [&] {
     const Transaction* transaction = find(id);
     return transaction == nullptr ||
@@ -87,7 +88,8 @@ Answer Store::execute(const TransactionId& id, const MicroOperation& part) {
   return {Status::done, {}, latest_};
 }
 
-// Its own writes first: those of others are seen as the isolation has it.
+// Returns the value of `key` visible to `transaction`: its own write if there is one, and otherwise
+// the version selected by the isolation level.
 Value Store::see(Transaction& transaction, const std::string& key) {
   const View view = options_.isolation.view;
   const auto own = transaction.writes.find(key);
@@ -101,7 +103,7 @@ Value Store::see(Transaction& transaction, const std::string& key) {
   return version == nullptr ? Value{} : version->value;
 }
 
-// --- the end -------------------------------------------------------------------------------------
+// Commit and abort
 
 Answer Store::on(const Commit& request, sim::NodeId) {
   const TransactionId& id = request.transaction;
@@ -115,16 +117,17 @@ Answer Store::on(const Commit& request, sim::NodeId) {
       abort(id, outcome);
     }
   }
-  // Who has only read waits as well: it may have seen what is not on the disk yet.
+  // A read-only transaction also waits for the sync, because it may have read a commit that is not
+  // durable yet.
   const bool waits = has_written || options_.rules.reader_waits_for_disk;
   if (options_.rules.commit_is_synced && waits) log_.sync();
   node_.note(Told{id, outcome});
   return {outcome, {}, latest_};
 }
 
-// One step, without a wait: whoever comes next is validated against this one too. Others see what
-// is not on the disk yet; but their own records come behind it, and nobody is told before the disk
-// has both.
+// Commits without yielding, so the next transaction to validate is checked against this one. Other
+// transactions can read the writes before they are durable. This is safe because their log records
+// come later, and no commit is acknowledged before both records are on disk.
 void Store::commit(const TransactionId& id) {
   const Stamp stamp = ++latest_;
   if (const Writes& writes = active_.at(id).writes; !writes.empty()) {
@@ -162,7 +165,8 @@ void Store::on(const Rollback& rollback, sim::NodeId) {
   if (find(rollback.transaction) != nullptr) abort(rollback.transaction, Status::unknown);
 }
 
-// A client may be gone for good, and others wait for what it has locked.
+// Aborts idle transactions. A client may have failed permanently while other transactions wait for
+// its locks.
 void Store::give_up_the_silent_for_ever() {
   while (true) {
     node_.sleep(options_.silence_max / 4);

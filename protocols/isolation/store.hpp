@@ -1,21 +1,26 @@
 #pragma once
-// One transactional store, and many ways to isolate its transactions: two-phase locking with locks
-// on ranges (K. Eswaran and others 1976), and its weaker kin; optimistic validation (H. Kung, J.
-// Robinson 1981); snapshots (H. Berenson and others 1995); serializable snapshots (M. Cahill, U.
-// Roehm, A. Fekete 2008). Which of them it is, is a row of kIsolations: options.hpp.
+// Implements a single-node transactional store with selectable concurrency control. Each choice is
+// a row of `kIsolations` in options.hpp:
+// - two-phase locking with predicate locks (K. Eswaran et al. 1976), and the weaker lock-based
+//   levels;
+// - optimistic concurrency control (H. Kung, J. Robinson 1981);
+// - snapshot isolation (H. Berenson et al. 1995);
+// - serializable snapshot isolation, or SSI (M. Cahill, U. Roehm, A. Fekete 2008).
 //
-// Tolerates: crashes of the store, with the loss of anything not synced; clients that vanish in the
-// middle of a transaction; messages lost, delayed, doubled and out of order; clocks and pauses of
-// any kind. Not built: a second machine, checkpoints of the log, old versions that are thrown away,
-// queries over many keys. An operation has a range where its key holds a list: each append inserts
-// a row there, and a read asks for all of them.
+// The store tolerates crashes that lose unsynced writes; clients that disappear mid-transaction;
+// lost, delayed, duplicated and reordered messages; and arbitrary clocks and pauses. Not
+// implemented: multiple nodes, log checkpoints, garbage collection of old versions, and multi-key
+// queries. Range queries are modeled by keys that hold lists: an append inserts a row into the
+// range, and a read scans all of its rows.
 //
-// The levels are those of the papers, and no product's. What makes real databases differ is not
-// here: savepoints, indexes, columns, prepared transactions, statements that fail in part.
+// The levels follow the papers rather than any product. The features in which real databases differ
+// are omitted: savepoints, indexes, columns, prepared transactions and partially failed statements.
 //
-//   store.cpp     a transaction from its beginning to its end, and what a crash leaves of it
-//   locking.cpp   who has to wait, and who gives up      validation.cpp   who may commit
-//   versions.hpp  what each key holds and has held       properties.hpp   what must hold
+//   store.cpp        transaction lifecycle and crash recovery
+//   locking.cpp      lock acquisition and deadlock resolution
+//   validation.cpp   commit-time validation
+//   versions.hpp     multiversion (MVCC) storage
+//   properties.hpp   safety and liveness properties
 
 #include <compare>
 #include <cstdint>
@@ -33,10 +38,10 @@
 
 namespace ordeal::protocols::isolation {
 
-/// What a transaction leaves in the keys that it changes.
+/// A transaction's write set: the new value of each key.
 using Writes = std::map<std::string, Value>;
 
-/// An entry of the log: a commit, or a restart, which has no stamp.
+/// A write-ahead log record: a commit, or a restart marker if `stamp` is 0.
 struct Record {
   Stamp stamp = 0;
   TransactionId transaction;
@@ -44,7 +49,8 @@ struct Record {
 };
 BOOST_DESCRIBE_STRUCT(Record, (), (stamp, transaction, writes))
 
-/// A key holds rows; the range is where more of them may come.
+/// The scope of a lock on a key: its existing rows (an item lock), or the range into which new rows
+/// can be inserted (a predicate lock).
 enum class Span : std::uint8_t { rows, range };
 struct Lockable {
   std::string key;
@@ -52,16 +58,18 @@ struct Lockable {
   auto operator<=>(const Lockable&) const = default;
 };
 
+/// The store's state for one transaction.
 struct Transaction {
-  Stamp began = 0;                     ///< the last commit before it
-  Stamp ended = 0;                     ///< its own; 0 until then
-  std::map<std::string, Stamp> reads;  ///< by key, the version that it saw first
+  Stamp began = 0;  ///< start timestamp: the last commit before it began
+  Stamp ended = 0;  ///< commit timestamp; 0 until it commits
+  std::map<std::string, Stamp> reads;  ///< read set: first version read per key
   Writes writes;
-  // Conflicts with those that are committed: somebody read what this one replaced, and this one
-  // read what somebody replaced (Cahill's inConflict and outConflict).
+  // Read-write anti-dependencies with committed concurrent transactions. `is_missed` is Cahill's
+  // inConflict: another transaction read a version that this one overwrote. `misses` is
+  // outConflict: this transaction read a version that another overwrote.
   bool is_missed = false;
   bool misses = false;
-  // of the conversation
+  // Client session state, for duplicate detection and the idle timeout.
   std::uint64_t last_step = 0;
   Answer last_answer;
   sim::Duration heard{};
@@ -71,18 +79,21 @@ class Store {
  public:
   using Handles = sim::Handles<Begin, Read, Write, Commit, Rollback>;
 
+  /// Recovers the committed state from the write-ahead log and starts a new incarnation.
   Store(sim::Node& node, const Options& options);
   void start();
 
   TransactionId on(const Begin& begin, sim::NodeId from);
   Answer on(const Read& read, sim::NodeId from);
   Answer on(const Write& write, sim::NodeId from);
+  /// Validates the transaction, commits or aborts it, and responds once the log is durable.
   Answer on(const Commit& request, sim::NodeId from);
   void on(const Rollback& rollback, sim::NodeId from);
 
-  // --- for properties and pictures ---------------------------------------------------------------
+  // Accessors for properties and diagrams
   const Versions& versions() const { return versions_; }
   const std::map<TransactionId, Transaction>& active() const { return active_; }
+  /// Returns the edges of the waits-for graph.
   WaitsFor<TransactionId> waits() const { return locks_.edges(); }
 
  private:
@@ -96,13 +107,13 @@ class Store {
   Status outcome_of(const TransactionId& id) const;
   void give_up_the_silent_for_ever();
 
-  // locking.cpp
+  // Locking (locking.cpp)
   bool lock(const TransactionId& id, const MicroOperation& part);
   bool acquire(const TransactionId& id, const MicroOperation& part);
   bool acquire(const TransactionId& id, const Lockable& item, bool exclusive, Held held);
   bool break_a_circle();
 
-  // validation.cpp
+  // Validation (validation.cpp)
   Status validate(Transaction& transaction);
   bool is_last(const std::string& key, Stamp version) const;
   bool makes_a_pivot(Transaction& transaction);
@@ -110,7 +121,7 @@ class Store {
   sim::Node& node_;
   const Options options_;
 
-  RecordFile<Record> log_;  // all that survives a crash
+  RecordFile<Record> log_;  // write-ahead log; the only persistent state
   Versions versions_;
   Stamp latest_ = 0;
   std::uint64_t life_ = 0;
@@ -118,11 +129,12 @@ class Store {
   std::uint64_t begun_ = 0;
   std::map<TransactionId, Transaction> active_;
   std::map<TransactionId, Status>
-      outcomes_;                   // of all that have ended; commits of earlier lives too
-  std::vector<Transaction> past_;  // committed in this life, in the order of stamps
+      // The outcomes of all ended transactions, including commits of earlier incarnations.
+      outcomes_;
+  std::vector<Transaction> past_;  // committed in this incarnation, in commit order
 
   LockTable<TransactionId, Lockable> locks_;
-  sim::Condition released_;  // a transaction has ended
+  sim::Condition released_;  // signaled when a transaction ends
 };
 
 }  // namespace ordeal::protocols::isolation

@@ -1,5 +1,6 @@
-// Who may commit, where nobody waits for locks. All of them ask who has committed since this
-// transaction began, and differ in what of both they compare.
+// Implements commit-time validation for the levels that do not use locks. Each level checks the
+// transaction against those that committed since it began. The levels differ in which read and
+// write sets they compare.
 #include <algorithm>
 
 #include "protocols/isolation/store.hpp"
@@ -7,7 +8,7 @@
 namespace ordeal::protocols::isolation {
 namespace {
 
-/// Have two maps a key in common?
+/// Returns true if the two maps have a key in common.
 template <class A, class B>
 bool meet(const std::map<std::string, A>& a, const std::map<std::string, B>& b) {
   auto left = a.begin();
@@ -42,8 +43,8 @@ Status Store::validate(Transaction& transaction) {
                  ? Status::done
                  : Status::conflict;
     case Validation::times:
-      // Trap: to look only at those who began after this one misses who began before it and
-      // committed while it was under way.
+      // Select transactions by commit time. Checking only those that began after this one would
+      // miss any that began earlier and committed while it was running.
       return nobody_since([&](const Transaction& other) {
         const bool counts = options_.rules.finish_counts || other.began > transaction.began;
         return counts && meet(other.writes, transaction.reads);
@@ -66,14 +67,18 @@ bool Store::is_last(const std::string& key, Stamp version) const {
   return version == (last == nullptr ? 0 : last->committed);
 }
 
-// A conflict is a pair of concurrent transactions of which one has read what the other replaced:
-// the reader *misses* the writer, and comes first in any serial order. Every circle of such orders,
-// and so everything that a snapshot allows and no serial order does, has a *pivot*, which is missed
-// by one and misses another (Fekete and others 2005). So there may be none, though not every pivot
-// is in a circle: some transactions are aborted for nothing.
+// Returns true if committing `transaction` would create a pivot. Otherwise records its
+// anti-dependencies and returns false.
 //
-// Both sides of a conflict are known when the second of the two commits. So nobody is judged before
-// it commits itself.
+// Two concurrent transactions have a read-write anti-dependency if one reads a version that the
+// other overwrites. The reader must then precede the writer in any serial order. Every
+// non-serializable execution under snapshot isolation has a dependency cycle containing a pivot: a
+// transaction with both an incoming and an outgoing anti-dependency (Fekete et al. 2005).
+// Forbidding pivots therefore ensures serializability. Not every pivot lies on a cycle, so some
+// aborts are unnecessary.
+//
+// An anti-dependency is fully known when the second of its two transactions commits, so each
+// transaction is checked only at its own commit.
 bool Store::makes_a_pivot(Transaction& transaction) {
   std::vector<Transaction*> readers;
   std::vector<Transaction*> writers;
@@ -83,9 +88,10 @@ bool Store::makes_a_pivot(Transaction& transaction) {
     if (meet(other->writes, transaction.reads)) writers.push_back(&*other);
   }
   if (!readers.empty() && !writers.empty()) return true;
-  // Trap: who has committed can no longer be aborted, and may become a pivot all the same. A reader
-  // sees two accounts after a deposit and before a withdrawal that began before the deposit, and
-  // has committed: so the reader is aborted, though it writes nothing.
+  // A committed transaction can still become a pivot, but can no longer be aborted. For example, in
+  // the read-only transaction anomaly, a withdrawal begins before a deposit and commits after it. A
+  // reader that sees the deposit but not the withdrawal makes the committed withdrawal a pivot, so
+  // the reader must abort even though it writes nothing.
   if (options_.rules.past_conflicts_count) {
     if (std::ranges::any_of(readers, [](const Transaction* other) { return other->is_missed; }) ||
         std::ranges::any_of(writers, [](const Transaction* other) { return other->misses; })) {

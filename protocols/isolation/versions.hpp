@@ -1,6 +1,7 @@
 #pragma once
-// What each key holds and has held. Versions that are not committed yet stand in place, on top of
-// those that are; only locks keep others from them.
+// Implements multiversion (MVCC) storage, which keeps every version of each key. The lock-based
+// levels write uncommitted versions in place, after the committed versions, so only locks hide them
+// from other transactions.
 
 #include <limits>
 #include <map>
@@ -11,7 +12,7 @@
 
 namespace ordeal::protocols::isolation {
 
-/// The stamp of a version that is not committed: it is later than all others.
+/// The timestamp of an uncommitted version. It is greater than every commit timestamp.
 inline constexpr Stamp kUncommitted = std::numeric_limits<Stamp>::max();
 
 struct Version {
@@ -22,18 +23,19 @@ struct Version {
 
 class Versions {
  public:
-  /// What is on top, whoever wrote it; null for a key without any.
+  /// Returns the latest version of `key`, committed or not, or null if there is none.
   const Version* newest(const std::string& key) const { return as_of(key, kUncommitted); }
-  /// The newest that was committed up to then.
+  /// Returns the latest version of `key` committed at or before `moment`, or null if there is none.
   const Version* as_of(const std::string& key, Stamp moment) const;
-  /// Writes in place. What a transaction writes over its own version replaces it.
+  /// Adds an uncommitted version. If `writer` also wrote the latest version, that version is
+  /// replaced.
   void write(const TransactionId& writer, const std::string& key, Value value);
-  /// Settles what the transaction has written there.
+  /// Marks `writer`'s versions of `key` as committed at `stamp`.
   void commit(const TransactionId& writer, const std::string& key, Stamp stamp);
-  /// Takes it away again.
+  /// Removes `writer`'s versions of `key`.
   void undo(const TransactionId& writer, const std::string& key);
 
-  /// The versions of each key, oldest first.
+  /// Returns the versions of each key, oldest first.
   const std::map<std::string, std::vector<Version>>& all() const { return versions_; }
 
  private:

@@ -5,8 +5,9 @@
 namespace ordeal::protocols::lease_lock {
 namespace {
 
-constexpr sim::Duration kAnswer = std::chrono::milliseconds(100);  // more than a round trip
-constexpr sim::Duration kPause = std::chrono::milliseconds(20);    // before asking again
+// RPC timeout; exceeds one round trip
+constexpr sim::Duration kAnswer = std::chrono::milliseconds(100);
+constexpr sim::Duration kPause = std::chrono::milliseconds(20);  // delay between retries
 
 }  // namespace
 
@@ -25,7 +26,9 @@ Outcome LockClient::perform(const Operation& operation) {
   return write(operation);
 }
 
-// The lease counts from when it was asked for: the server began to count later.
+// Acquires `lock`. The client counts the lease from when it sent the successful request, which is
+// before the server starts a new lease. If a retry returns an existing lease, the client's expiry
+// can be later than the server's.
 Outcome LockClient::acquire(const std::string& lock) {
   const sim::Duration deadline = machine_.clock().monotonic() + client_.timeout;
   const Acquire wish{lock, number_, ++wishes_};

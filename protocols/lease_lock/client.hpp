@@ -1,6 +1,7 @@
 #pragma once
-// A holder of locks. It writes nothing after its lease has run out by its own clock. That is no
-// protection: between that look and the write's arrival it may be paused, or the write be late.
+// Implements the lock client. It starts no write after its lease has expired by its own clock. That
+// check alone is not safe: the client may pause after the check, or the write may be delayed in the
+// network. Fencing tokens close this gap.
 
 #include <map>
 #include <string>
@@ -15,11 +16,13 @@ namespace ordeal::protocols::lease_lock {
 
 class LockClient final : public Client {
  public:
-  /// `number` is unique in its run. The first node grants the locks, the others keep the files.
+  /// `number` identifies the client and must be unique within the run. The cluster's first node is
+  /// the lock server; the others are file servers.
   LockClient(const Cluster& cluster, sim::Node& machine, int number, const Options& options,
              const ClientOptions& client);
 
-  /// Acquires, releases, and writes the file of the lock's name, which it reads before.
+  /// Performs an acquire, a release or a write. A write first reads, then writes, the file that has
+  /// the same name as the lock.
   Outcome perform(const Operation& operation) override;
 
  private:
@@ -39,7 +42,7 @@ class LockClient final : public Client {
   const Options options_;
   const ClientOptions client_;
   const std::vector<sim::NodeId> servers_;
-  std::uint64_t wishes_ = 0;  // so many locks it has asked for
+  std::uint64_t wishes_ = 0;  // serial number of the last Acquire
   std::map<std::string, Held> held_;
 };
 

@@ -1,6 +1,6 @@
 #pragma once
-// The keeper of what the locks guard. It knows no locks, only the greatest token that it has seen
-// for each file.
+// Implements the storage service that the locks protect. It knows nothing about locks: it only
+// rejects writes whose fencing token is below the greatest that it has seen for the file.
 
 #include <map>
 #include <string>
@@ -19,9 +19,10 @@ class FileServer {
   FileServer(sim::Node& node, const Options& options);
 
   Content on(const ReadFile& asked, sim::NodeId from);
+  /// Applies the write and blocks until it is durable, or rejects it if its token is stale.
   Written on(const WriteFile& asked, sim::NodeId from);
 
-  /// By file, the last write that was let in. For pictures.
+  /// Returns the last accepted write of each file. Used for diagrams.
   const std::map<std::string, WriteFile>& files() const { return files_; }
 
  private:

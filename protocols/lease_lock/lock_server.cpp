@@ -7,7 +7,7 @@ namespace ordeal::protocols::lease_lock {
 LockServer::LockServer(sim::Node& node, const Options& options)
     : node_(node), options_(options), file_(node, "tokens") {
   file_.recover([this](Grant grant) { last_token_ = grant.token; });
-  // Leases are in memory only. Whatever an earlier life granted has run out after this.
+  // Leases are not persisted, so wait until any lease granted before the crash has expired.
   const bool may_have_granted = last_token_ != 0;
   if (may_have_granted && options_.rules.restart_waits) {
     silent_until_ = node_.clock().monotonic() + options_.lease;
@@ -21,19 +21,21 @@ Grant LockServer::on(const Acquire& asked, sim::NodeId /*from*/) {
   if (now < lease.until) {
     const bool is_holder = lease.wish.holder == asked.holder;
     if (is_holder && lease.wish.serial == asked.serial) return tell(asked.lock, lease.token);
-    // The holder may have given up a lease that is still good here: its next wish gets a new token.
+    // The holder may have abandoned a lease that is still valid here, so its next request gets a
+    // new token.
     if (!is_holder || asked.serial < lease.wish.serial) return {};
   }
-  // Trap: the lease stands before the disk is waited for, or two who ask at once both get it.
+  // Pitfall: record the lease before the sync, or two concurrent requests could both get the lock.
   const Token token = ++last_token_;
   lease = {asked, token, now, now + options_.lease};
   file_.append({token});
   return tell(asked.lock, token);
 }
 
-// Trap: a copy of the question comes while the token is being written. Answered at once, it tells
-// what a crash takes back and the next life gives to somebody else. And whoever is paused while the
-// disk is at work may find that the lease has run out and passed on.
+// Pitfall: a duplicate request may arrive while the token is being written. An immediate reply
+// would reveal a token that a crash could lose and the next incarnation could issue to another
+// client. Also, if the server pauses during the sync, the lease may expire and pass to another
+// client.
 Grant LockServer::tell(const std::string& lock, Token token) {
   if (options_.rules.token_is_synced) file_.sync();
   Lease& lease = leases_[lock];

@@ -1,15 +1,17 @@
 #pragma once
-// Locks with leases and fencing tokens. A lease (C. Gray, D. Cheriton, "Leases: An Efficient
-// Fault-Tolerant Mechanism for Distributed File Cache Consistency", 1989) is a lock that ends by
-// itself, so that a holder that has died keeps nobody waiting. A holder that is only slow does not
-// notice: it goes on while somebody else has the lock. So each grant has a greater number than all
-// before it, and whoever keeps what the lock guards lets nothing in with a smaller one than it has
-// seen (M. Burrows, "The Chubby lock service for loosely-coupled distributed systems", 2006,
-// section 2.4, where it is a sequencer).
+// Implements a lock server with leases and fencing tokens. A lease is a lock that expires, so a
+// crashed holder cannot block other clients forever (C. Gray, D. Cheriton, "Leases: An Efficient
+// Fault-Tolerant Mechanism for Distributed File Cache Consistency", 1989). A holder that is merely
+// slow may miss the expiry and continue while another client holds the lock. Each grant therefore
+// carries a fencing token greater than all earlier ones, and the protected resource rejects tokens
+// below the greatest it has seen. Chubby calls this a sequencer (M. Burrows, "The Chubby lock
+// service for loosely-coupled distributed systems", 2006, section 2.4).
 //
-// Tolerates: crashes and restarts of either server, with the loss of what is not synced; pauses and
-// clocks of any kind at the holders; messages lost, doubled, late and out of order. Not built:
-// renewal of leases; a lock server of several machines (Chubby's is replicated by Paxos).
+// Fault model: the lock server and the file servers may crash and restart, losing unsynced writes.
+// Clients may pause and have arbitrary clock errors. Messages may be lost, duplicated, delayed or
+// reordered.
+//
+// Not implemented: lease renewal, and replication of the lock server (Chubby uses Paxos).
 
 #include <map>
 #include <string>
@@ -20,12 +22,13 @@
 
 namespace ordeal::protocols::lease_lock {
 
-/// The rules that a broken variant leaves out. All true: the protocol.
+/// Each broken variant sets one rule to false. With all true, the protocol is correct.
 struct Rules {
-  bool restart_waits = true;      ///< a restarted server grants nothing for the length of a lease
-  bool token_is_synced = true;    ///< a token is on disk before anybody is told it
-  bool writes_are_fenced = true;  ///< a file refuses a token that is smaller than one it has seen
-  bool fence_is_synced = true;    ///< the greatest token of a file is on disk before the answer
+  bool restart_waits = true;  ///< A restarted lock server grants nothing for one lease duration.
+  bool token_is_synced = true;  ///< A token is durable before it is sent.
+  bool writes_are_fenced = true;  ///< A file server rejects a token below the greatest it has seen.
+  /// A file's greatest token is durable before the write is acknowledged.
+  bool fence_is_synced = true;
 };
 
 struct Options {
@@ -39,17 +42,20 @@ class LockServer {
 
   LockServer(sim::Node& node, const Options& options);
 
+  /// Grants the lock, blocking until its token is durable. Returns token 0 if the lock is
+  /// unavailable.
   Grant on(const Acquire& asked, sim::NodeId from);
   Released on(const Release& asked, sim::NodeId from);
 
  private:
-  /// Blocks until the token is on disk. Nothing, if it is no longer the lock's.
+  /// Blocks until `token` is durable and returns it as a grant. Returns token 0 if the lock has
+  /// been granted again in the meantime.
   Grant tell(const std::string& lock, Token token);
 
   struct Lease {
     Acquire wish;
     Token token = 0;
-    sim::Duration from{};  // by this machine's monotonic clock
+    sim::Duration from{};  // expiry, by the server's monotonic clock
     sim::Duration until{};
     bool is_granted = false;  // a reply has carried the token
   };
@@ -57,8 +63,8 @@ class LockServer {
   sim::Node& node_;
   const Options options_;
   RecordFile<Grant> file_;
-  std::map<std::string, Lease> leases_;  // of this life
-  Token last_token_ = 0;                 // of all lives
+  std::map<std::string, Lease> leases_;  // in memory only
+  Token last_token_ = 0;  // recovered from disk
   sim::Duration silent_until_{};
 };
 

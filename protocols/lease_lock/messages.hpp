@@ -1,6 +1,6 @@
 #pragma once
-// What the holders of locks, the lock server and the keeper of files say to each other, and what
-// the servers note of themselves.
+// Defines the messages between clients, the lock server and the file servers, and the trace events
+// that the servers emit.
 
 #include <cstdint>
 #include <string>
@@ -9,17 +9,17 @@
 
 namespace ordeal::protocols::lease_lock {
 
-/// Counts the grants of a lock server, from 1: a fencing token.
+/// A fencing token. The lock server numbers its grants from 1.
 using Token = std::int64_t;
 
-/// Yes, with the token; or, with 0, no: somebody else has a lease on it.
+/// The reply to Acquire: the fencing token, or 0 if the lock is unavailable.
 struct Grant {
   Token token = 0;
 };
 BOOST_DESCRIBE_STRUCT(Grant, (), (token))
 
-/// "Give me the lock." Asked again with the same serial, which counts the wishes of a holder, it is
-/// the same wish and gets the same lease.
+/// Requests a lock. `serial` numbers the holder's requests; a retry carries the same serial and
+/// gets the same lease while that lease lasts.
 struct Acquire {
   using Reply = Grant;
   std::string lock;
@@ -29,7 +29,7 @@ struct Acquire {
 BOOST_DESCRIBE_STRUCT(Acquire, (), (lock, holder, serial))
 
 struct Released {
-  bool was_held = false;  ///< by that token; somebody else may have got the lock since
+  bool was_held = false;  ///< false if the lock's latest grant has another token
 };
 BOOST_DESCRIBE_STRUCT(Released, (), (was_held))
 
@@ -52,7 +52,7 @@ struct ReadFile {
 BOOST_DESCRIBE_STRUCT(ReadFile, (), (file))
 
 struct Written {
-  bool is_let_in = false;  ///< or fenced off: the file has seen a greater token
+  bool is_let_in = false;  ///< false if fenced off by a greater token
 };
 BOOST_DESCRIBE_STRUCT(Written, (), (is_let_in))
 
@@ -64,8 +64,8 @@ struct WriteFile {
 };
 BOOST_DESCRIBE_STRUCT(WriteFile, (), (file, token, value))
 
-/// The lock server is about to tell that holder that it has the lock, for so long by the server's
-/// monotonic clock.
+/// The lock server is about to grant `lock` to `holder`. The lease runs from `from_ns` to
+/// `until_ns` on the server's monotonic clock.
 struct Granted {
   std::string lock;
   std::uint64_t holder = 0;
@@ -75,28 +75,28 @@ struct Granted {
 };
 BOOST_DESCRIBE_STRUCT(Granted, (), (lock, holder, token, from_ns, until_ns))
 
-/// The lock with that token was given back.
+/// The holder of `token` released the lock.
 struct GivenBack {
   std::string lock;
   Token token = 0;
 };
 BOOST_DESCRIBE_STRUCT(GivenBack, (), (lock, token))
 
-/// The keeper of files lets a write in.
+/// A file server accepted a write. The write is not durable yet.
 struct LetIn {
   std::string file;
   Token token = 0;
 };
 BOOST_DESCRIBE_STRUCT(LetIn, (), (file, token))
 
-/// And is about to say so: it is on disk.
+/// A file server made a write durable and is about to acknowledge it.
 struct Kept {
   std::string file;
   Token token = 0;
 };
 BOOST_DESCRIBE_STRUCT(Kept, (), (file, token))
 
-/// The keeper refused a write: `greatest` came before it.
+/// A file server rejected a write because it had already seen the token `greatest`.
 struct FencedOff {
   std::string file;
   Token token = 0;

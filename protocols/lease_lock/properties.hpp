@@ -1,6 +1,7 @@
 #pragma once
-// What locks with leases promise, watched from outside: one lease at a time, by the clock that
-// counts them; tokens that only grow; files that no stale holder changes.
+// Checks the guarantees of leased locks from outside the nodes: leases of different holders do not
+// overlap on the lock server's clock, tokens increase, and no file accepts a write with a stale
+// token.
 
 #include <map>
 #include <string>
@@ -13,7 +14,7 @@ namespace ordeal::protocols::lease_lock {
 
 class LockProperties final : public WatchingProperties {
  public:
-  /// Watches the two servers, from before they start.
+  /// Watches the lock server and the file servers. REQUIRES: they have not started yet.
   explicit LockProperties(const Cluster& cluster);
 
  private:

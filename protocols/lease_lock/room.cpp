@@ -37,7 +37,7 @@ Options options_of(const Cluster& cluster) {
   return options;
 }
 
-// Who has which lock, and what the files have seen.
+// Reports each lock's holder and token, and each file's value and token, for display.
 void watch_states(sim::World& world, const TellState& tell) {
   using Holders = std::map<std::string, Granted>;
   const auto holders = std::make_shared<Holders>();
@@ -82,7 +82,7 @@ Room room() {
   room.variants = rows_of(variants());
   room.settings = {{"lease", "duration", "1s", "after so long a lock is free again by itself"}};
   room.workloads = {"lock"};
-  room.roles.emplace();  // none
+  room.roles.emplace();  // the protocol has no roles
   room.messages = {"Acquire",  "Grant",   "Release",   "Released",
                    "ReadFile", "Content", "WriteFile", "Written"};
   room.object = [](const Settings&, std::size_t nodes) {

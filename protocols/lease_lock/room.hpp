@@ -1,10 +1,11 @@
 #pragma once
-// Locks with leases as the harness meets them.
+// Registers leased locks with the test harness.
 
 #include "protocols/common/room.hpp"
 
 namespace ordeal::protocols::lease_lock {
 
+// Returns the protocol descriptor for `lease_lock`.
 Room room();
 
 }  // namespace ordeal::protocols::lease_lock

@@ -10,7 +10,7 @@ namespace {
 
 constexpr const char* kTooFew = "too few replicas answered";
 
-// What a reader makes of siblings: everything that any of them has (the cart keeps all items).
+// Reconciles siblings by taking the union of their elements, as the shopping cart does.
 std::vector<std::int64_t> merged_elements(const Siblings& siblings) {
   std::set<std::int64_t> all;
   for (const Version& version : siblings)
@@ -51,7 +51,8 @@ Outcome StoreClient::remove(const std::string& key, const std::string& through) 
   return put(key, {}, true, knowledge_[key]);
 }
 
-// A client knows the ring, and turns to a replica of the key: each to another one first.
+// Sets the deadline and the candidate coordinators. The client knows the ring and contacts the
+// key's replicas directly; different clients start at different replicas.
 void StoreClient::begin(const std::string& key, const std::string& through) {
   deadline_ = machine_.clock().monotonic() + client_.timeout;
   asked_ = 0;
@@ -96,10 +97,12 @@ Outcome StoreClient::put(const std::string& key, std::vector<std::int64_t> eleme
     outcome.served_by = served_by();
     return outcome;
   }
-  // Trap: of its own dot the client may not conclude that it has seen the coordinator's dots before
-  // it. So it is told what else there is, and then it has.
+  // Pitfall: adding its own dot to the context would also claim the coordinator's earlier dots,
+  // which the client may not have seen. The reply therefore returns all siblings, so that it has
+  // seen them.
   Knowledge& mine = knowledge_[key];
-  if (&knowledge == &mine) mine.writes = {question.id};  // which follows all that it knew
+  // The new write already follows all that the client had seen.
+  if (&knowledge == &mine) mine.writes = {question.id};
   learn(mine, reply->siblings);
   mine.written = reply->siblings;
   Outcome outcome = Outcome::ok();
@@ -114,18 +117,18 @@ Outcome StoreClient::read(const std::string& key) {
   Outcome outcome = Outcome::ok();
   outcome.served_by = served_by();
   outcome.values = merged_elements(*siblings);
-  // Who wants one value of several siblings has to choose; everybody chooses the same.
+  // A register read returns the greatest element, so all clients resolve siblings the same way.
   if (!outcome.values.empty()) outcome.value = outcome.values.back();
   return outcome;
 }
 
-// The new version replaces what this read saw, and nothing that it did not see, though the client
-// may know of more from before.
+// Adds `element` to a set. The new version supersedes only the versions that this read returned,
+// even if the client saw others earlier.
 Outcome StoreClient::add(const std::string& key, std::int64_t element) {
   std::optional<Siblings> siblings = get(key);
   if (!siblings) return Outcome::failed(kTooFew);
-  // Trap: where a vector has an entry for this client, its later writes pass for having seen the
-  // earlier ones. So they have to, though the replicas that answered may not have them.
+  // Pitfall: with one vector entry per client, a client's write always supersedes its earlier
+  // writes. It must therefore include their elements, even if the replicas that replied lack them.
   if (options_.order == Order::clients) {
     precedence_.merge(*siblings, knowledge_[key].written);
   }

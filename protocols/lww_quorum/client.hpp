@@ -1,6 +1,7 @@
 #pragma once
-// A client of the store (DeCandia and others 2007, section 4.3): get() gives all siblings and what
-// they amount to knowing, put() says what its writer knew.
+// Implements the client of the Dynamo-style store (DeCandia et al. 2007, section 4.3). get()
+// returns all siblings of a key, which determine the causal context. put() passes that context back
+// to say which versions the write supersedes.
 
 #include <cstdint>
 #include <map>
@@ -18,25 +19,29 @@ namespace ordeal::protocols::lww_quorum {
 
 class StoreClient final : public Client {
  public:
-  /// `process` is unique in its run: it names the client's writes.
+  /// `process` is the writer id in this client's writes and must be unique within the run.
   StoreClient(const Cluster& cluster, sim::Node& machine, int process, const Options& options,
               const ClientOptions& client);
 
-  /// A register is written after whatever this client has seen of it. A set is read, merged over
-  /// all siblings, and written back with the new element, after what was read: the shopping cart.
-  /// Reads are asked again elsewhere; writes never, for there is no saying whether they happened.
-  /// Endings: a read that failed is `fail`; a write that reached fewer than W replicas is `info`.
+  /// Performs `operation`. A register write supersedes every version of the key that this client
+  /// has seen. A set add works like Dynamo's shopping cart: it reads the set, merges all siblings,
+  /// and writes the union plus the new element with the context of that read.
+  ///
+  /// Reads may be retried at another coordinator. Writes are never retried, because the first
+  /// attempt may have taken effect. A failed read is `fail`. A write that times out or reaches
+  /// fewer than W replicas is `info`.
   Outcome perform(const Operation& operation) override;
-  /// Deletes the key, after what this client has seen of it.
+  /// Writes a tombstone that supersedes the versions this client has seen. If `through` names a
+  /// node, that node is the coordinator.
   Outcome remove(const std::string& key, const std::string& through);
 
  private:
-  /// What this client knows of a key.
+  /// The client's causal context for one key.
   struct Knowledge {
     VersionVector context;
     std::uint64_t stamp = 0;
-    Siblings written;          // what the key had when this client had written it last
-    std::set<WriteId> writes;  // by name, for the record: its own last one, and seen since
+    Siblings written;  // the siblings returned by its last write
+    std::set<WriteId> writes;  // for properties: its last write, and writes seen since
   };
 
   std::optional<Siblings> get(const std::string& key);
@@ -58,9 +63,9 @@ class StoreClient final : public Client {
   std::uint64_t serial_ = 0;
   std::map<std::string, Knowledge> knowledge_;
 
-  // of the present operation
+  // State of the current operation
   sim::Duration deadline_{};
-  std::vector<sim::NodeId> coordinators_;  // whom it may ask, the first first
+  std::vector<sim::NodeId> coordinators_;  // candidates, in the order to try
   std::size_t asked_ = 0;
 };
 

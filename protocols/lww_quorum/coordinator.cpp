@@ -1,4 +1,5 @@
-// What clients ask (DeCandia and others 2007, sections 4.5 and 4.6).
+// Implements the coordinator, which executes get() and put() for clients (DeCandia et al. 2007,
+// sections 4.5 and 4.6).
 #include <algorithm>
 
 #include "protocols/lww_quorum/facts.hpp"
@@ -26,8 +27,9 @@ void Peer::start() {
   node_.spawn("burial", [this] { bury_for_ever(); });
 }
 
-// A write is numbered by a replica of its key, for only who keeps the key sends its siblings as a
-// whole. Any other node passes it on, always to the same one, which knows a doubled message.
+// Coordinates a write. Only a replica of the key may create the version, because it must send the
+// key's complete sibling set. Any other node forwards the request, always to the same replica, so
+// that duplicates can be detected there.
 std::optional<PutReply> Peer::on(const Put& put, sim::NodeId) {
   if (!ring_.keeps(node_.id(), put.key)) {
     return node_.call(ring_.replicas_of(put.key).front(), put, 2 * options_.answer_timeout);
@@ -57,8 +59,8 @@ std::optional<PutReply> Peer::on(const Put& put, sim::NodeId) {
   return PutReply{is_enough ? Status::ok : Status::too_few, round->answers().size(), siblings};
 }
 
-// A client writes one after the other: what it asked for before its last write is an echo, or was
-// given up.
+// Returns true if this node has already seen this write or a later one from the same client. Each
+// client writes sequentially, so such a request is a duplicate or has been abandoned.
 bool Peer::is_double(const WriteId& id) {
   std::uint64_t& last = heard_[id.writer];
   if (id.serial > last) {
@@ -116,7 +118,8 @@ Siblings Peer::newest_of(const Answers& answers) const {
   return newest;
 }
 
-// Tells everybody whose answer was behind. True if all of them have it now. Blocks.
+// Performs read repair: sends `newest` to each replica whose reply differed from it. Blocks, and
+// returns true if all of them acknowledged.
 bool Peer::repair(const std::string& key, const Siblings& newest, const Answers& answers) {
   std::vector<sim::NodeId> stale;
   for (const auto& answer : answers) {

@@ -1,5 +1,5 @@
 #pragma once
-// What nodes and clients note of themselves, for traces, properties and reports.
+// Defines the trace events that nodes and clients emit. Properties and reports consume them.
 
 #include <string>
 #include <vector>
@@ -9,9 +9,10 @@
 
 namespace ordeal::protocols::lww_quorum {
 
-// --- clients -------------------------------------------------------------------------------------
+// Clients
 
-/// A client is about to write, and has seen these writes of the key (those they follow not named).
+/// A client is about to write. `follows` lists the writes of the key that it has seen, without
+/// their transitive predecessors.
 struct Asked {
   std::string key;
   WriteId id;
@@ -19,30 +20,30 @@ struct Asked {
 };
 BOOST_DESCRIBE_STRUCT(Asked, (), (key, id, follows))
 
-// --- coordinators --------------------------------------------------------------------------------
+// Coordinators
 
-/// A write has become a version.
+/// A coordinator created a version for a write and assigned its timestamp or dot.
 struct Numbered {
   std::string key;
   Version version;
 };
 BOOST_DESCRIBE_STRUCT(Numbered, (), (key, version))
 
-/// The client is about to be told that W replicas have its write.
+/// A coordinator is about to report to the client that W replicas store the write.
 struct Acknowledged {
   std::string key;
   WriteId id;
 };
 BOOST_DESCRIBE_STRUCT(Acknowledged, (), (key, id))
 
-/// Fewer than W answered.
+/// Fewer than W replicas acknowledged a write.
 struct ReachedTooFew {
   std::string key;
   WriteId id;
 };
 BOOST_DESCRIBE_STRUCT(ReachedTooFew, (), (key, id))
 
-/// A write that was performed already was asked for again by a doubled message.
+/// A coordinator ignored a duplicate write request.
 struct RefusedDouble {
   WriteId id;
 };
@@ -50,11 +51,11 @@ BOOST_DESCRIBE_STRUCT(RefusedDouble, (), (id))
 
 struct ReadBegan {
   std::string key;
-  std::uint64_t number = 0;  ///< counts the reads of this life
+  std::uint64_t number = 0;  ///< the coordinator's read counter, per incarnation
 };
 BOOST_DESCRIBE_STRUCT(ReadBegan, (), (key, number))
 
-/// These replicas have answered, which is enough.
+/// A read reached its quorum with replies from `replicas`.
 struct ReadGathered {
   std::string key;
   std::uint64_t number = 0;
@@ -62,30 +63,30 @@ struct ReadGathered {
 };
 BOOST_DESCRIBE_STRUCT(ReadGathered, (), (key, number, replicas))
 
-/// A replica that lacked something was told.
+/// Read repair updated a stale replica.
 struct Repaired {
   std::string key;
   sim::NodeId replica;
 };
 BOOST_DESCRIBE_STRUCT(Repaired, (), (key, replica))
 
-/// A replica that had been away was told of a write that it missed.
+/// Hinted handoff delivered a missed write to `replica`.
 struct HandedOff {
   std::string key;
   sim::NodeId replica;
 };
 BOOST_DESCRIBE_STRUCT(HandedOff, (), (key, replica))
 
-// --- replicas ------------------------------------------------------------------------------------
+// Replicas
 
-/// A version was added to what this replica has of the key.
+/// A replica added a version to the key's siblings.
 struct Gained {
   std::string key;
   Version version;
 };
 BOOST_DESCRIBE_STRUCT(Gained, (), (key, version))
 
-/// Of two versions one was given up for the other; either may have been here first.
+/// A replica discarded `loser` in favor of `by`. Either may have arrived first.
 struct Replaced {
   std::string key;
   WriteId by;
@@ -93,31 +94,31 @@ struct Replaced {
 };
 BOOST_DESCRIBE_STRUCT(Replaced, (), (key, by, loser))
 
-/// It is about to say that it durably has these, or what replaced them.
+/// A replica is about to acknowledge that it durably stores these versions or their successors.
 struct Holds {
   std::string key;
   std::vector<WriteId> ids;
 };
 BOOST_DESCRIBE_STRUCT(Holds, (), (key, ids))
 
-/// It is about to say what it has.
+/// A replica is about to reply to a Fetch.
 struct Answered {
   std::string key;
 };
 BOOST_DESCRIBE_STRUCT(Answered, (), (key))
 
-/// The tombstones of a key were forgotten.
+/// A replica purged the tombstones of a key.
 struct Forgot {
   std::string key;
 };
 BOOST_DESCRIBE_STRUCT(Forgot, (), (key))
 
-/// Two replicas compared what they both keep.
+/// A replica completed an anti-entropy exchange with `other`.
 struct Compared {
   sim::NodeId other;
   std::uint64_t ranges_differed = 0;
   std::uint64_t keys_sent = 0;
-  std::uint64_t keys_held = 0;  ///< what a full exchange would have sent
+  std::uint64_t keys_held = 0;  ///< keys stored locally, as a baseline for `keys_sent`
 };
 BOOST_DESCRIBE_STRUCT(Compared, (), (other, ranges_differed, keys_sent, keys_held))
 

@@ -1,7 +1,7 @@
 #pragma once
-// A Merkle tree over ranges of key hashes (R. Merkle 1988; DeCandia and others 2007, section 4.7):
-// two replicas that have equal roots have equal contents, and where roots differ, going down finds
-// the ranges that do, at the price of a few hashes.
+// Implements a Merkle tree over ranges of key hashes (R. Merkle 1988; DeCandia et al. 2007, section
+// 4.7). Replicas with equal roots have equal contents. If the roots differ, descending the tree
+// finds the differing ranges by exchanging only a few hashes.
 
 #include <array>
 #include <cstddef>
@@ -13,16 +13,19 @@ namespace ordeal::protocols::lww_quorum {
 class MerkleTree {
  public:
   static constexpr std::uint64_t kChildren = 4;
-  static constexpr std::size_t kDepth = 3;      ///< the root is at depth 0, ranges at kDepth
-  static constexpr std::uint64_t kRanges = 64;  ///< kChildren to the power of kDepth
+  static constexpr std::size_t kDepth = 3;  ///< depth of the leaves; the root is at 0
+  static constexpr std::uint64_t kRanges = 64;  ///< number of leaves: kChildren^kDepth
 
-  /// Which of the ranges the key's hash falls in.
+  /// Returns the range (leaf) that contains `key`.
   static std::uint64_t range_of(const std::string& key);
 
-  /// Adds a key with the hash of what it has. The order does not matter. All before finish().
+  /// Adds `key` with `contents`, the hash of its versions. Keys may be added in any order.
+  /// REQUIRES: finish() has not been called.
   void add(const std::string& key, std::uint64_t contents);
+  /// Computes the hashes of the inner nodes. Call once, after the last add().
   void finish();
-  /// The hash at a place of a depth. Requires place < kChildren^depth; after finish().
+  /// Returns the hash of node number `place` at `depth`.
+  /// REQUIRES: place < kChildren^depth, and finish() has been called.
   std::uint64_t hash(std::size_t depth, std::uint64_t place) const {
     return hashes_[first_of(depth) + place];
   }
@@ -33,7 +36,7 @@ class MerkleTree {
     for (std::size_t size = 1; depth > 0; --depth, size *= kChildren) first += size;
     return first;
   }
-  /// Row by row: the children of i are those behind kChildren * i.
+  /// Stored in level order. The children of node i start at index kChildren * i + 1.
   std::array<std::uint64_t, (kChildren * kRanges - 1) / (kChildren - 1)> hashes_{};
 };
 

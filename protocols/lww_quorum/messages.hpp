@@ -1,5 +1,6 @@
 #pragma once
-// What clients ask of a node, and nodes of each other (DeCandia and others 2007, section 4).
+// Defines the messages between clients and nodes, and between nodes (DeCandia et al. 2007, section
+// 4).
 
 #include <cstdint>
 #include <string>
@@ -10,18 +11,18 @@
 
 namespace ordeal::protocols::lww_quorum {
 
-// --- what clients ask ----------------------------------------------------------------------------
+// Client requests
 
 enum class Status : std::uint8_t {
   ok,
-  too_few,  ///< fewer replicas answered than were asked for; what was written may stay
+  too_few,  ///< the quorum was not reached; a write may still take effect
 };
 BOOST_DESCRIBE_ENUM(Status, ok, too_few)
 
 struct PutReply {
   Status status = Status::ok;
-  std::uint64_t replicas = 0;  ///< how many have it for certain
-  Siblings siblings;           ///< what the coordinator has of the key now: seen by the writer
+  std::uint64_t replicas = 0;  ///< replicas known to store the write
+  Siblings siblings;  ///< the coordinator's siblings, for the writer's context
 };
 BOOST_DESCRIBE_STRUCT(PutReply, (), (status, replicas, siblings))
 
@@ -31,9 +32,9 @@ struct Put {
   std::string key;
   std::vector<std::int64_t> elements;
   bool deleted = false;
-  VersionVector context;           ///< what the client had read of the key, and its own writes
-  std::uint64_t seen_stamp = 0;    ///< the greatest stamp it has read
-  std::uint64_t write_quorum = 1;  ///< W: how many replicas must have it before it is ok
+  VersionVector context;  ///< the versions that the client has read or written
+  std::uint64_t seen_stamp = 0;  ///< the greatest timestamp that the client has seen
+  std::uint64_t write_quorum = 1;  ///< W: acknowledgments required
 };
 BOOST_DESCRIBE_STRUCT(Put, (), (id, key, elements, deleted, context, seen_stamp, write_quorum))
 
@@ -46,18 +47,18 @@ BOOST_DESCRIBE_STRUCT(GetReply, (), (status, siblings))
 struct Get {
   using Reply = GetReply;
   std::string key;
-  std::uint64_t read_quorum = 1;  ///< R: how many replicas must have answered
+  std::uint64_t read_quorum = 1;  ///< R: replies required
 };
 BOOST_DESCRIBE_STRUCT(Get, (), (key, read_quorum))
 
-// --- what nodes ask ------------------------------------------------------------------------------
+// Requests between nodes
 
 struct Fetched {
   Siblings siblings;
 };
 BOOST_DESCRIBE_STRUCT(Fetched, (), (siblings))
 
-/// "What do you have?"
+/// Asks a replica for its siblings of `key`.
 struct Fetch {
   using Reply = Fetched;
   std::string key;
@@ -69,10 +70,11 @@ struct Kept {
 };
 BOOST_DESCRIBE_STRUCT(Kept, (), (changed))
 
+/// The reason for a Keep request. `burial` is tombstone garbage collection.
 enum class Cause : std::uint8_t { write, read_repair, handoff, burial };
 BOOST_DESCRIBE_ENUM(Cause, write, read_repair, handoff, burial)
 
-/// "Have at least this."
+/// Asks a replica to merge `siblings` into its own and make the result durable.
 struct Keep {
   using Reply = Kept;
   std::string key;
@@ -81,7 +83,7 @@ struct Keep {
 };
 BOOST_DESCRIBE_STRUCT(Keep, (), (key, siblings, cause))
 
-/// "Every replica has these tombstones: forget them." Not answered.
+/// Instructs a replica to purge `tombstones`, which every replica now stores. There is no reply.
 struct Forget {
   std::string key;
   Siblings tombstones;
@@ -89,11 +91,12 @@ struct Forget {
 BOOST_DESCRIBE_STRUCT(Forget, (), (key, tombstones))
 
 struct Hashes {
-  std::vector<std::uint64_t> hashes;  ///< in the order of the places
+  std::vector<std::uint64_t> hashes;  ///< one per entry of `places`, in order
 };
 BOOST_DESCRIBE_STRUCT(Hashes, (), (hashes))
 
-/// "What are your hashes at these places of the tree over what we both keep?"
+/// Asks for the hashes of the given nodes in the Merkle tree over the keys that both replicas
+/// store.
 struct AskHashes {
   using Reply = Hashes;
   std::uint64_t depth = 0;
@@ -108,7 +111,7 @@ struct RangesSynced {
 };
 BOOST_DESCRIBE_STRUCT(RangesSynced, (), (contents))
 
-/// "These ranges differ. Here is what I have in them; what do you have?"
+/// Sends the sender's contents of the differing `ranges` and asks for the receiver's.
 struct SyncRanges {
   using Reply = RangesSynced;
   std::vector<std::uint64_t> ranges;

@@ -1,22 +1,29 @@
 #pragma once
-// A node of a Dynamo-style store: G. DeCandia and others, "Dynamo: Amazon's Highly Available
-// Key-value Store" (2007), with hints and read repair as Cassandra has them (A. Lakshman, P. Malik,
-// 2010). All nodes are equals. A key is kept by N of them; any node takes any question for it,
-// asks all N, and is content with the answers of R, or of W.
+// Implements one node of a Dynamo-style leaderless store. Sources: G. DeCandia et al., "Dynamo:
+// Amazon's Highly Available Key-value Store" (2007), with hinted handoff and read repair as in
+// Cassandra (A. Lakshman, P. Malik, 2010). Each key has N replicas. Any node accepts a request; the
+// coordinator contacts all N replicas and waits for R replies to a read or W replies to a write.
 //
-// Promises: what W replicas acknowledged survives crashes of all of them; replicas that can speak
-// to each other come to have the same; by cause, nothing is lost that its reader had not seen; by
-// stamp, whatever the stamps say is older is lost, and it is no register: two quorums that
-// intersect make no read wait for another. Tolerates: crashes, with the loss of anything not
-// synced; messages lost, delayed, doubled and out of order; pauses; clocks of any kind (by wall
-// clock they decide what is lost). Tombstones need messages and pauses to be shorter than the
-// grace. Not built: changes of the set of nodes (and gossip about it), sloppy quorums, compaction;
-// hints are lost in a crash, and left to anti-entropy.
+// Guarantees:
+// - A write acknowledged by W replicas survives crashes of all of them.
+// - Replicas that can communicate eventually converge.
+// - With version vectors, a write supersedes only versions that its client had seen.
+// - With last-writer-wins, the version with the older timestamp is lost. Reads are not linearizable
+//   even if quorums intersect, because intersection does not order one read after another.
 //
-//   coordinator.cpp  what clients ask               replica.cpp   what coordinators ask
-//   repair.cpp       what goes on by itself: handoff, anti-entropy, burial of tombstones
-//   ring, version, merkle_tree, store: the parts, each readable by itself
-//   properties.hpp   what must hold
+// Fault model: nodes may pause, or crash and lose unsynced writes. Messages may be lost, delayed,
+// duplicated or reordered. Clocks may be arbitrarily wrong, though with wall-clock timestamps they
+// decide which writes are lost. Purging tombstones is safe only if message delays and pauses are
+// shorter than `grace`.
+//
+// Not implemented: membership changes and gossip, sloppy quorums, and compaction. Hints are lost in
+// a crash; anti-entropy repairs the writes that they covered.
+//
+//   coordinator.cpp  client requests and read repair
+//   replica.cpp      requests from coordinators
+//   repair.cpp       hinted handoff, anti-entropy and tombstone garbage collection
+//   properties.hpp   safety and liveness properties
+//   ring.hpp, version.hpp, merkle_tree.hpp, store.hpp: self-contained components
 
 #include <cstdint>
 #include <map>
@@ -36,36 +43,36 @@
 
 namespace ordeal::protocols::lww_quorum {
 
-/// The rules that a broken variant leaves out. All true: the store as it should be.
+/// Each broken variant sets one rule to false. With all true, the store is correct.
 struct Rules {
-  bool dot_is_apart = true;         ///< a version's own dot is not part of what it has seen
-  bool repair_merges = true;        ///< read repair, too, never puts an older version over a newer
-  bool acks_are_awaited = true;     ///< a write is ok when W replicas have it, not before
-  bool keep_is_synced = true;       ///< a replica says that it has what is durable
-  bool dot_is_synced = true;        ///< a version is durable here before anybody hears of it
-  bool burial_asks_all = true;      ///< tombstones are forgotten when every replica has them
-  bool hints_are_delivered = true;  ///< who missed a write is told of it
-  bool all_children_differ = true;  ///< anti-entropy goes down into every child that differs
-  bool stamp_follows_read = true;   ///< a Lamport stamp is above those that the client has read
-  bool too_few_is_doubt = true;     ///< a write that reached fewer than W may still take effect
+  bool dot_is_apart = true;  ///< A version's dot is kept separate from its causal context.
+  bool repair_merges = true;  ///< Read repair merges, and never overwrites a newer version.
+  bool acks_are_awaited = true;  ///< A write succeeds only after W acknowledgments.
+  bool keep_is_synced = true;  ///< A replica syncs before it acknowledges.
+  bool dot_is_synced = true;  ///< A version is durable locally before it is sent to other nodes.
+  bool burial_asks_all = true;  ///< Tombstones are purged only once every replica has them.
+  bool hints_are_delivered = true;  ///< Hints are delivered to replicas that missed a write.
+  bool all_children_differ = true;  ///< Anti-entropy visits every child of a differing tree node.
+  bool stamp_follows_read = true;  ///< A Lamport timestamp exceeds all that the client has seen.
+  bool too_few_is_doubt = true;  ///< A write that misses its quorum is reported as indeterminate.
 };
 
+/// When read repair runs: never, after the reply to the client, or before it.
 enum class ReadRepair : std::uint8_t { none, after, before };
 
 struct Options {
   std::vector<sim::NodeId> nodes;
   Order order = Order::wall;
-  std::uint64_t replicas = 3;      ///< N
-  std::uint64_t read_quorum = 2;   ///< R
+  std::uint64_t replicas = 3;  ///< N
+  std::uint64_t read_quorum = 2;  ///< R
   std::uint64_t write_quorum = 2;  ///< W
-  std::uint64_t tokens = 8;        ///< of each node, on the ring
+  std::uint64_t tokens = 8;  ///< virtual nodes per node on the ring
   ReadRepair read_repair = ReadRepair::after;
-  /// A replica that has not answered for so long is not waited for. More than a round trip and a
-  /// sync.
+  /// The timeout for a replica's reply. Must exceed one round trip plus one sync.
   sim::Duration answer_timeout = std::chrono::milliseconds(50);
-  sim::Duration handoff = std::chrono::milliseconds(200);       ///< how often; zero: no hints
-  sim::Duration anti_entropy = std::chrono::milliseconds(500);  ///< how often; zero: never
-  sim::Duration grace = std::chrono::seconds(10);  ///< tombstones are kept for so long, or longer
+  sim::Duration handoff = std::chrono::milliseconds(200);  ///< interval; zero disables hints
+  sim::Duration anti_entropy = std::chrono::milliseconds(500);  ///< interval; zero disables it
+  sim::Duration grace = std::chrono::seconds(10);  ///< minimum lifetime of a tombstone
   Rules rules;
 };
 
@@ -74,20 +81,21 @@ class Peer {
   using Handles = sim::Handles<Put, Get, Keep, Fetch, Forget, AskHashes, SyncRanges>;
 
   Peer(sim::Node& node, const Options& options);
+  /// Starts the background fibers for hinted handoff, anti-entropy and tombstone collection.
   void start();
 
-  // clients: coordinator.cpp
+  // Requests from clients (coordinator.cpp)
   std::optional<PutReply> on(const Put& put, sim::NodeId from);
   GetReply on(const Get& get, sim::NodeId from);
-  // coordinators: replica.cpp
+  // Requests from coordinators (replica.cpp)
   Kept on(const Keep& keep, sim::NodeId from);
   Fetched on(const Fetch& fetch, sim::NodeId from);
   void on(const Forget& forget, sim::NodeId from);
-  // other replicas: repair.cpp
+  // Anti-entropy requests (repair.cpp)
   Hashes on(const AskHashes& question, sim::NodeId from);
   RangesSynced on(const SyncRanges& theirs, sim::NodeId from);
 
-  // --- for properties and tests ----------------------------------------------------------------
+  // Accessors for properties and tests
   const Store& store() const { return store_; }
   std::size_t hint_count() const { return hints_.size(); }
 
@@ -125,25 +133,25 @@ class Peer {
   const Precedence precedence_;
   const Ring ring_;
 
-  // recovered with the store, by remember()
-  std::map<std::uint64_t, std::uint64_t> heard_;  // by writer: the serial of its last write
-  std::uint64_t greatest_stamp_ = 0;              // of any version that was ever here
-  std::uint64_t dots_ = 0;                        // how many writes this node has numbered
+  // Rebuilt by remember() while the store recovers.
+  std::map<std::uint64_t, std::uint64_t> heard_;  // latest serial number per writer
+  std::uint64_t greatest_stamp_ = 0;  // maximum over all versions seen here
+  std::uint64_t dots_ = 0;  // counter of this node's last dot
   Store store_;
 
-  // of this life
+  // Volatile state
   std::uint64_t reads_ = 0;
-  std::set<std::pair<sim::NodeId, std::string>> hints_;  // who may lack what
+  std::set<std::pair<sim::NodeId, std::string>> hints_;  // (replica, key) of missed writes
   struct Grave {
     Siblings tombstones;
     sim::Duration since{};
   };
   struct KnownTree {
-    std::uint64_t changes = 0;  // of the store, when it was made
+    std::uint64_t changes = 0;  // Store::changes() when the tree was built
     MerkleTree tree;
   };
-  std::map<sim::NodeId, KnownTree> trees_;  // of what is kept in common with another
-  std::map<std::string, Grave> graves_;     // keys that have nothing but tombstones, since when
+  std::map<sim::NodeId, KnownTree> trees_;  // per peer, over the keys shared with it
+  std::map<std::string, Grave> graves_;  // keys that hold only tombstones
 };
 
 }  // namespace ordeal::protocols::lww_quorum

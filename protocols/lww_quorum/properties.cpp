@@ -84,7 +84,7 @@ void StoreProperties::watch_sometimes() {
       });
 }
 
-// --- the record ----------------------------------------------------------------------------------
+// Recorded writes
 
 void StoreProperties::on_asked(const Asked& fact) {
   last_asked_ = world_.now();
@@ -110,14 +110,15 @@ bool StoreProperties::follows(const Key& key, std::size_t later, std::size_t ear
   return has(key.writes[later].past, earlier);
 }
 
-// Does `by` make `loser` obsolete?
+// Returns true if write `by` supersedes write `loser`.
 bool StoreProperties::supersedes(const Key& key, std::size_t by, std::size_t loser) const {
   if (!precedence_.is_by_stamp()) return follows(key, by, loser);
   return precedence_.replaces(key.writes[by].version, key.writes[loser].version);
 }
 
-// May a replica give up `loser` for `by`? A tombstone that others have forgotten has done its work
-// everywhere; whoever writes now cannot see it, and their vectors may cover its dot all the same.
+// Returns true if a replica may discard `loser` in favor of `by`. A tombstone that some replica has
+// purged may always be discarded: it has reached all replicas, and a later writer's vector may
+// cover its dot without the writer having seen it.
 bool StoreProperties::may_go(const Key& key, std::size_t loser, std::size_t by) const {
   return key.buried.contains(loser) || supersedes(key, by, loser);
 }
@@ -131,9 +132,9 @@ std::string StoreProperties::text(const Key& key, std::size_t place) const {
   return name + " (" + std::to_string(write.version.elements.back()) + ")";
 }
 
-// --- what is claimed -----------------------------------------------------------------------------
+// Invariants
 
-// Clients' writes alone become versions.
+// Checks that every version originates from a client's write.
 void StoreProperties::on_numbered(const Numbered& fact, sim::Node& node) {
   Key& key = keys_[fact.key];
   const std::size_t place = place_of(key, fact.version.id);
@@ -147,7 +148,7 @@ void StoreProperties::on_numbered(const Numbered& fact, sim::Node& node) {
   write.is_numbered = true;
 }
 
-// What W replicas are said to have, W replicas have said that they durably have.
+// Checks that W replicas have durably stored a write before it is acknowledged.
 void StoreProperties::on_acknowledged(const Acknowledged& fact, sim::Node& node) {
   Key& key = keys_[fact.key];
   const std::size_t place = place_of(key, fact.id);
@@ -163,7 +164,7 @@ void StoreProperties::on_acknowledged(const Acknowledged& fact, sim::Node& node)
   key.acknowledged = place;
 }
 
-// Any R replicas and any W replicas have one in common, if R + W > N (Gifford 1979).
+// Checks that a read quorum intersects the last write quorum if R + W > N (Gifford 1979).
 void StoreProperties::on_gathered(const ReadGathered& fact, sim::Node& node) {
   const auto read = reads_.find({node.id(), fact.number});
   if (read == reads_.end()) return;
@@ -194,8 +195,8 @@ void StoreProperties::on_gained(const Gained& fact, sim::Node& replica) {
          [&] { return replica.name() + " was given " + fact.key + ", of which it is no replica"; });
   const Peer* peer = replica.program<Peer>();
   if (peer != nullptr && peer->store().at(fact.key).size() > 1) held(siblings_met_);
-  // A version that a tombstone had removed here does not come back once that is forgotten. A new
-  // write with an old stamp is another matter.
+  // A deleted version must not be resurrected after its tombstone is purged. A new write that has
+  // an old timestamp does not count as a resurrection.
   std::set<std::size_t>& tombstones = key.tombstones[replica.id()];
   for (const std::size_t tombstone : tombstones) {
     const bool is_back = supersedes(key, tombstone, place) &&
@@ -250,7 +251,8 @@ void StoreProperties::on_forgot(const Forgot& fact, const sim::Node& replica) {
   key.buried.insert(tombstones.begin(), tombstones.end());
 }
 
-// A dot names one write. One that a crash took back before anybody heard of it is free again.
+// Checks that a dot identifies only one write. A dot that was lost in a crash before any other node
+// saw it may be reused.
 void StoreProperties::check_dot(const Key& key, std::size_t place) {
   const Write& write = key.writes[place];
   if (precedence_.is_by_stamp() || !write.is_numbered) return;
@@ -261,7 +263,7 @@ void StoreProperties::check_dot(const Key& key, std::size_t place) {
   });
 }
 
-// Has the replica said that it has the write, or what replaced it?
+// Returns true if `replica` has acknowledged the write or one that supersedes it.
 bool StoreProperties::has_promised(const Key& key, sim::NodeId replica, std::size_t place) const {
   const auto promised = key.promised.find(replica);
   if (promised == key.promised.end()) return false;
@@ -270,7 +272,7 @@ bool StoreProperties::has_promised(const Key& key, sim::NodeId replica, std::siz
   });
 }
 
-// What a replica once said it has, it has still, or something that replaced it.
+// Checks that `replica` still stores each write that it acknowledged, or one that supersedes it.
 void StoreProperties::check_promises(const std::string& name, sim::NodeId replica) {
   const Peer* peer = world_.node(replica).program<Peer>();
   if (peer == nullptr) return;
@@ -294,16 +296,16 @@ void StoreProperties::check_promises(const std::string& name, sim::NodeId replic
   }
 }
 
-// --- in the end ----------------------------------------------------------------------------------
+// End-of-run checks
 
-// All who keep a key show the same of it. Tombstones are not shown: one replica may have forgotten
-// them before another.
+// Checks that all replicas of a key hold the same live versions. Tombstones are ignored, because
+// replicas may purge them at different times.
 void StoreProperties::check_convergence(const std::string& name) {
   const std::vector<sim::NodeId>& replicas = ring_.replicas_of(name);
   std::vector<std::vector<WriteId>> shown;
   for (const sim::NodeId replica : replicas) {
     const Peer* peer = world_.node(replica).program<Peer>();
-    if (peer == nullptr) return;  // it is down: nobody said when it comes back
+    if (peer == nullptr) return;  // cannot be checked while a replica is down
     std::vector<WriteId> ids;
     for (const Version& version : peer->store().at(name)) {
       if (!version.deleted) ids.push_back(version.id);
@@ -318,8 +320,8 @@ void StoreProperties::check_convergence(const std::string& name) {
   }
 }
 
-// Claimed only of a run that has been quiet for some rounds of what is to bring this about: a
-// scenario that wants it leaves time to recover.
+// Checks convergence and hint delivery only if there were no writes during the last several rounds
+// of anti-entropy or handoff. A scenario that wants these checks must leave time for recovery.
 void StoreProperties::finish() {
   const sim::Duration quiet = world_.now() - std::max(last_asked_, mended_);
   const auto has_time = [&](sim::Duration round) {

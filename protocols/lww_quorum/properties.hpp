@@ -1,7 +1,7 @@
 #pragma once
-// What the store promises (DeCandia and others 2007; Preguica and others 2010), watched from
-// outside all nodes. Which write followed which is recorded from what clients had seen when they
-// wrote, not from the versions' vectors and stamps, which are under test.
+// Checks the guarantees of the store (DeCandia et al. 2007; Preguica et al. 2010) from outside the
+// nodes. Causality between writes is derived from the writes that each client had seen, not from
+// version vectors or timestamps, which are under test.
 
 #include <cstdint>
 #include <map>
@@ -19,31 +19,31 @@ namespace ordeal::protocols::lww_quorum {
 
 class StoreProperties final : public WatchingProperties {
  public:
-  /// Watches the nodes and the clients of the cluster, from before they start.
+  /// Watches the cluster's nodes and clients. REQUIRES: they have not started yet.
   StoreProperties(const Cluster& cluster, const Options& options);
 
   void before_mending() override { mended_ = world_.now(); }
   void finish() override;
 
  private:
-  /// A set of writes of one key, by their places in Key::writes.
+  /// A bitset of one key's writes, indexed like `Key::writes`.
   using Past = std::vector<std::uint64_t>;
-  /// One write, as a record that no node can lose.
+  /// The observed state of one write, which no crash can affect.
   struct Write {
     WriteId id;
-    Past past;  // what its client had seen, and so on back
+    Past past;  // all causally preceding writes
     bool is_numbered = false;
-    Version version;                // if numbered
-    std::uint64_t numbered_as = 0;  // counts all versions of the run
+    Version version;  // valid if `is_numbered`
+    std::uint64_t numbered_as = 0;  // order of creation among all versions
   };
   struct Key {
-    std::vector<Write> writes;  // in the order in which clients began them
+    std::vector<Write> writes;  // in invocation order
     std::map<WriteId, std::size_t> places;
-    std::size_t acknowledged = kNone;  // the last one
-    // By replica: what it said it durably has, without what that replaced.
+    std::size_t acknowledged = kNone;  // the last acknowledged write
+    // The writes that each replica has acknowledged as durable, without superseded ones.
     std::map<sim::NodeId, std::set<std::size_t>> promised;
-    std::set<std::size_t> buried;  // tombstones that some replica has forgotten: nobody needs them
-    std::map<sim::NodeId, std::set<std::size_t>> tombstones;  // that ever were there
+    std::set<std::size_t> buried;  // tombstones that some replica has purged
+    std::map<sim::NodeId, std::set<std::size_t>> tombstones;  // all that each replica ever stored
   };
   static constexpr std::size_t kNone = ~std::size_t{0};
 
@@ -64,7 +64,7 @@ class StoreProperties final : public WatchingProperties {
   bool supersedes(const Key& key, std::size_t by, std::size_t loser) const;
   bool may_go(const Key& key, std::size_t loser, std::size_t by) const;
   bool has_promised(const Key& key, sim::NodeId replica, std::size_t place) const;
-  /// The place of a write, kNone for one that no client began.
+  /// Returns the index of the write in `key.writes`, or `kNone` if no client invoked it.
   std::size_t place_of(const Key& key, const WriteId& id) const;
   std::string text(const Key& key, std::size_t place) const;
 
@@ -90,7 +90,8 @@ class StoreProperties final : public WatchingProperties {
   std::uint64_t numbered_ = 0;
   std::map<std::string, Key> keys_;
   std::map<Dot, WriteId> dots_;
-  /// Reads under way, by coordinator and number: the last acknowledged write when it began.
+  /// Maps each read in progress (coordinator, read number) to the last write acknowledged before it
+  /// began.
   std::map<std::pair<sim::NodeId, std::uint64_t>, std::size_t> reads_;
 };
 

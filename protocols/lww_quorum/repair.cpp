@@ -1,5 +1,5 @@
-// What goes on by itself, so that replicas come to have the same: hinted handoff (DeCandia and
-// others 2007, section 4.6), anti-entropy (4.7), and the burial of tombstones.
+// Implements the background tasks that make replicas converge: hinted handoff (DeCandia et al.
+// 2007, section 4.6), anti-entropy (section 4.7) and tombstone garbage collection.
 #include <algorithm>
 
 #include "protocols/lww_quorum/facts.hpp"
@@ -7,7 +7,7 @@
 
 namespace ordeal::protocols::lww_quorum {
 
-// --- hinted handoff ------------------------------------------------------------------------------
+// Hinted handoff
 
 void Peer::hand_off_for_ever() {
   while (true) {
@@ -20,13 +20,13 @@ void Peer::hand_off_for_ever() {
   }
 }
 
-// A hint names the key only: what is handed off is what the key has by then.
+// Delivers the hints for `target`. A hint stores only the key, so the current siblings are sent.
 void Peer::hand_off(sim::NodeId target) {
   auto hint = hints_.lower_bound({target, ""});
   while (hint != hints_.end() && hint->first == target) {
     const std::string key = hint->second;
     if (!node_.call(target, Keep{key, durable(key), Cause::handoff}, options_.answer_timeout)) {
-      return;  // it is still away
+      return;  // still unreachable
     }
     node_.note(HandedOff{key, target});
     hints_.erase({target, key});
@@ -34,7 +34,7 @@ void Peer::hand_off(sim::NodeId target) {
   }
 }
 
-// --- anti-entropy --------------------------------------------------------------------------------
+// Anti-entropy
 
 void Peer::compare_for_ever() {
   while (true) {
@@ -47,9 +47,9 @@ void Peer::compare_for_ever() {
 }
 
 void Peer::compare_with(sim::NodeId other) {
-  const MerkleTree mine = tree_with(other);  // as it is now: questions go to and fro
+  const MerkleTree mine = tree_with(other);  // copied: the cached tree may change during the RPCs
   const auto ranges = differing_ranges(other, mine);
-  if (!ranges) return;  // it does not answer
+  if (!ranges) return;  // timed out
   Compared compared{other, ranges->size(), 0, store_.all().size()};
   if (!ranges->empty()) {
     const SyncRanges question{*ranges, contents_of(*ranges, other)};
@@ -62,7 +62,8 @@ void Peer::compare_with(sim::NodeId other) {
   node_.note(compared);
 }
 
-// Goes down the tree a row at a time, into what differs. Null if the other falls silent.
+// Descends the Merkle tree one level per request and returns the ranges that differ. Returns
+// nullopt on timeout.
 std::optional<std::vector<std::uint64_t>> Peer::differing_ranges(sim::NodeId other,
                                                                  const MerkleTree& mine) {
   std::vector<std::uint64_t> places{0};
@@ -100,8 +101,9 @@ RangesSynced Peer::on(const SyncRanges& theirs, sim::NodeId from) {
   return mine;
 }
 
-// Made when it is needed, as Cassandra does, not kept up to date as in Dynamo: linear in the keys.
-// The questions of one comparison mostly meet the same contents, and the same tree.
+// Returns the Merkle tree over the keys shared with `other`. The tree is built on demand, as in
+// Cassandra, rather than maintained incrementally, as in Dynamo; building is linear in the number
+// of keys. It is cached until the store changes, so one exchange usually builds it only once.
 const MerkleTree& Peer::tree_with(sim::NodeId other) {
   const auto [known, is_new] = trees_.try_emplace(other);
   auto& [changes, tree] = known->second;
@@ -132,11 +134,11 @@ void Peer::keep_all(const Contents& contents) {
   }
 }
 
-// --- tombstones ----------------------------------------------------------------------------------
+// Tombstone garbage collection
 
-// A tombstone that is forgotten while some replica still has what it buried brings that back: to
-// the others the old version looks like one that they missed. So the key's own node first makes
-// every replica have the tombstones, and only then tells them to forget.
+// Periodically purges expired tombstones. If a replica still has the deleted version when the
+// tombstone is purged, that version looks like a missed write and is resurrected. The key's first
+// replica therefore writes the tombstones to every replica before it sends Forget.
 void Peer::bury_for_ever() {
   while (true) {
     node_.sleep(options_.grace / 4);
@@ -148,7 +150,8 @@ void Peer::bury_for_ever() {
   }
 }
 
-// Has the key had nothing but these tombstones for as long as the grace?
+// Returns true if this node is the key's first replica and the key has held only these tombstones
+// for the whole grace period.
 bool Peer::are_ripe(const std::string& key, const Siblings& siblings) {
   const bool is_own = ring_.replicas_of(key).front() == node_.id();
   const bool is_dead = std::all_of(siblings.begin(), siblings.end(),

@@ -1,4 +1,4 @@
-// What coordinators ask of a key's replicas.
+// Handles the requests that coordinators send to a key's replicas.
 #include "protocols/lww_quorum/facts.hpp"
 #include "protocols/lww_quorum/peer.hpp"
 
@@ -15,7 +15,8 @@ Kept Peer::on(const Keep& keep, sim::NodeId) {
   } else {
     store_.merge(keep.key, keep.siblings);
   }
-  // Also when nothing changed: who brought it first may still be waiting for the disk.
+  // Sync even if nothing changed, because an earlier request for the same version may still be
+  // syncing.
   if (options_.rules.keep_is_synced) store_.sync();
   node_.note(held);
   return {};
@@ -26,16 +27,18 @@ Fetched Peer::on(const Fetch& fetch, sim::NodeId) {
   return {durable(fetch.key)};
 }
 
-// What the key has now, as soon as a crash cannot take it back.
-// Trap: if anybody heard of a dot before, this node would forget it in the crash and give it to
-// another write, which would pass for seen wherever the first one was.
+// Returns the key's current siblings, after blocking until they are durable.
+//
+// Pitfall: if this node revealed an unsynced dot and crashed, it would reuse the dot for another
+// write. Every context that covers the first write would then wrongly cover the second.
 Siblings Peer::durable(const std::string& key) {
-  const Siblings siblings = store_.at(key);  // not after the sync: more may come meanwhile
+  const Siblings siblings = store_.at(key);  // copy first: more may arrive during the sync
   if (options_.rules.dot_is_synced) store_.sync();
   return siblings;
 }
 
-// Trap: the key may have been written since; then these tombstones are not alone any more.
+// Purges the tombstones only if they are still the key's only versions. The key may have been
+// written since the request was sent.
 void Peer::on(const Forget& forget, sim::NodeId) {
   if (sim::hash_of(Fetched{store_.at(forget.key)}) == sim::hash_of(Fetched{forget.tombstones})) {
     store_.forget(forget.key);

@@ -1,7 +1,8 @@
 #pragma once
-// Consistent hashing (D. Karger and others 1997; DeCandia and others 2007, section 4.2): every node
-// stands at several places of a ring of hashes, and a key belongs to the first nodes clockwise from
-// its own hash. A node more takes keys from all, a little from each.
+// Implements consistent hashing (D. Karger et al. 1997; DeCandia et al. 2007, section 4.2). Each
+// node has several positions (virtual nodes) on a hash ring, and a key belongs to the first
+// distinct nodes clockwise from its hash. An added node takes a small share of keys from every
+// other node.
 
 #include <cstdint>
 #include <string>
@@ -14,17 +15,18 @@ namespace ordeal::protocols::lww_quorum {
 
 class Ring {
  public:
-  /// `tokens` places for each node; a key belongs to `replicas` nodes, or to all if there are
-  /// fewer.
+  /// Gives each node `tokens` positions. Each key has `replicas` replicas, or all nodes if there
+  /// are fewer.
   Ring(const std::vector<sim::NodeId>& nodes, std::uint64_t tokens, std::uint64_t replicas);
 
-  /// The nodes that keep the key, all different; the first is the key's own.
+  /// Returns the key's preference list: its distinct replicas in ring order.
   const std::vector<sim::NodeId>& replicas_of(const std::string& key) const;
+  /// Returns true if `node` is a replica of `key`.
   bool keeps(sim::NodeId node, const std::string& key) const;
 
  private:
-  std::vector<std::pair<std::uint64_t, sim::NodeId>> places_;  // sorted
-  std::vector<std::vector<sim::NodeId>> replicas_;  // of the keys right before each place
+  std::vector<std::pair<std::uint64_t, sim::NodeId>> places_;  // sorted by hash
+  std::vector<std::vector<sim::NodeId>> replicas_;  // preference list for each position
 };
 
 }  // namespace ordeal::protocols::lww_quorum

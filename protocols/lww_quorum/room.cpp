@@ -88,7 +88,7 @@ std::vector<SettingRow> settings() {
   };
 }
 
-// Of a key's replicas, too few ever answer.
+// Returns an error message if R or W exceeds the number of replicas, or an empty string otherwise.
 std::string object(const Settings& given, std::size_t nodes) {
   const SettingsReader settings(given);
   const Options standard;
@@ -103,14 +103,15 @@ std::string object(const Settings& given, std::size_t nodes) {
   return "";
 }
 
-// {operator: delete, key: x, through: n1}: the client of an operator's own deletes a key.
+// Runs `{operator: delete, key: x, through: n1}` with a temporary client, which reads the key and
+// then deletes it. Returns an error message, or an empty string on success.
 std::string operate(const Cluster& cluster, sim::Node& desk, const Command& command) {
   const auto word = [&](const char* name) {
     const auto found = command.words.find(name);
     return found == command.words.end() ? std::string() : found->second;
   };
   if (word("key").empty()) return "delete needs a key: {operator: delete, key: x}";
-  // Its writes need a name that no client's have; a client is a process below this.
+  // The writer id must differ from those of the workload's clients, which are all below this value.
   static constexpr int kOperator = 1'000'000;
   const int serial = static_cast<int>(desk.kernel().trace().count() % kOperator);
   StoreClient client(cluster, desk, kOperator + serial, options_of(cluster),
@@ -123,7 +124,7 @@ std::string operate(const Cluster& cluster, sim::Node& desk, const Command& comm
   return outcome.ending == Ending::ok ? "" : "not deleted: " + outcome.error;
 }
 
-// A row for each key, with the siblings that it has.
+// Returns one display row per key, listing its siblings.
 std::vector<StateRow> state_of(const Peer& peer) {
   constexpr std::size_t kShown = 8;
   std::vector<StateRow> rows;
@@ -192,7 +193,7 @@ Room room() {
   room.workloads = {"register", "set"};
   room.unserved = {"cas"};
   room.object = object;
-  room.roles.emplace();  // none
+  room.roles.emplace();  // the protocol has no roles
   room.messages = {"Put",  "PutReply", "Get",       "GetReply", "Fetch",      "Fetched",     "Keep",
                    "Kept", "Forget",   "AskHashes", "Hashes",   "SyncRanges", "RangesSynced"};
   room.marks = {"write_unsynced"};
@@ -201,7 +202,7 @@ Room room() {
                     "{operator: delete, key: x}",
                     {{"key"}, {"through", "node", false}},
                     true}};
-  // Of a key's replicas, the slower quorum; whichever nodes those are.
+  // The number of healthy nodes that guarantees max(R, W) healthy replicas for every key.
   room.serves_with = [](const Settings& given, std::size_t nodes) {
     const SettingsReader settings(given);
     const Options standard;

@@ -1,14 +1,15 @@
 #pragma once
-// The Dynamo-style store as the harness meets it.
+// Registers the Dynamo-style store with the test harness.
 
 #include "protocols/common/room.hpp"
 #include "protocols/lww_quorum/peer.hpp"
 
 namespace ordeal::protocols::lww_quorum {
 
-/// The options that a cluster's settings and variant mean.
+/// Returns the node options for the cluster's settings and variant.
 Options options_of(const Cluster& cluster);
 
+/// Returns the protocol descriptor for `lww_quorum`.
 Room room();
 
 }  // namespace ordeal::protocols::lww_quorum

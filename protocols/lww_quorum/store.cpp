@@ -20,7 +20,7 @@ Store::Store(sim::Node& node, const Precedence& precedence,
   });
 }
 
-// Every change ends here.
+// Appends a change to the file. Every mutation goes through this function.
 void Store::write(const std::string& key, const Siblings& siblings) {
   ++changes_;
   file_.append({key, siblings});

@@ -1,6 +1,6 @@
 #pragma once
-// What one replica has: for each key its versions, in memory and in a file that is never rewritten
-// (compaction is not built). It notes what it gains and what it gives up.
+// Stores one replica's versions of each key, in memory and in an append-only file. Compaction is
+// not implemented. The store emits trace events when it adds or discards versions.
 
 #include <cstdint>
 #include <functional>
@@ -14,8 +14,7 @@
 
 namespace ordeal::protocols::lww_quorum {
 
-/// One record of the file: what the key has from here on; nothing, if its tombstones were
-/// forgotten.
+/// One record of the file: the new siblings of `key`. Empty siblings mean that the key was purged.
 struct Record {
   std::string key;
   Siblings siblings;
@@ -24,23 +23,24 @@ BOOST_DESCRIBE_STRUCT(Record, (), (key, siblings))
 
 class Store {
  public:
-  /// Recovers what an earlier life left; `remember` is given every version that ever was here.
+  /// Recovers the store from disk. Calls `remember` for every version in the file, including
+  /// superseded ones.
   Store(sim::Node& node, const Precedence& precedence,
         const std::function<void(const Version&)>& remember);
 
-  /// Empty for a key without versions. The reference holds until the key changes.
+  /// Returns the siblings of `key`, or an empty list. The reference is valid until the key changes.
   const Siblings& at(const std::string& key) const;
   const std::map<std::string, Siblings>& all() const { return keys_; }
-  /// Counts the changes of this life.
+  /// Returns the number of changes made in this incarnation.
   std::uint64_t changes() const { return changes_; }
 
-  /// Adds what is new of `incoming`. Not durable before sync().
+  /// Merges `incoming` into the key's siblings. The change is not durable until sync().
   void merge(const std::string& key, const Siblings& incoming);
-  /// Puts `siblings` in the place of whatever the key has, newer or not.
+  /// Replaces the key's siblings unconditionally, even if they are newer. Used by a broken variant.
   void overwrite(const std::string& key, const Siblings& siblings);
-  /// Removes the key.
+  /// Removes the key without leaving a tombstone.
   void forget(const std::string& key);
-  /// Returns when all changes made before the call are durable. Blocks.
+  /// Blocks until all changes made before the call are durable.
   void sync() { file_.sync(); }
 
  private:

@@ -12,7 +12,7 @@ bool covers(const VersionVector& vector, const Dot& dot) {
 }
 
 void include(VersionVector& vector, const Dot& dot) {
-  if (dot.count == 0) return;  // a version by stamp has none
+  if (dot.count == 0) return;  // last-writer-wins versions have no dot
   auto entry = std::ranges::lower_bound(vector, dot.actor, {}, &VersionVector::value_type::first);
   if (entry == vector.end() || entry->first != dot.actor)
     entry = vector.insert(entry, {dot.actor, 0});

@@ -1,10 +1,11 @@
 #pragma once
-// Versions of a key, and which of them makes which obsolete. Two ways:
-//   by stamp   the last writer wins, by wall clock or by Lamport stamp: one version is left;
-//   by cause   a version replaces those that its writer had seen, and stands beside the others as
-//              their sibling: dotted version vectors (N. Preguica, C. Baquero, P. Almeida, V.
-//              Fonte, R. Goncalves, "Dotted Version Vectors", 2010), or vectors with an entry per
-//              client.
+// Defines the versions of a key and the rules by which one supersedes another:
+// - By timestamp (last-writer-wins): the greater wall-clock or Lamport timestamp wins, so one
+//   version remains.
+// - By causality: a version supersedes the versions that its writer had seen, and concurrent
+//   versions remain as siblings. Causality is tracked by dotted version vectors (N. Preguica, C.
+//   Baquero, P. Almeida, V. Fonte, R. Goncalves, "Dotted Version Vectors", 2010) or by version
+//   vectors with one entry per client.
 
 #include <compare>
 #include <cstdint>
@@ -16,12 +17,14 @@
 
 namespace ordeal::protocols::lww_quorum {
 
+/// The versioning scheme: last-writer-wins by `wall` or `lamport` timestamp, dotted version vectors
+/// (`siblings`), or per-client version vectors (`clients`).
 enum class Order : std::uint8_t { wall, lamport, siblings, clients };
 
-/// Who numbers writes: a replica, or (Order::clients) the client that writes.
+/// The id in a dot or vector entry: a replica, or the writing client under `Order::clients`.
 using Actor = std::uint64_t;
 
-/// One write, by name: the count-th that the actor numbered.
+/// Identifies one write as the `count`-th write that `actor` numbered.
 struct Dot {
   Actor actor = 0;
   std::uint64_t count = 0;
@@ -29,17 +32,20 @@ struct Dot {
 };
 BOOST_DESCRIBE_STRUCT(Dot, (), (actor, count))
 
-/// For each actor, in their order, how many of its writes are known: {B: 2} stands for (B,1) and
-/// (B,2). Vectors are copied with every message: entries side by side cost one allocation.
+/// Maps each actor to the number of its writes that are known: {B: 2} covers the dots (B,1) and
+/// (B,2). Sorted by actor. A flat vector needs only one allocation per copy, which matters because
+/// every message copies it.
 using VersionVector = std::vector<std::pair<Actor, std::uint64_t>>;
 
+/// Returns true if `vector` includes `dot`.
 bool covers(const VersionVector& vector, const Dot& dot);
-/// Makes `vector` cover the dot, and with it the actor's earlier ones.
+/// Extends `vector` to cover `dot`, and therefore all earlier dots of the same actor.
 void include(VersionVector& vector, const Dot& dot);
+/// Sets `vector` to the pointwise maximum of itself and `other`.
 void include(VersionVector& vector, const VersionVector& other);
 
-/// Which client wrote, and its how-many-eth write it was: tells a doubled message from a second
-/// write, and decides between equal stamps.
+/// Identifies a write by client and serial number. Used to detect duplicate requests and to break
+/// ties between equal timestamps.
 struct WriteId {
   std::uint64_t writer = 0;
   std::uint64_t serial = 0;
@@ -47,38 +53,41 @@ struct WriteId {
 };
 BOOST_DESCRIBE_STRUCT(WriteId, (), (writer, serial))
 
-/// What one write left. Only one of stamp and dot is used, as the order says.
+/// The result of one write. Either `stamp` or `dot` is used, depending on the Order.
 struct Version {
   WriteId id;
-  std::vector<std::int64_t> elements;  ///< what the client stored; the store does not look at it
-  bool deleted = false;                ///< a tombstone: the key was deleted
-  std::uint64_t stamp = 0;             ///< when, by the coordinator's clock
-  Dot dot;                             ///< the write itself; not covered by `context`
-  VersionVector context;               ///< what its writer had seen
+  std::vector<std::int64_t> elements;  ///< the client's value; opaque to the store
+  bool deleted = false;  ///< true for a tombstone
+  std::uint64_t stamp = 0;  ///< timestamp assigned by the coordinator
+  Dot dot;  ///< identifies this write; not covered by `context`
+  VersionVector context;  ///< the writes that the writer had seen
 };
 BOOST_DESCRIBE_STRUCT(Version, (), (id, elements, deleted, stamp, dot, context))
 
-/// The versions of a key of which none replaces another, by their ids. Travels as a whole: then
-/// whoever knows (B,2) also knows what became of (B,1), and a context may say so with one number.
+/// The concurrent versions of a key, sorted by id. Siblings are always sent together, so a node
+/// that knows (B,2) also has (B,1) or a version that supersedes it. This is why a context needs
+/// only one counter per actor.
 using Siblings = std::vector<Version>;
 
-/// Everything that the versions' writers had seen, and they themselves: what their reader knows.
+/// Returns the causal context of a reader of `siblings`: the union of their contexts and dots.
 VersionVector context_of(const Siblings& siblings);
 
-/// How versions replace each other.
+/// Decides which versions supersede which under a given Order.
 struct Precedence {
   Order order = Order::wall;
-  /// Left out (broken): the writer's context and its dot are folded into one vector, as with an
-  /// entry per server and no dots. {B: 2} then replaces {B: 1} whether or not it was seen.
+  /// If false (a broken variant), the dot is folded into the context, as in per-server version
+  /// vectors without dots. {B: 2} then supersedes {B: 1} even if its writer had not seen that
+  /// version.
   bool dot_is_apart = true;
 
   bool is_by_stamp() const { return order == Order::wall || order == Order::lamport; }
   bool are_same(const Version& a, const Version& b) const;
+  /// Returns true if `newer` supersedes `older`.
   bool replaces(const Version& newer, const Version& older) const;
-  /// Called for each version that is given up, with the one that replaces it.
+  /// Called for each discarded version, with the version that supersedes it.
   using Replaced = std::function<void(const Version& by, const Version& loser)>;
-  /// Adds `incoming` to `mine`. True if that changed anything. Idempotent, and independent of the
-  /// order in which siblings come.
+  /// Merges `incoming` into `mine` and returns true if `mine` changed. Merging is idempotent, and
+  /// the result does not depend on the order in which siblings arrive.
   bool merge(Siblings& mine, const Siblings& incoming, const Replaced& replaced = nullptr) const;
 };
 

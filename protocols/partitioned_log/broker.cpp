@@ -28,7 +28,7 @@ void Broker::start() {
 
 void Broker::live() {
   const auto began = node_.clock().wall().time_since_epoch().count();
-  const Heartbeat sign{static_cast<std::uint64_t>(began) + 1};  // 0: nobody has lived yet
+  const Heartbeat sign{static_cast<std::uint64_t>(began) + 1};  // 0 means not registered yet
   while (true) {
     const auto metadata = node_.call(options_.controller, sign, 2 * options_.heartbeat);
     if (!metadata) continue;

@@ -1,19 +1,26 @@
 #pragma once
-// A partitioned log as Kafka has it: each log is a partition, kept by several brokers, of which one
-// leads. J. Kreps, N. Narkhede and J. Rao, "Kafka: a Distributed Messaging System for Log
-// Processing" (2011); replication as in Kafka 4.
+// Implements a Kafka broker. Each partition is a log that is replicated on several brokers, one of
+// which is its leader. Source: J. Kreps, N. Narkhede and J. Rao, "Kafka: a Distributed Messaging
+// System for Log Processing" (2011). Replication follows Kafka 4.
 //
-// Tolerates, with flushed logs: crashes, with the loss of anything not synced; messages lost,
-// delayed, doubled and out of order; clocks and pauses of any kind. Without (as Kafka is installed)
-// what was acknowledged may be in memory only, and be lost with the power of all who are in sync.
+// With flushing enabled, the protocol tolerates crashes that lose unsynced writes; lost, delayed,
+// duplicated and reordered messages; and arbitrary clocks and pauses. Without flushing (Kafka's
+// default), an acknowledged record may exist only in memory, and can be lost if all in-sync
+// replicas (the ISR) lose power.
 //
-//   leader.cpp      appends, says who is in sync      log.cpp         records, epochs, producers
-//   follower.cpp    fetches and truncates             controller.cpp  who leads
+//   leader.cpp       appends, high watermark and ISR maintenance
+//   follower.cpp     fetching and log truncation
+//   log.cpp          records, leader epochs and producer state
+//   controller.cpp   leader election and partition metadata
 //
-// Simpler than Kafka: a log is never shortened at its beginning; a producer has one record under
-// way to a partition; the controller never fails; a leader that is fenced is not moved back to the
-// preferred one. Groups and their offsets are the room consumer_group. Not built: transactions,
-// compaction, reads from followers, a change of the replicas.
+// Simplifications compared with Kafka:
+// - There is no retention limit: old records are never deleted.
+// - A producer has at most one record in flight per partition.
+// - The controller never fails.
+// - Leadership does not return to the preferred replica after that replica was fenced.
+//
+// Consumer groups and their offsets are implemented separately, in `consumer_group`. Not
+// implemented: transactions, log compaction, consuming from followers, and partition reassignment.
 
 #include <cstdint>
 #include <memory>
@@ -28,12 +35,13 @@ class Broker {
   using Handles = sim::Handles<Produce, Fetch>;
 
   Broker(sim::Node& node, const Options& options);
+  /// Spawns the fiber that sends heartbeats to the controller and applies the metadata it returns.
   void start();
 
   Produced on(const Produce& request, sim::NodeId from);
   Fetched on(const Fetch& request, sim::NodeId from);
 
-  /// Its part in that partition; null if it has none.
+  /// Returns this broker's replica of `partition`, or null if it has none.
   const Replica* replica(std::uint64_t partition) const { return replicas_[partition].get(); }
 
  private:
@@ -41,7 +49,7 @@ class Broker {
 
   sim::Node& node_;
   const Options options_;
-  std::vector<std::unique_ptr<Replica>> replicas_;  // by partition
+  std::vector<std::unique_ptr<Replica>> replicas_;  // indexed by partition
 };
 
 }  // namespace ordeal::protocols::partitioned_log

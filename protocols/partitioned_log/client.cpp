@@ -24,7 +24,7 @@ Outcome LogClient::perform(const Operation& operation) {
                                               : poll(operation, partition);
 }
 
-// All messages of one log go to one partition, so that they keep their order.
+// Maps all records of one log to the same partition, which preserves their order.
 LogClient::Partition& LogClient::partition_of(const std::string& log) {
   const std::uint64_t sum = std::accumulate(log.begin(), log.end(), std::uint64_t{0});
   return partitions_[sum % partitions_.size()];
@@ -62,7 +62,8 @@ Outcome LogClient::poll(const Operation& operation, Partition& partition) {
   return outcome;
 }
 
-// The leader's answer, or none within the operation's time.
+// Sends `request` to the partition's leader, following redirects. Returns nullopt if no attempt
+// succeeds before the operation's timeout.
 template <class Request>
 std::optional<typename Request::Reply> LogClient::ask(const Request& request,
                                                       const Operation& operation,
@@ -77,7 +78,7 @@ std::optional<typename Request::Reply> LogClient::ask(const Request& request,
         through != nullptr ? through->id() : options_.brokers[partition.broker];
     const auto reply = machine_.call(broker, request, std::min(left, 2 * options_.request_timeout));
     if (reply && reply->error == Error::none) return reply;
-    if (!reply && !client_.retries) return std::nullopt;  // it may have happened
+    if (!reply && !client_.retries) return std::nullopt;  // the request may have taken effect
     const auto leader = reply && reply->leader ? std::ranges::find(options_.brokers, *reply->leader)
                                                : options_.brokers.end();
     partition.broker = leader == options_.brokers.end()

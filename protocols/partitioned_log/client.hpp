@@ -1,6 +1,6 @@
 #pragma once
-// A producer and consumer in one. The producer is idempotent: what it sends again bears the same
-// sequence. The consumer reads each log from its beginning, and remembers how far it is.
+// The client is both a producer and a consumer. The producer is idempotent: a retry carries the
+// same sequence number. The consumer reads each log from the beginning and tracks its own position.
 
 #include <cstdint>
 #include <map>
@@ -17,20 +17,21 @@ namespace ordeal::protocols::partitioned_log {
 
 class LogClient final : public Client {
  public:
-  /// `process` is unique in its run.
+  /// `process` must be unique within the run.
   LogClient(const Cluster& cluster, sim::Node& machine, int process, const Options& options,
             const ClientOptions& client);
 
-  /// Endings: a send without an answer is `info`, for it may be in the log; a poll is `fail`. Who
-  /// is told through which broker stays with it.
+  /// Runs a send or a poll. On timeout, a send returns `info` because the record may have been
+  /// appended, and a poll returns `fail`. An operation that names a broker in `through` is sent
+  /// only to that broker.
   Outcome perform(const Operation& operation) override;
 
  private:
-  /// The partition of a log, and what we know of it.
+  /// The client's state for one partition.
   struct Partition {
     std::uint64_t number = 0;
-    std::size_t broker = 0;      ///< whom to ask, as a place in the list of brokers
-    std::uint64_t sequence = 0;  ///< of our last record
+    std::size_t broker = 0;  ///< index in `Options::brokers` of the presumed leader
+    std::uint64_t sequence = 0;  ///< sequence number of the last record sent
   };
 
   Partition& partition_of(const std::string& log);
@@ -44,9 +45,9 @@ class LogClient final : public Client {
   const Options options_;
   const ClientOptions client_;
   const std::uint64_t process_;
-  std::uint64_t producers_ = 1;  // one that gave up is followed by another
+  std::uint64_t producers_ = 1;  // incremented after a failed send, giving a new producer id
   std::vector<Partition> partitions_;
-  std::map<std::string, Offset> positions_;  // of the consumer, by log
+  std::map<std::string, Offset> positions_;  // consumer position per log
 };
 
 }  // namespace ordeal::protocols::partitioned_log

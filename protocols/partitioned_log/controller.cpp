@@ -36,8 +36,8 @@ void Controller::watch_sessions() {
   }
 }
 
-// Kafka's brokers keep the log in memory until the system writes it, so a restart without a
-// shutdown may have lost what was acknowledged.
+// A restarted broker is removed from the ISR and the ELR. Kafka's brokers leave writes in the page
+// cache, so an unclean shutdown may have lost acknowledged records.
 Metadata Controller::on(const Heartbeat& sign, sim::NodeId from) {
   Broker& broker = brokers_.at(from);
   broker.heard_at = node_.clock().monotonic();
@@ -54,8 +54,9 @@ Metadata Controller::on(const Heartbeat& sign, sim::NodeId from) {
   return metadata;
 }
 
-// Trap: the leader has seen that a broker has everything, the broker loses power, comes back
-// without it, and only then is this request here (KIP-903).
+// An ISR expansion must carry the joining broker's current broker epoch (KIP-903). Otherwise a
+// broker could catch up, lose power and restart without its records, and still be added by a
+// delayed request.
 PartitionState Controller::on(const AlterPartition& change, sim::NodeId from) {
   Partition& partition = partitions_[change.partition];
   const PartitionState& state = partition.state;
@@ -69,7 +70,7 @@ PartitionState Controller::on(const AlterPartition& change, sim::NodeId from) {
     set_in_sync(partition, change.in_sync);
     record(change.partition, Change::grown);
   } else {
-    ++partition.state.partition_epoch;  // a copy of the request that comes later says nothing
+    ++partition.state.partition_epoch;  // invalidates delayed duplicates of the request
   }
   return state;
 }
@@ -92,7 +93,9 @@ void Controller::leave(sim::NodeId broker, bool is_clean) {
   }
 }
 
-// Who leaves when too few are in sync is eligible: from then on nothing is acknowledged.
+// Sets the ISR and updates the ELR. If the new ISR is smaller than min.insync.replicas, the high
+// watermark stops advancing, so replicas that leave have every committed record and remain eligible
+// to lead.
 void Controller::set_in_sync(Partition& partition, const std::vector<sim::NodeId>& in_sync) {
   PartitionState& state = partition.state;
   std::vector<sim::NodeId> eligible;

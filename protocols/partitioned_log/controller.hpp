@@ -1,11 +1,15 @@
 #pragma once
-// The controller: records of each partition who leads it and who is in sync, and chooses leaders.
-// What it records is what counts. In Kafka it is a replicated log of its own (KRaft) with one
-// active controller; here it never fails.
+// Implements Kafka's controller, which elects leaders and holds the authoritative record of each
+// partition's leader and in-sync replicas (ISR). In Kafka this metadata is a replicated log (KRaft)
+// with one active controller. Here the controller is a single node that never fails.
 //
-// The controller chooses the leader in this order (Kafka 4.2, PartitionChangeBuilder): a replica in
-// sync; an *eligible* replica, which left the list when the watermark had stopped (KIP-966); the
-// last leader, though it may have lost records. Else the partition has no leader.
+// Leaders are chosen in this order of preference (Kafka 4.2, PartitionChangeBuilder):
+// - a member of the ISR;
+// - an eligible leader replica (ELR, KIP-966), which left the ISR when the high watermark could no
+//   longer advance;
+// - the last known leader, although it may have lost records.
+//
+// If none of these is available, the partition has no leader.
 
 #include <cstdint>
 #include <map>
@@ -26,13 +30,14 @@ class Controller {
   Controller(sim::Node& node, const Options& options);
   void start();
 
+  /// Registers or unfences the broker if necessary, and returns the current metadata.
   Metadata on(const Heartbeat& sign, sim::NodeId from);
   PartitionState on(const AlterPartition& change, sim::NodeId from);
 
  private:
   struct Broker {
     std::uint64_t incarnation = 0;
-    Epoch epoch = 0;  ///< counts its lives
+    Epoch epoch = 0;  ///< broker epoch: incremented by each restart
     bool is_fenced = false;
     sim::Duration heard_at{};
   };
@@ -47,7 +52,7 @@ class Controller {
   void set_in_sync(Partition& partition, const std::vector<sim::NodeId>& in_sync);
   void elect(std::uint64_t number);
   void record(std::uint64_t number, Change change);
-  /// The first of the partition's replicas that is among these, and not fenced.
+  /// Returns the first replica of the partition that is in `among` and not fenced, or nullopt.
   std::optional<sim::NodeId> first_live(const Partition& partition,
                                         const std::vector<sim::NodeId>& among) const;
 

@@ -1,20 +1,21 @@
 #pragma once
-// What brokers and the controller note, for traces, properties and reports.
+// Defines the trace events that brokers and the controller emit for property checks and reports.
 
 #include "protocols/partitioned_log/messages.hpp"
 
 namespace ordeal::protocols::partitioned_log {
 
+/// The kinds of change to a partition's leader or in-sync replicas (ISR).
 enum class Change : std::uint8_t {
-  elected,            ///< somebody in sync leads
-  elected_eligible,   ///< with nobody in sync, somebody who lacks nothing
-  elected_uncleanly,  ///< somebody who may lack something
+  elected,  ///< the new leader is in the ISR
+  elected_eligible,  ///< the ISR was empty; the new leader is an eligible leader replica
+  elected_uncleanly,  ///< the new leader may lack committed records
   shrunk,
   grown,
 };
 BOOST_DESCRIBE_ENUM(Change, elected, elected_eligible, elected_uncleanly, shrunk, grown)
 
-/// The controller has recorded a change of a partition.
+/// The controller has recorded a change to a partition's state.
 struct Recorded {
   std::uint64_t partition = 0;
   Change change = Change::elected;
@@ -22,7 +23,7 @@ struct Recorded {
 };
 BOOST_DESCRIBE_STRUCT(Recorded, (), (partition, change, state))
 
-/// A broker begins to lead a partition, with a log that ends there.
+/// A broker has become the leader of a partition. `end` is its log end offset.
 struct Led {
   std::uint64_t partition = 0;
   Epoch epoch = 0;
@@ -30,37 +31,37 @@ struct Led {
 };
 BOOST_DESCRIBE_STRUCT(Led, (), (partition, epoch, end))
 
-/// A leader has appended a record; what is in a partition has changed there.
+/// A leader has appended a record. `end` is the new log end offset.
 struct Appended {
   std::uint64_t partition = 0;
   Offset end = 0;
 };
 BOOST_DESCRIBE_STRUCT(Appended, (), (partition, end))
 
-/// A leader found that all in sync have what is below.
+/// A leader has advanced the high watermark: all in-sync replicas have the records below it.
 struct Committed {
   std::uint64_t partition = 0;
   Offset high_watermark = 0;
 };
 BOOST_DESCRIBE_STRUCT(Committed, (), (partition, high_watermark))
 
-/// A leader is about to tell a producer that its record is there, to stay.
+/// A leader is about to acknowledge a record as committed (acks=all).
 struct Acknowledged {
   std::uint64_t partition = 0;
   Epoch epoch = 0;
   Offset offset = 0;
-  std::uint64_t in_sync = 0;  ///< so many brokers
+  std::uint64_t in_sync = 0;  ///< size of the ISR
 };
 BOOST_DESCRIBE_STRUCT(Acknowledged, (), (partition, epoch, offset, in_sync))
 
-/// A follower is about to drop what it has from that offset on.
+/// A follower is about to truncate its log, discarding the records from offset `end` onward.
 struct Truncated {
   std::uint64_t partition = 0;
   Offset end = 0;
 };
 BOOST_DESCRIBE_STRUCT(Truncated, (), (partition, end))
 
-/// A producer has sent a record again that was there already.
+/// A leader has detected a producer's retry of the record at `offset`.
 struct Recognised {
   std::uint64_t partition = 0;
   Offset offset = 0;

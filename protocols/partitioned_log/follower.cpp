@@ -1,4 +1,5 @@
-// A follower: fetches from the leader, and drops what the leader never had.
+// Implements the follower role: fetches records from the leader, and truncates any suffix that
+// diverges from the leader's log.
 #include <algorithm>
 
 #include "protocols/partitioned_log/facts.hpp"
@@ -26,7 +27,8 @@ void Replica::hear_of(const PartitionState& state, Epoch broker_epoch) {
   changed_.notify_all();
 }
 
-// A broker has a role for each partition, and a node has one: that for the first.
+// Reports the role to the trace. A broker has a role per partition but a node can report only one,
+// so partition 0 is used.
 void Replica::tell_role(std::string_view role) {
   if (partition_ == 0) node_.take_role(role, state_.leader_epoch);
 }
@@ -41,8 +43,9 @@ void Replica::become_follower() {
 }
 
 void Replica::follow(Epoch epoch) {
-  // As it was before there were epochs in the log (KIP-101): what is above our watermark may be
-  // what the leader never had. It may as well be what was acknowledged.
+  // The broken variant truncates to the high watermark, as Kafka did before leader epochs
+  // (KIP-101). Records above the follower's high watermark may have diverged from the leader, but
+  // they may also have been acknowledged.
   if (!options_.rules.epoch_truncates) log_.truncate(std::min(high_watermark_, log_.end()));
   while (follows(epoch)) {
     const Replicating self{log_.last_epoch(), epoch, broker_epoch_};
@@ -64,8 +67,9 @@ void Replica::follow(Epoch epoch) {
   }
 }
 
-// To where both have the same: of that epoch, or of an earlier one if we lack it; then we ask
-// again.
+// Truncates the log to the end of the epoch that the leader reported, in whichever log it ends
+// first. If this log lacks that epoch, the end of an earlier epoch is used. The next fetch checks
+// for divergence again.
 void Replica::truncate(const EpochEnd& leader_has) {
   const Offset end = std::min(leader_has.offset, log_.end_of(leader_has.epoch).offset);
   node_.note(Truncated{partition_, end});

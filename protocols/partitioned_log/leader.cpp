@@ -1,4 +1,5 @@
-// The leader of a partition: appends, serves its followers, and says who is in sync.
+// Implements the leader role: appends records, serves fetch requests, and maintains the high
+// watermark and the set of in-sync replicas (ISR).
 #include <algorithm>
 
 #include "protocols/partitioned_log/facts.hpp"
@@ -31,14 +32,15 @@ Produced Replica::on(const Produce& request) {
   if (appended.error != Error::none || options_.acks != Acks::all) return appended;
   changed_.wait([&] { return !leads(epoch) || high_watermark_ > appended.offset; });
   if (!leads(epoch)) return {Error::not_leader, 0, state_.leader};
-  // Somebody left since all had it (NOT_ENOUGH_REPLICAS_AFTER_APPEND).
+  // The ISR has shrunk since the record was replicated (NOT_ENOUGH_REPLICAS_AFTER_APPEND).
   if (has_too_few()) return {Error::not_enough_replicas, 0, state_.leader};
   node_.note(Acknowledged{partition_, epoch, appended.offset, state_.in_sync.size()});
   return appended;
 }
 
-// A producer has one record under way to a partition, so the last one tells all. (Kafka's have
-// five, and its brokers keep five.) Of a producer that is new here any sequence is right.
+// Appends a record unless it is a duplicate or out of sequence. A producer has at most one record
+// in flight per partition, so remembering its last record is enough. (Kafka allows five in flight
+// and remembers five.) Any sequence number is accepted from an unknown producer.
 Produced Replica::append(const Record& record, Epoch epoch) {
   const Log::Sent* last = log_.last_of(record.producer);
   const bool is_checked = last != nullptr && options_.rules.sequence_is_checked;
@@ -62,7 +64,8 @@ Produced Replica::append(const Record& record, Epoch epoch) {
   return {Error::none, offset, state_.leader};
 }
 
-// Consumers are served by the leader. A record that only it has may be gone with it.
+// Consumers read from the leader, but only below the high watermark: a record above it may be lost
+// if the leader fails.
 Fetched Replica::on(const Fetch& request, sim::NodeId from) {
   if (!leads(state_.leader_epoch)) return {Error::not_leader, {}, 0, {}, state_.leader};
   if (request.follower) return serve_follower(request, from);
@@ -98,9 +101,10 @@ Fetched Replica::serve_follower(const Fetch& request, sim::NodeId from) {
   return {Error::none, log_.read(request.offset, log_.end()), high_watermark_, {}, state_.leader};
 }
 
-// --- who is in sync ------------------------------------------------------------------------------
+// ISR and high watermark
 
-// As long as too few are in sync it stands still, so that who leaves now lacks nothing.
+// Advances the high watermark to the smallest log end offset in the ISR. It does not advance while
+// the ISR is below min.insync.replicas, so a replica that leaves then has every committed record.
 void Replica::advance_watermark() {
   if (has_too_few()) return;
   Offset least = log_.flushed_end();
@@ -140,8 +144,10 @@ void Replica::watch_lag(Epoch epoch) {
   }
 }
 
-// Trap: a new leader's watermark may be behind that of the last one. A follower that has only
-// what is below it may lack what was acknowledged; so it needs all that was here when we began.
+// Asks the controller to add `broker` to the ISR if it has caught up. Reaching the high watermark
+// is not enough, because a new leader's high watermark may lag behind its predecessor's and so
+// exclude acknowledged records. The follower must also have reached the start offset of the current
+// leader epoch.
 void Replica::let_join(sim::NodeId broker) {
   const Follower& follower = followers_.at(broker);
   const bool is_in = std::ranges::find(state_.in_sync, broker) != state_.in_sync.end();
@@ -153,7 +159,8 @@ void Replica::let_join(sim::NodeId broker) {
   alter(in_sync, follower.broker_epoch);
 }
 
-// Asks until something is recorded: this, or something else. One change at a time.
+// Sends an `AlterPartition` request in the background, retrying until the partition epoch changes
+// through this or another update. Only one request is pending at a time.
 void Replica::alter(const std::vector<sim::NodeId>& in_sync, Epoch joiner_epoch) {
   if (is_altering_) return;
   is_altering_ = true;

@@ -39,7 +39,8 @@ void Log::truncate(Offset end) {
   file_.append({end, {}});
 }
 
-// Trap: while the disk is at it the log is truncated, and other records come to the same offsets.
+// During the sync, the log may be truncated and different records appended at the same offsets. The
+// sync does not cover those, so it is repeated.
 void Log::flush() {
   if (!is_flushed_) return;
   std::uint64_t truncations = 0;

@@ -1,5 +1,6 @@
 #pragma once
-// What a scenario may set. Times are a twentieth of Kafka's, or less: runs are short.
+// Defines the settings available to scenarios. The default timeouts are much shorter than Kafka's,
+// mostly a twentieth or less, because simulated runs are short.
 
 #include <chrono>
 #include <cstdint>
@@ -11,27 +12,30 @@
 
 namespace ordeal::protocols::partitioned_log {
 
-/// When a producer is told that its record is there (acks): when all in sync have it; when the
-/// leader has; it asks for no answer.
+/// Kafka's `acks` setting: a record is acknowledged once all in-sync replicas have it, once the
+/// leader has it, or never.
 enum class Acks : std::uint8_t { all, leader, none };
 
 struct Options {
   std::vector<sim::NodeId> brokers;
   sim::NodeId controller;
   std::uint64_t partitions = 3;
-  std::uint64_t replicas = 3;       ///< of each partition
-  std::uint64_t in_sync_least = 1;  ///< with fewer nothing is acknowledged (min.insync.replicas)
+  std::uint64_t replicas = 3;  ///< replication factor
+  std::uint64_t in_sync_least = 1;  ///< min.insync.replicas
   Acks acks = Acks::all;
-  bool is_flushed = false;  ///< brokers sync their logs before they tell of what is there
+  bool is_flushed = false;  ///< brokers sync records before acknowledging them
   sim::Duration heartbeat = std::chrono::milliseconds(50);
-  sim::Duration session = std::chrono::milliseconds(400);  ///< who is silent for longer is fenced
-  sim::Duration lag_max = std::chrono::milliseconds(500);  ///< who lags for longer is out of sync
-  sim::Duration fetch_wait = std::chrono::milliseconds(100);  ///< for something to tell a follower
-  sim::Duration request_timeout = std::chrono::milliseconds(200);  ///< then one asks again
+  /// The controller fences a broker after this long without a heartbeat.
+  sim::Duration session = std::chrono::milliseconds(400);
+  /// A follower that lags for longer than this is removed from the in-sync replicas.
+  sim::Duration lag_max = std::chrono::milliseconds(500);
+  /// The longest time that a leader holds a follower's fetch request while waiting for new records.
+  sim::Duration fetch_wait = std::chrono::milliseconds(100);
+  sim::Duration request_timeout = std::chrono::milliseconds(200);  ///< retry interval
   Rules rules;
 };
 
-/// The brokers that keep a partition; the first one is to lead it.
+/// Returns the brokers that replicate `partition`. The first is its initial leader.
 std::vector<sim::NodeId> replicas_of(const Options& options, std::uint64_t partition);
 
 }  // namespace ordeal::protocols::partitioned_log

@@ -62,7 +62,7 @@ void LogProperties::on_led(const Led& fact, const sim::Node& node) {
            (first == node.id() ? " led it in its last life" : " led it");
   });
   const Partition& partition = partitions_[fact.partition];
-  if (fact.epoch < partition.acknowledged_in) return;  // it hears late, and others lead already
+  if (fact.epoch < partition.acknowledged_in) return;  // a stale leader that is already superseded
   const Offset end = partition.acknowledged_end;
   const bool has_it =
       end == 0 || (fact.end >= end && sim::hash_of(log_of(node, fact.partition).at(end - 1)) ==
@@ -107,7 +107,7 @@ void LogProperties::before_mending() {
   }
 }
 
-// Claimed only of a run that leaves time after its faults.
+// Checks liveness, but only if the run continued for at least `kCatchUp` after faults were healed.
 void LogProperties::finish() {
   if (world_.now() - mended_ < kCatchUp) return;
   for (std::uint64_t i = 0; i < partitions_.size(); ++i) {

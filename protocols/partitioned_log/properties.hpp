@@ -1,13 +1,15 @@
 #pragma once
-// What has to be true of a partitioned log, watched while it runs.
+// Checks the guarantees of Kafka's replication during a run.
 //
-//   acknowledged-is-kept (always)    who leads has the last record that a producer was told is
-//   there committed-stays (always)         below the high watermark no record is ever replaced
-//   acknowledged-by-enough (always)  no fewer were in sync than min.insync.replicas says
-//   one-leader-an-epoch (always)     no two lives of brokers lead a partition in one epoch
-//   everybody-in-sync (eventually)   at some time after the faults
-//   leader-changed, in-sync-shrank, in-sync-grew, eligible-elected, log-truncated,
-//   retry-recognised (sometimes)
+// - `acknowledged-is-kept` (always): a new leader has the last acknowledged record.
+// - `committed-stays` (always): no record below the high watermark is ever replaced.
+// - `acknowledged-by-enough` (always): a record is acknowledged only with at least
+//   min.insync.replicas in sync.
+// - `one-leader-an-epoch` (always): at most one broker incarnation leads a partition in each leader
+//   epoch.
+// - `everybody-in-sync` (eventually): all replicas are in sync at some point after the faults end.
+// - `leader-changed`, `in-sync-shrank`, `in-sync-grew`, `eligible-elected`, `log-truncated`,
+//   `retry-recognised` (sometimes): record whether a run reached these situations.
 
 #include <cstdint>
 #include <map>
@@ -28,14 +30,14 @@ class LogProperties final : public WatchingProperties {
   void finish() override;
 
  private:
-  /// What is known of a partition; records by their hashes.
+  /// The observed state of a partition. Records are represented by their hashes.
   struct Partition {
-    std::vector<std::uint64_t> committed;  ///< by offset
-    Offset acknowledged_end = 0;           ///< behind the last record that was acknowledged,
-    std::uint64_t acknowledged = 0;        ///< and that record
-    Epoch acknowledged_in = 0;             ///< the latest epoch in which any was
+    std::vector<std::uint64_t> committed;  ///< indexed by offset
+    Offset acknowledged_end = 0;  ///< offset just past the last acknowledged record
+    std::uint64_t acknowledged = 0;  ///< hash of that record
+    Epoch acknowledged_in = 0;  ///< latest leader epoch with an acknowledgment
     std::size_t in_sync = 0;
-    bool was_whole = true;  ///< all were in sync at some time since the faults ended
+    bool was_whole = true;  ///< all replicas were in sync at some point after the faults
   };
 
   void on_recorded(const Recorded& fact);
@@ -59,7 +61,7 @@ class LogProperties final : public WatchingProperties {
   std::size_t retry_recognised_;
 
   std::vector<Partition> partitions_;
-  std::map<std::pair<std::uint64_t, Epoch>, sim::NodeId> leaders_;  // by partition and epoch
+  std::map<std::pair<std::uint64_t, Epoch>, sim::NodeId> leaders_;  // by (partition, leader epoch)
   sim::Time mended_{};
 };
 

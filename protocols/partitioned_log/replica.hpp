@@ -1,11 +1,13 @@
 #pragma once
-// One broker's part in one partition: its leader, a follower, or neither. N. Narkhede, J. Rao and
-// J. Kreps, "Kafka: a Distributed Messaging System for Log Processing" (2011), and what became of
-// its replication since: as in Kafka 4.
+// Implements one broker's replica of one partition, which is a leader, a follower or neither.
+// Source: J. Kreps, N. Narkhede and J. Rao, "Kafka: a Distributed Messaging System for Log
+// Processing" (2011). Replication was added to Kafka later and follows Kafka 4.
 //
-// Followers fetch from the leader, and so tell it how far they are. Those that keep up are *in
-// sync*. What all of them have is below the *high watermark*: it is acknowledged, consumers see it,
-// and whoever leads next has it, for only somebody in sync may.
+// Followers fetch records from the leader, and each fetch reports the follower's progress. The
+// replicas that keep up are the in-sync replicas (ISR). The high watermark is the offset below
+// which all of them have every record. Those records are committed: they are acknowledged to
+// producers and visible to consumers, and the next leader has them because it is elected from the
+// ISR.
 
 #include <cstdint>
 #include <map>
@@ -25,28 +27,29 @@ class Replica {
  public:
   Replica(sim::Node& node, const Options& options, std::uint64_t partition);
 
-  /// What the controller has recorded, as a broker hears of it in that life.
+  /// Applies partition metadata from the controller, changing role if there is a new leader.
+  /// Ignores stale metadata. `broker_epoch` identifies this broker's current incarnation.
   void hear_of(const PartitionState& state, Epoch broker_epoch);
+  /// Appends a record and, with acks=all, blocks until it is committed or leadership is lost.
   Produced on(const Produce& request);
   Fetched on(const Fetch& request, sim::NodeId from);
 
-  // --- for properties and pictures
-  // -----------------------------------------------------------------
+  // Accessors for properties and diagrams
   const Log& log() const { return log_; }
   Offset high_watermark() const { return high_watermark_; }
   const PartitionState& state() const { return state_; }
 
  private:
-  /// What the leader knows of a follower.
+  /// The leader's view of one follower's progress.
   struct Follower {
     Epoch broker_epoch = 0;
-    Offset end = 0;                ///< it has everything below
-    Offset leader_end = 0;         ///< where our log ended when it last asked
-    sim::Duration asked_at{};      ///< when that was
-    sim::Duration caught_up_at{};  ///< when it last had all that we had
+    Offset end = 0;  ///< the follower's log end offset
+    Offset leader_end = 0;  ///< the leader's log end offset at the last fetch
+    sim::Duration asked_at{};  ///< time of the last fetch
+    sim::Duration caught_up_at{};  ///< last time it had the leader's entire log
   };
 
-  // the leader: leader.cpp
+  // Leader role (leader.cpp)
   bool leads(Epoch epoch) const;
   void become_leader();
   Produced append(const Record& record, Epoch epoch);
@@ -59,7 +62,7 @@ class Replica {
   void let_join(sim::NodeId broker);
   void alter(const std::vector<sim::NodeId>& in_sync, Epoch joiner_epoch);
 
-  // a follower: follower.cpp
+  // Follower role (follower.cpp)
   bool follows(Epoch epoch) const;
   void become_follower();
   void follow(Epoch epoch);
@@ -69,19 +72,19 @@ class Replica {
   sim::Node& node_;
   const Options options_;
   const std::uint64_t partition_;
-  Log log_;  // all that survives a crash
+  Log log_;  // the only persistent state
 
   PartitionState state_;
   Epoch broker_epoch_ = 0;
   Offset high_watermark_ = 0;  // <= log_.end()
 
-  // of a leader
+  // Leader state
   std::map<sim::NodeId, Follower> followers_;
   Offset epoch_start_ = 0;
-  std::optional<sim::NodeId> joiner_;  // we have asked the controller to let it in
-  bool is_altering_ = false;           // a change is under way to the controller
+  std::optional<sim::NodeId> joiner_;  // replica whose addition to the ISR is pending
+  bool is_altering_ = false;  // an `AlterPartition` request is pending
 
-  sim::Condition changed_;  // the log, the watermark or who leads
+  sim::Condition changed_;  // signaled when the log, high watermark or partition state changes
 };
 
 }  // namespace ordeal::protocols::partitioned_log

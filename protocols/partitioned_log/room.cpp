@@ -75,7 +75,8 @@ std::string object(const Settings& given, std::size_t nodes) {
   return "";
 }
 
-// Of each partition the epochs of the last records; those below the watermark are settled.
+// Returns one diagram row per partition: the leader epochs of its most recent records, with those
+// below the high watermark marked as `settled`.
 std::vector<StateRow> state_of(const Broker& broker, std::uint64_t partitions) {
   constexpr Offset kShown = 16;
   std::vector<StateRow> rows;
@@ -134,7 +135,7 @@ Options options_of(const Cluster& cluster) {
   Options options;
   options.rules = rules_of(variants(), cluster.variant);
   options.brokers = cluster.nodes;
-  // The first machine beside the brokers: Room::furnish.
+  // The controller is the first node after the brokers; `Room::furnish` adds it.
   options.controller = sim::NodeId{static_cast<std::uint32_t>(cluster.nodes.size())};
   options.partitions = settings.count("partitions", options.partitions);
   options.replicas = settings.count("replicas", options.replicas);

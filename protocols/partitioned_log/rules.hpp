@@ -1,25 +1,35 @@
 #pragma once
-// The rules of Kafka's replication that a broken variant leaves out, one a line. All true: Kafka.
+// Lists the rules of Kafka's replication that the broken variants disable, one rule per variant.
+// With every rule enabled, the protocol behaves like Kafka.
 
 namespace ordeal::protocols::partitioned_log {
 
 struct Rules {
-  // who is in sync
-  bool shrink_is_recorded = true;     ///< who lags counts until the controller has recorded it
-  bool joiner_counts_at_once = true;  ///< who joins counts from when the leader asks for it,
-  bool joiner_has_epoch = true;       ///< has all that there was when the leader's epoch began,
-  bool joiner_life_is_known = true;   ///< and is in the same life as when it fetched that
-  bool restart_leaves = true;         ///< who restarts may have lost something: it is out of sync
-  bool minimum_is_kept = true;        ///< with too few in sync nothing is acknowledged
+  // In-sync replicas (ISR)
+  /// A lagging follower holds back the high watermark until the controller has recorded its
+  /// removal.
+  bool shrink_is_recorded = true;
+  /// A joining follower holds back the high watermark as soon as the leader requests its addition.
+  bool joiner_counts_at_once = true;
+  /// A joining follower must have reached the start offset of the current leader epoch.
+  bool joiner_has_epoch = true;
+  /// A joining follower must not have restarted since it caught up (KIP-903).
+  bool joiner_life_is_known = true;
+  /// A restarted broker leaves the ISR, because it may have lost records.
+  bool restart_leaves = true;
+  /// Nothing is acknowledged while the ISR is smaller than min.insync.replicas.
+  bool minimum_is_kept = true;
 
-  // who leads
-  bool in_sync_leads = true;   ///< else nobody does (unclean.leader.election.enable=false)
-  bool eligible_leads = true;  ///< or, with none in sync, who was when it still counted
+  // Leader election
+  /// An out-of-sync replica is not elected (unclean.leader.election.enable=false).
+  bool in_sync_leads = true;
+  /// If the ISR is empty, an eligible leader replica may be elected (KIP-966).
+  bool eligible_leads = true;
 
-  // the log
-  bool epoch_truncates = true;         ///< a follower drops what its leader never had, and no more
-  bool poll_ends_at_watermark = true;  ///< consumers see only what all in sync have
-  bool sequence_is_checked = true;     ///< what a producer sends again is not appended again
+  // Log
+  bool epoch_truncates = true;  ///< followers truncate by leader epoch (KIP-101)
+  bool poll_ends_at_watermark = true;  ///< consumers read only below the high watermark
+  bool sequence_is_checked = true;  ///< producer retries are not appended twice
 };
 
 }  // namespace ordeal::protocols::partitioned_log

@@ -11,7 +11,8 @@ Acceptor::Acceptor(sim::Node& node, const Rules& rules)
   file_.recover([this](const Accept& earlier) { accept(earlier); });
 }
 
-// Phase 1b. Asked twice it says yes twice: a ballot has one proposer, and the answer may be lost.
+// Phase 1b. A repeated Prepare gets the promise again. This is safe because each ballot has one
+// proposer, and necessary because the first reply may be lost.
 Promise Acceptor::on(const Prepare& request) {
   if (request.ballot < promised_) return {promised_, {}};
   if (request.ballot > promised_) {
@@ -19,8 +20,8 @@ Promise Acceptor::on(const Prepare& request) {
     file_.append({promised_, {}});
     node_.reached("promise_unsynced");
   }
-  // Before the sync: a later ballot may have its way during it, and this one is not to hear of
-  // that.
+  // Build the reply before the sync. A higher ballot may change the state during the sync, and the
+  // reply must not reflect that.
   Promise promise{promised_, {}};
   for (Instance i = request.first; i < accepted_.size(); ++i) {
     if (accepted(i) != nullptr) promise.accepted.push_back(accepted_[i]);
@@ -30,7 +31,8 @@ Promise Acceptor::on(const Prepare& request) {
   return promise;
 }
 
-// Phase 2b. It need not have promised that ballot: that it promised no later one is enough.
+// Phase 2b. The acceptor need not have promised this ballot; it only must not have promised a
+// higher one.
 Accepted Acceptor::on(const Accept& request) {
   if (request.ballot < promised_ && rules_.promise_is_kept) return {promised_};
   if (request.decrees.empty()) return {request.ballot};

@@ -1,7 +1,8 @@
 #pragma once
-// The acceptor of Paxos (Lamport 2001, section 2.2): it says yes or no, and never forgets a yes.
-// One promise stands for all instances, as a leader asks for them all at once (section 3); of each
-// instance it keeps the proposal that it accepted last.
+// Implements the Paxos acceptor (Lamport 2001, section 2.2), which keeps its promises and accepted
+// proposals on stable storage. One promise covers all instances, because a leader runs phase 1 for
+// all of them at once (section 3). For each instance, the acceptor stores the last proposal that it
+// accepted.
 
 #include <vector>
 
@@ -14,16 +15,17 @@ namespace ordeal::protocols::paxos {
 
 class Acceptor {
  public:
-  /// Recovers what an earlier life said yes to.
+  /// Recovers the promise and the accepted proposals from disk.
   Acceptor(sim::Node& node, const Rules& rules);
 
-  /// Both block until what they say is durable.
+  /// Handle phase 1 and phase 2 requests. Both block until the promise or acceptance that they
+  /// report is durable. A reply that carries a higher ballot is a rejection.
   Promise on(const Prepare& request);
   Accepted on(const Accept& request);
 
-  /// No accepted ballot is above it.
+  /// Returns the highest ballot promised. No accepted proposal has a higher ballot.
   const Ballot& promised() const { return promised_; }
-  /// What it accepted last for that instance; null if nothing.
+  /// Returns the last proposal accepted for `instance`, or null if there is none.
   const Proposal* accepted(Instance instance) const;
 
  private:
@@ -31,9 +33,9 @@ class Acceptor {
 
   sim::Node& node_;
   const Rules rules_;
-  RecordFile<Accept> file_;  // a promise is kept as an Accept of nothing
+  RecordFile<Accept> file_;  // a promise is stored as an Accept with no decrees
   Ballot promised_;
-  std::vector<Proposal> accepted_;  // by instance; where nothing was accepted the ballot is 0
+  std::vector<Proposal> accepted_;  // by instance; ballot 0 means none accepted
 };
 
 }  // namespace ordeal::protocols::paxos

@@ -30,7 +30,8 @@ Outcome PaxosClient::perform(const Operation& operation) {
         reply && (reply->status == Status::ok || reply->status == Status::mismatch);
     if (is_served) return outcome_of(*reply);
     const bool is_refused = reply && reply->status == Status::not_leader;
-    if (!is_refused && !options_.retries) break;  // it may have happened: once more is a retry
+    // The command may have taken effect, so sending it again counts as a retry.
+    if (!is_refused && !options_.retries) break;
     choose_next(reply ? &*reply : nullptr);
     if (reply) machine_.sleep(kRetreat);
   }
@@ -38,7 +39,8 @@ Outcome PaxosClient::perform(const Operation& operation) {
                                               : Outcome::in_doubt("timeout");
 }
 
-// The leader that the server named, if it named another; else the next server.
+// Switches to the leader named in `refusal`, or to the next server if no other server is named.
+// `refusal` is null after a timeout.
 void PaxosClient::choose_next(const ClientReply* refusal) {
   const auto hint = refusal != nullptr && refusal->leader
                         ? std::ranges::find(servers_, *refusal->leader)

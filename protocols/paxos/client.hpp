@@ -1,6 +1,6 @@
 #pragma once
-// The client of Paxos's servers: asks one of them, follows its hint to the leader, and asks again,
-// under the same serial number, until it is answered or the operation's time is up.
+// Implements the Paxos client. It follows the servers' hints to find the leader, and resends a
+// command with the same serial number until it gets a reply or the operation times out.
 
 #include <cstdint>
 #include <vector>
@@ -14,13 +14,14 @@ namespace ordeal::protocols::paxos {
 
 class PaxosClient final : public Client {
  public:
-  /// `process` is unique in its run: it is the client's session. `patience`: for one server's
-  /// answer.
+  /// `process` identifies the client's session and must be unique within the run. `patience` is the
+  /// timeout for one request to one server.
   PaxosClient(const Cluster& cluster, sim::Node& machine, int process, const ClientOptions& options,
               sim::Duration patience);
 
-  /// Endings: a read without an answer is `fail`, for it changed nothing; anything else is `info`,
-  /// for it may yet be chosen. Who is told through which server stays with it.
+  /// Performs `operation` and blocks until it completes or times out. A read that times out is
+  /// `fail`, because it has no effect. Any other timeout is `info`, because the command may still
+  /// be chosen. If `operation.through` names a server, the client contacts only that server.
   Outcome perform(const Operation& operation) override;
 
  private:
@@ -31,7 +32,7 @@ class PaxosClient final : public Client {
   const ClientOptions options_;
   const sim::Duration patience_;
   const std::vector<sim::NodeId> servers_;
-  std::size_t target_;  // the place in servers_ of the one to ask
+  std::size_t target_;  // index in `servers_` of the server to contact next
   const std::uint64_t session_;
   std::uint64_t serial_ = 0;
 };

@@ -1,30 +1,32 @@
 #pragma once
-// What a server notes of itself, for traces, properties and reports: Node::note(Led{...}).
+// Defines the trace events that a Paxos server emits, for example with `Node::note(Led{...})`.
+// Properties and reports consume them.
 
 #include "protocols/paxos/messages.hpp"
 
 namespace ordeal::protocols::paxos {
 
-/// A client wants this; nobody has proposed it yet, unless the client asks again.
+/// The server received a client command. Unless it is a retry, it has not been proposed yet.
 struct Asked {
   Command command;
 };
 BOOST_DESCRIBE_STRUCT(Asked, (), (command))
 
-/// A proposer begins this ballot, and is about to ask for promises.
+/// A proposer started this ballot and is about to send Prepare requests.
 struct Began {
   Ballot ballot;
 };
 BOOST_DESCRIBE_STRUCT(Began, (), (ballot))
 
-/// An acceptor is about to promise this.
+/// An acceptor is about to send a promise for this ballot.
 struct Promised {
   Ballot ballot;
 };
 BOOST_DESCRIBE_STRUCT(Promised, (), (ballot))
 
-/// A proposer has its promises. `taken`: so many instances had been accepted by somebody, and go on
-/// with what was; `filled`: so many had not, below one that had.
+/// A proposer completed phase 1 and became leader. `taken` is the number of instances that it must
+/// finish for earlier leaders. `filled` of those are no-ops, which fill gaps; the rest carry
+/// previously accepted commands.
 struct Led {
   Ballot ballot;
   std::uint64_t taken = 0;
@@ -32,46 +34,46 @@ struct Led {
 };
 BOOST_DESCRIBE_STRUCT(Led, (), (ballot, taken, filled))
 
-/// A proposer is about to ask that this be accepted.
+/// A proposer is about to send an Accept request for this proposal.
 struct Proposed {
   Proposal proposal;
 };
 BOOST_DESCRIBE_STRUCT(Proposed, (), (proposal))
 
-/// An acceptor begins to accept what that ballot proposes.
+/// An acceptor is starting to accept a proposal of this ballot. The write is not yet durable.
 struct Accepting {
   Ballot ballot;
 };
 BOOST_DESCRIBE_STRUCT(Accepting, (), (ballot))
 
-/// An acceptor is about to say that it has accepted what that ballot proposed.
+/// An acceptor is about to report that it accepted this ballot's proposal for `instance`.
 struct Voted {
   Ballot ballot;
   Instance instance = 0;
 };
 BOOST_DESCRIBE_STRUCT(Voted, (), (ballot, instance))
 
-/// A proposer found that a later ballot has begun.
+/// A proposer was preempted by a higher ballot.
 struct Outranked {
-  Ballot ballot;  ///< the later one
+  Ballot ballot;  ///< the higher ballot
 };
 BOOST_DESCRIBE_STRUCT(Outranked, (), (ballot))
 
-/// The commands of these instances have been applied here.
+/// The server applied the instances [first, last].
 struct Applied {
   Instance first = 0;
   Instance last = 0;
 };
 BOOST_DESCRIBE_STRUCT(Applied, (), (first, last))
 
-/// A command was chosen for a second instance, and not applied again.
+/// A command was chosen for a second instance and was not applied again.
 struct Deduplicated {
   std::uint64_t session = 0;
   std::uint64_t serial = 0;
 };
 BOOST_DESCRIBE_STRUCT(Deduplicated, (), (session, serial))
 
-/// A leader answered a read from its own state.
+/// A leader served a read from local state under its lease.
 struct ReadUnderLease {
   std::string key;
 };

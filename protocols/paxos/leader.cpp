@@ -1,6 +1,6 @@
-// Who proposes (Lamport 2001, sections 2.4 and 3): one distinguished proposer, the leader, goes
-// through phase 1 once and then needs only phase 2. That there is only one is a matter of speed;
-// two of them get in each other's way, and spoil nothing.
+// Implements leader election (Lamport 2001, sections 2.4 and 3). The leader, or distinguished
+// proposer, runs phase 1 once and then needs only phase 2 for each command. A unique leader matters
+// only for progress: two leaders preempt each other but cannot violate safety.
 #include <algorithm>
 
 #include "protocols/paxos/facts.hpp"
@@ -58,7 +58,7 @@ void Paxos::become_leader(const std::vector<Decree>& unfinished) {
   }
 }
 
-// Somebody has promised or begun that ballot. If it is above ours nobody needs to listen to us.
+// Records that some server has started or promised `ballot`. Steps down if it is higher than ours.
 void Paxos::hear_of(const Ballot& ballot) {
   highest_number_ = std::max(highest_number_, ballot.number);
   if (role_ == Role::acceptor || ballot <= ballot_) return;
@@ -86,7 +86,8 @@ Accepted Paxos::on(const Accept& request, sim::NodeId from) {
   return answer;
 }
 
-// One fiber for each server while we lead: what the server lacks, and that we are there.
+// Sends `server` periodic heartbeats that carry the chosen commands it lacks and renew the lease.
+// Runs in one fiber per server while we lead `ballot`.
 void Paxos::inform(sim::NodeId server, const Ballot& ballot) {
   Instance next = learner_.applied() + 1;
   while (leads(ballot)) {
@@ -102,7 +103,8 @@ void Paxos::inform(sim::NodeId server, const Ballot& ballot) {
   }
 }
 
-// What is chosen is chosen, whoever tells; but only the latest leader is one.
+// Learns the chosen commands regardless of the sender's ballot, since a chosen value never changes.
+// Recognizes the sender as leader only if no higher ballot has been promised.
 Learned Paxos::on(const Learn& news, sim::NodeId from) {
   learner_.learn(news.chosen);
   progress_.notify_all();
@@ -124,7 +126,8 @@ void Paxos::wait_for_leader(sim::Duration span) {
   node_.after(span, [this] { on_leader_timeout(); });
 }
 
-// Words of a leader only move heard_at_: cancelling a timer for each would cost more than the word.
+// Starts phase 1 if the timeout has really elapsed. Messages from the leader only update
+// `heard_at_`, because resetting a timer for each would cost more than the message itself.
 void Paxos::on_leader_timeout() {
   const sim::Duration left = heard_at_ + leader_timeout_ - node_.clock().monotonic();
   if (role_ == Role::acceptor && left > sim::Duration::zero()) return wait_for_leader(left);

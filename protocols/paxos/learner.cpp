@@ -34,9 +34,11 @@ std::optional<std::int64_t> Learner::read(const std::string& key) const {
   return found->second;
 }
 
-// Trap: a command may be chosen twice, by a proposer whom its client asked again, or that took it
-// over for an instance after its own had got another. Applied twice, the second undoes what others
-// have done in between.
+// Applies the next decree, skipping duplicate commands.
+//
+// Pitfall: a command may be chosen for two instances, because the client retried it or because a
+// new leader finished an earlier proposal of it. Applying it twice would undo the updates in
+// between.
 void Learner::apply(const Decree& decree) {
   log_.push_back(decree);
   fingerprints_.push_back(sim::fold(fingerprints_.back(), sim::hash_of(decree)));

@@ -1,7 +1,7 @@
 #pragma once
-// The learner of Paxos (Lamport 2001, sections 2.3 and 3): it hears what was chosen, in any order,
-// and applies it in that of the instances to a key-value store. The same commands in the same order
-// make the same store everywhere. In memory only: whoever restarts hears it all again.
+// Implements the Paxos learner (Lamport 2001, sections 2.3 and 3). It learns chosen commands in any
+// order and applies them in instance order to a key-value store, so every server reaches the same
+// state. The state is in memory only; a restarted server learns everything again.
 
 #include <boost/unordered/unordered_flat_map.hpp>
 #include <cstdint>
@@ -16,9 +16,9 @@
 
 namespace ordeal::protocols::paxos {
 
-/// What came of a command.
+/// The result of applying a command.
 struct Result {
-  Status status = Status::ok;  ///< ok or mismatch
+  Status status = Status::ok;  ///< `ok` or `mismatch`
   std::optional<std::int64_t> value;
 };
 
@@ -27,22 +27,26 @@ class Learner {
   Learner(sim::Node& node, const Rules& rules)
       : node_(node), rules_(rules), log_(1), fingerprints_(1) {}
 
-  /// These are chosen. What is known already is heard again without harm.
+  /// Records the decrees as chosen and applies those that no longer follow a gap. Ignores
+  /// duplicates.
   void learn(const std::vector<Decree>& chosen);
 
-  /// Everything up to there has been applied.
+  /// Returns the last applied instance, or 0 if none. All earlier instances are applied too.
   Instance applied() const { return log_.size() - 1; }
-  /// What was applied from that instance on.
+  /// Returns the applied decrees from instance `first` on.
   std::vector<Decree> applied_from(Instance first) const;
-  /// Returns the result of an applied command until the same client's next one is applied.
+  /// Returns the result of `command`. Empty if it has not been applied, or if a later command of
+  /// the same session has been applied since.
   std::optional<Result> result_of(const Command& command) const;
+  /// Returns the value of `key`. Empty if the key has no value.
   std::optional<std::int64_t> read(const std::string& key) const;
-  /// Stands for all that was applied up to there, in order. Requires instance <= applied().
+  /// Returns a hash of all decrees up to and including `instance`, in order.
+  /// REQUIRES: instance <= applied().
   std::uint64_t fingerprint(Instance instance) const { return fingerprints_[instance]; }
 
  private:
   struct Session {
-    std::uint64_t serial = 0;  // the latest command applied
+    std::uint64_t serial = 0;  // serial number of the latest applied command
     Result result;
   };
 
@@ -51,11 +55,11 @@ class Learner {
 
   sim::Node& node_;
   const Rules rules_;
-  std::vector<Decree> log_;           // what was applied, by instance; [0] is before the first
-  std::map<Instance, Decree> ahead_;  // chosen, and an earlier one is missing
+  std::vector<Decree> log_;  // applied decrees by instance; [0] is a placeholder
+  std::map<Instance, Decree> ahead_;  // chosen, but waiting for an earlier instance
   std::vector<std::uint64_t> fingerprints_;                      // by instance
-  boost::unordered_flat_map<std::string, std::int64_t> values_;  // never iterated
-  boost::unordered_flat_map<std::uint64_t, Session> sessions_;   // never iterated
+  boost::unordered_flat_map<std::string, std::int64_t> values_;  // order must not be relied on
+  boost::unordered_flat_map<std::uint64_t, Session> sessions_;  // order must not be relied on
 };
 
 }  // namespace ordeal::protocols::paxos

@@ -4,8 +4,8 @@
 
 namespace ordeal::protocols::paxos {
 
-// Trap: a server that crashes has forgotten its grant, and would help the next leader at once. So
-// each begins as if it had just granted one to somebody unknown.
+// Pitfall: a server forgets its grant in a crash and could then promise to a new leader at once.
+// Every server therefore starts as if it had just granted a lease to an unknown holder.
 Lease::Lease(sim::Node& node, const Rules& rules, sim::Duration length, std::size_t needed)
     : node_(node), rules_(rules), length_(length), needed_(needed) {
   if (rules_.lease_is_feared) until_ = now() + length_;
@@ -25,7 +25,8 @@ void Lease::on_granted(sim::NodeId server, sim::Duration asked_at) {
   granted_.push_back({server, asked_at});
 }
 
-// The holder counts nine tenths of it: its clock may be 5 % slow, and that of who grants 5 % fast.
+// The holder uses only 90% of the lease, because its clock may be 5% slow and the grantor's 5%
+// fast.
 bool Lease::is_held() const {
   const auto lasts = [&](const Grant& grant) { return now() < grant.asked_at + length_ / 10 * 9; };
   const auto others = std::count_if(granted_.begin(), granted_.end(), lasts);

@@ -1,8 +1,10 @@
 #pragma once
-// The master lease (T. Chandra, R. Griesemer, J. Redstone, "Paxos Made Live", 2007, section 5.2):
-// for a while servers promise nothing to anybody but the leader, so nothing can be chosen without
-// it, and it answers reads from its own state. This is the one part of the room that trusts clocks:
-// they may be wrong by any amount, but their speeds may differ from true time by 5 % at most.
+// Implements the master lease (T. Chandra, R. Griesemer, J. Redstone, "Paxos Made Live", 2007,
+// section 5.2). While the lease lasts, servers make promises only to the leader. No other proposer
+// can then get a value chosen, so the leader can serve reads from local state.
+//
+// This is the only part of the protocol whose safety depends on clocks. They may have any offset,
+// but their rates must be within 5% of real time.
 
 #include <vector>
 
@@ -11,24 +13,27 @@
 
 namespace ordeal::protocols::paxos {
 
+/// Holds both sides of the lease on one server: the grant it has given and those it has received.
 class Lease {
  public:
-  /// `length`: zero for no leases at all. `needed`: so many servers, the holder among them, that
-  /// every quorum of promises meets one of them.
+  /// `length` is the lease duration; zero disables leases. `needed` is the number of grants
+  /// required, counting the holder itself, and must be large enough to intersect every phase 1
+  /// quorum.
   Lease(sim::Node& node, const Rules& rules, sim::Duration length, std::size_t needed);
 
-  // --- as one who grants it
-  // ------------------------------------------------------------------------
-  /// May this server promise anything to `proposer` now?
+  // Grantor side
+  /// Returns true if this server may make a promise to `proposer` now.
   bool allows(sim::NodeId proposer) const;
+  /// Grants or renews the lease of `leader`, starting now.
   void grant(sim::NodeId leader);
 
-  // --- as the leader
-  // -------------------------------------------------------------------------------
-  /// Forgets whatever was granted to an earlier leadership.
+  // Leader side
+  /// Discards the grants received under an earlier ballot.
   void begin() { granted_.clear(); }
-  /// `server` has granted it. Counts from when it was *asked*, for the answer took its time.
+  /// Records a grant from `server`. The grant counts from `asked_at`, when the request was sent,
+  /// because the reply may have been delayed.
   void on_granted(sim::NodeId server, sim::Duration asked_at);
+  /// Returns true if enough grants are still valid for the leader to serve local reads.
   bool is_held() const;
 
  private:
@@ -45,7 +50,7 @@ class Lease {
   const std::size_t needed_;
 
   sim::NodeId holder_ = sim::kNoNode;
-  sim::Duration until_{};  // `holder_` has ours until then
+  sim::Duration until_{};  // expiry of our grant to `holder_`
   std::vector<Grant> granted_;
 };
 

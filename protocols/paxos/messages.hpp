@@ -1,7 +1,7 @@
 #pragma once
-// What Paxos's servers and clients say to each other: L. Lamport, "Paxos Made Simple" (2001), in
-// the paper's words. What it calls a proposal number is a *ballot* here; instances count from 1.
-// All of it may be lost, doubled or late.
+// Defines the messages between Paxos servers and clients, named as in L. Lamport, "Paxos Made
+// Simple" (2001), except that the paper's proposal number is called a ballot here. Any message may
+// be lost, duplicated or delayed.
 
 #include <compare>
 #include <cstdint>
@@ -14,8 +14,8 @@
 
 namespace ordeal::protocols::paxos {
 
-/// Orders proposals. Two proposers that choose the same number are told apart by who they are, so
-/// no ballot has two; number 0 is before any.
+/// A proposal number. Ballots compare by number, then by proposer, so no two proposers use the same
+/// ballot. Number 0 precedes all real ballots.
 struct Ballot {
   std::uint64_t number = 0;
   sim::NodeId proposer;
@@ -23,33 +23,34 @@ struct Ballot {
 };
 BOOST_DESCRIBE_STRUCT(Ballot, (), (number, proposer))
 
-/// One run of the algorithm: which of the commands it is about.
+/// Identifies one instance of the consensus algorithm, that is, one log position. Starts at 1.
 using Instance = std::uint64_t;
 
-// --- what clients ask ----------------------------------------------------------------------------
+// Client requests
 
+/// The result of a client request.
 enum class Status : std::uint8_t {
   ok,
-  mismatch,    ///< a cas found another value than it expected; nothing changed, and nothing will
-  not_leader,  ///< this server did nothing with it: ask `leader`
-  outranked,   ///< another ballot got in the way: it may yet happen
+  mismatch,  ///< a cas found a different value; it has not taken effect and never will
+  not_leader,  ///< the server is not the leader; retry at `leader`
+  outranked,  ///< preempted by a higher ballot; the command may still be chosen
 };
 BOOST_DESCRIBE_ENUM(Status, ok, mismatch, not_leader, outranked)
 
 struct ClientReply {
   Status status = Status::ok;
-  std::optional<std::int64_t> value;  ///< what a read found
-  Ballot ballot;                      ///< in which it was served
-  std::optional<sim::NodeId> leader;  ///< whom the server takes for the distinguished proposer
+  std::optional<std::int64_t> value;  ///< the value read, if any
+  Ballot ballot;  ///< the ballot in which the request was served
+  std::optional<sim::NodeId> leader;  ///< the distinguished proposer, if known
 };
 BOOST_DESCRIBE_STRUCT(ClientReply, (), (status, value, ballot, leader))
 
-/// What a client wants done to the key-value store, and the values that servers agree on. Sent
-/// again it bears the same session and serial.
+/// A client operation on the key-value store. Commands are the values that Paxos chooses. A retry
+/// carries the same session and serial number.
 struct Command {
   using Reply = ClientReply;
-  std::uint64_t session = 0;           ///< unique to a client
-  std::uint64_t serial = 0;            ///< counts the commands of a session
+  std::uint64_t session = 0;  ///< unique per client
+  std::uint64_t serial = 0;  ///< increases with each command of the session
   Function function = Function::read;  ///< read, write, cas or remove
   std::string key;
   std::int64_t value = 0;
@@ -57,31 +58,31 @@ struct Command {
 };
 BOOST_DESCRIBE_STRUCT(Command, (), (session, serial, function, key, value, expected))
 
-// --- what servers ask ----------------------------------------------------------------------------
+// Messages between servers
 
-/// That the command of this instance be this one.
+/// A value for one instance.
 struct Decree {
   Instance instance = 0;
-  std::optional<Command> command;  ///< empty: the no-op that fills a gap (section 3)
+  std::optional<Command> command;  ///< empty for a no-op that fills a gap (section 3)
 };
 BOOST_DESCRIBE_STRUCT(Decree, (), (instance, command))
 
-/// A decree that was accepted, and in which ballot.
+/// A decree and the ballot in which it was proposed.
 struct Proposal {
   Ballot ballot;
   Decree decree;
 };
 BOOST_DESCRIBE_STRUCT(Proposal, (), (ballot, decree))
 
-/// The answer to Prepare; a yes if `promised` is the ballot that asked (phase 1b).
+/// Phase 1b: the reply to Prepare. It is a promise only if `promised` equals the request's ballot.
 struct Promise {
-  Ballot promised;                 ///< nothing below it will be accepted here
-  std::vector<Proposal> accepted;  ///< of each instance asked about, the latest
+  Ballot promised;  ///< the acceptor will accept no lower ballot
+  std::vector<Proposal> accepted;  ///< last accepted proposal of each requested instance
 };
 BOOST_DESCRIBE_STRUCT(Promise, (), (promised, accepted))
 
-/// "Accept nothing below my ballot, and tell me what you have accepted" (phase 1a), for all
-/// instances from `first` on.
+/// Phase 1a: asks the acceptor to accept no ballot below `ballot`, and to report its accepted
+/// proposals for all instances from `first` on.
 struct Prepare {
   using Reply = Promise;
   Ballot ballot;
@@ -89,13 +90,15 @@ struct Prepare {
 };
 BOOST_DESCRIBE_STRUCT(Prepare, (), (ballot, first))
 
-/// The answer to Accept; a yes if `promised` is the ballot that asked (phase 2b).
+/// Phase 2b: the reply to Accept. It is an acceptance only if `promised` equals the request's
+/// ballot.
 struct Accepted {
   Ballot promised;
 };
 BOOST_DESCRIBE_STRUCT(Accepted, (), (promised))
 
-/// "Accept these" (phase 2a); without any, "have you promised a later ballot?"
+/// Phase 2a: asks the acceptor to accept `decrees`. With no decrees, it only checks that the
+/// acceptor has not promised a higher ballot.
 struct Accept {
   using Reply = Accepted;
   Ballot ballot;
@@ -103,14 +106,14 @@ struct Accept {
 };
 BOOST_DESCRIBE_STRUCT(Accept, (), (ballot, decrees))
 
+/// The reply to Learn.
 struct Learned {
-  Ballot promised;       ///< above the ballot that told: another proposer is at work
-  Instance through = 0;  ///< what the server has applied
+  Ballot promised;  ///< if above the sender's ballot, the sender has been preempted
+  Instance through = 0;  ///< the last instance that the server has applied
 };
 BOOST_DESCRIBE_STRUCT(Learned, (), (promised, through))
 
-/// "These are chosen" (section 2.3); also how a leader shows that it is there, and asks for its
-/// lease.
+/// Announces chosen decrees (section 2.3). Also serves as the leader's heartbeat and lease request.
 struct Learn {
   using Reply = Learned;
   Ballot ballot;

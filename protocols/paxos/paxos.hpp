@@ -1,20 +1,27 @@
 #pragma once
-// Paxos: servers agree on one command for each of many instances, and apply them in order. L.
-// Lamport, "Paxos Made Simple" (2001); quorums as in H. Howard, D. Malkhi, A. Spiegelman, "Flexible
-// Paxos" (2016): who promises has to meet who accepts, and nobody else.
+// Implements Multi-Paxos: servers choose one command for each instance and apply the commands in
+// order. Source: L. Lamport, "Paxos Made Simple" (2001). Quorums follow H. Howard, D. Malkhi, A.
+// Spiegelman, "Flexible Paxos" (2016): phase 1 quorums must intersect phase 2 quorums, but quorums
+// of the same phase need not intersect.
 //
-// Tolerates: crashes, with the loss of anything not synced, as long as a quorum of each phase is
-// up; messages lost, delayed, doubled and out of order; clocks and pauses of any kind, unless there
-// is a lease (lease.hpp). Not built: membership changes, log compaction, batches of commands.
+// Fault model: servers may crash, losing unsynced writes, as long as a quorum for each phase is up.
+// Messages may be lost, delayed, duplicated or reordered. Clock errors and pauses are tolerated
+// unless leases are enabled (see lease.hpp).
 //
-//   acceptor.cpp   says yes or no             leader.cpp    who proposes, and who hears what
-//   proposer.cpp   the two phases             learner.cpp   what is chosen, applied in order
-//   service.cpp    what clients ask           lease.cpp     reads without a quorum
+// Not implemented: membership changes, log compaction and batching of commands.
 //
-// One instance alone is the *synod* of the paper's section 2; with `proposers: anybody` every
-// server that a client turns to runs both phases, and proposers get in each other's way.
+//   acceptor.cpp  phases 1b and 2b
+//   proposer.cpp  phases 1a and 2a
+//   leader.cpp    leader election and heartbeats
+//   learner.cpp   applying chosen commands in order
+//   service.cpp   client requests
+//   lease.cpp     master lease, for reads without a quorum
 //
-// Fibers interleave at their waits. Whoever has waited asks again whether its ballot still stands.
+// A single instance is the Synod algorithm of the paper's section 2. With `proposers: anybody`,
+// every server that a client contacts runs both phases, which leads to dueling proposers.
+//
+// Other fibers run whenever a fiber blocks. After every wait, code must check that its ballot is
+// still current.
 
 #include <cstdint>
 #include <map>
@@ -32,29 +39,33 @@
 
 namespace ordeal::protocols::paxos {
 
+/// The configuration of a Paxos server.
 struct Options {
   std::vector<sim::NodeId> servers;
-  /// Servers that must promise (phase 1), and that must accept (phase 2). Together more than there
-  /// are, so that any two such quorums meet.
+  /// The quorum sizes for phase 1 and phase 2. Their sum must exceed the number of servers, so that
+  /// the two quorums intersect.
   std::size_t prepare_quorum = 0;
   std::size_t accept_quorum = 0;
-  bool anybody_proposes = false;  ///< else only the leader does, and others send clients to it
-  /// A server that hears of no leader for so long tries to lead. Well above heartbeat + a round.
+  bool anybody_proposes = false;  ///< if false, other servers redirect clients to the leader
+  /// A server starts phase 1 if it hears from no leader for this long. Should be well above
+  /// `heartbeat` plus one round trip.
   sim::Distribution leader_timeout =
       sim::Distribution::uniform(std::chrono::milliseconds(250), std::chrono::milliseconds(500));
-  sim::Duration heartbeat = std::chrono::milliseconds(100);     ///< of a leader
-  sim::Duration round_timeout = std::chrono::milliseconds(50);  ///< then a question is asked again
-  sim::Duration patience{};  ///< of a client with one server: then it asks another
-  /// A proposer that lost a duel waits so long before it tries again.
+  sim::Duration heartbeat = std::chrono::milliseconds(100);  ///< heartbeat interval
+  sim::Duration round_timeout = std::chrono::milliseconds(50);  ///< retry a request after this
+  sim::Duration patience{};  ///< client's timeout for one server, before it tries another
+  /// The random backoff of a preempted proposer before it retries.
   sim::Distribution pause =
       sim::Distribution::uniform(sim::Duration::zero(), std::chrono::milliseconds(50));
-  sim::Duration lease{};  ///< of a leader; zero: none
+  sim::Duration lease{};  ///< lease duration; zero disables leases
   Rules rules;
 };
 
-/// Every server is an acceptor and a learner. A proposer is in phase 1; a leader is past it.
+/// Every server is always an acceptor and a learner. A `proposer` is also running phase 1, and a
+/// `leader` has completed it.
 enum class Role : std::uint8_t { acceptor, proposer, leader };
 
+/// One Paxos server, which combines the acceptor, proposer and learner roles.
 class Paxos {
  public:
   using Handles = sim::Handles<Prepare, Accept, Learn, Command>;
@@ -67,27 +78,26 @@ class Paxos {
   Learned on(const Learn& news, sim::NodeId from);
   ClientReply on(const Command& command, sim::NodeId from);
 
-  // --- for properties and pictures
-  // -----------------------------------------------------------------
+  // Accessors for properties and diagrams
   const Acceptor& acceptor() const { return acceptor_; }
   const Learner& learner() const { return learner_; }
 
  private:
-  /// A client's latest command, and where we have proposed it.
+  /// A session's latest command, with the ballot and instance in which we proposed it.
   struct Pending {
     Ballot ballot;
     std::uint64_t serial = 0;
     Instance instance = 0;
   };
 
-  // the two phases: proposer.cpp
+  // Phases 1 and 2 (proposer.cpp)
   void prepare();
   bool is_granted(const Ballot& ballot, const Round<Prepare>& promises);
   std::vector<Decree> decrees_to_finish(Instance first, const Round<Prepare>& promises);
   void propose(const Ballot& ballot, const std::vector<Decree>& decrees);
   bool is_accepted(const Ballot& ballot, const std::vector<Decree>& decrees);
 
-  // who proposes: leader.cpp
+  // Leader election (leader.cpp)
   bool leads(const Ballot& ballot) const { return role_ == Role::leader && ballot_ == ballot; }
   bool prepares(const Ballot& ballot) const { return role_ == Role::proposer && ballot_ == ballot; }
   void become_acceptor();
@@ -100,7 +110,7 @@ class Paxos {
   void wait_for_leader(sim::Duration span);
   void on_leader_timeout();
 
-  // clients: service.cpp
+  // Client requests (service.cpp)
   std::optional<ClientReply> serve(const Command& command);
   std::optional<ClientReply> serve_read(const std::string& key);
   ClientReply reply(const Result& result) const;
@@ -109,23 +119,24 @@ class Paxos {
   const Options options_;
   std::vector<sim::NodeId> others_;
 
-  Acceptor acceptor_;  // all that survives a crash
+  Acceptor acceptor_;  // the only state that survives a crash
   Learner learner_;
   Lease lease_;
 
   Role role_ = Role::acceptor;
-  Ballot ballot_;                      // ours, as a proposer or leader
-  std::uint64_t highest_number_ = 0;   // of all ballots heard of
-  std::optional<sim::NodeId> leader_;  // whom we take for it
-  sim::Duration heard_at_{};           // when it, or somebody who wants to lead, was last heard
+  Ballot ballot_;  // our ballot, as proposer or leader
+  std::uint64_t highest_number_ = 0;  // highest ballot number seen
+  std::optional<sim::NodeId> leader_;  // the presumed leader
+  sim::Duration heard_at_{};  // last message from a leader or proposer
   sim::Duration leader_timeout_{};
 
-  // of a leader
-  Instance next_instance_ = 1;                // above all that it has proposed
+  // Leader state
+  Instance next_instance_ = 1;  // first instance not yet proposed
   std::map<std::uint64_t, Pending> pending_;  // by session
-  Instance unfinished_through_ = 0;           // what its predecessors may have had chosen ends here
+  // Earlier leaders cannot have had a value chosen beyond this instance.
+  Instance unfinished_through_ = 0;
 
-  sim::Condition progress_;  // something was applied, or our role has changed
+  sim::Condition progress_;  // signaled when commands are applied or the role changes
 };
 
 }  // namespace ordeal::protocols::paxos

@@ -61,7 +61,7 @@ PaxosProperties::PaxosProperties(sim::World& world, std::size_t accept_quorum)
       [this](const ReadUnderLease&, sim::Node&) { held(read_under_lease_); });
 }
 
-// Every proposer chooses from its own ballots, and uses none twice, not even over a crash.
+// Checks that no ballot is used twice, by different proposers or by one proposer across a crash.
 void PaxosProperties::on_began(const Began& fact, sim::Node& node) {
   const auto [place, is_new] = begun_.try_emplace(fact.ballot, node.id());
   expect(ballots_are_unique_, is_new, [&, first = place->second] {
@@ -71,7 +71,7 @@ void PaxosProperties::on_began(const Began& fact, sim::Node& node) {
   });
 }
 
-// An acceptor that promises has not forgotten what it said before: its promises and its votes.
+// Records a promise and checks that the acceptor still remembers its earlier acceptance.
 void PaxosProperties::on_promised(const Promised& fact, sim::Node& node) {
   Word& word = words_[node.id()];
   word.promised = std::max(word.promised, fact.ballot);
@@ -83,7 +83,8 @@ void PaxosProperties::on_promised(const Promised& fact, sim::Node& node) {
   });
 }
 
-// Judged when it begins: what is promised while the vote goes to the disk tells of that vote.
+// Checks that an acceptor keeps its promise. The check runs when the acceptance begins, because a
+// promise made during the sync already reports the accepted proposal.
 void PaxosProperties::on_accepting(const Accepting& fact, sim::Node& node) {
   const Ballot promised = words_[node.id()].promised;
   expect(promises_are_kept_, fact.ballot >= promised, [&] {
@@ -119,7 +120,7 @@ void PaxosProperties::on_voted(const Voted& fact, sim::Node& node) {
   }
 }
 
-// A quorum has accepted it: it is chosen, whether anybody knows or not.
+// Records that a quorum accepted `bid`. Its value is now chosen, even if no server knows that yet.
 void PaxosProperties::choose(Decision& decision, const Bid& bid) {
   if (!decision.chosen) decision.chosen = bid.proposal;
   last_chosen_ = std::max(last_chosen_, bid.proposal.decree.instance);
@@ -159,7 +160,8 @@ void PaxosProperties::before_mending() {
   chosen_when_mended_ = last_chosen_;
 }
 
-// Claimed only of a run that leaves time for a new leader after its faults.
+// Checks that every running server has caught up. Skipped unless the run leaves enough time to
+// elect a leader after the faults are healed.
 void PaxosProperties::finish() {
   if (world_.now() - mended_ < kCatchUp) return;
   for (std::uint32_t i = 0; i < world_.node_count(); ++i) {

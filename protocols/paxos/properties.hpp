@@ -1,7 +1,8 @@
 #pragma once
-// Why Paxos is safe (Lamport 2001, section 2.2), watched from outside all servers: P2b, "if a
-// proposal with value v is chosen, then every higher-numbered proposal has value v", and the
-// promises that it stands on. Who accepted what is kept in a record that no server can lose.
+// Checks the safety of Paxos (Lamport 2001, section 2.2) from outside the servers. The main
+// invariant is P2b, "if a proposal with value v is chosen, then every higher-numbered proposal has
+// value v"; the acceptor obligations that it depends on are checked too. Every acceptance is kept
+// in a shadow record that no crash can affect.
 
 #include <boost/unordered/unordered_flat_set.hpp>
 #include <cstdint>
@@ -17,30 +18,30 @@ namespace ordeal::protocols::paxos {
 
 class PaxosProperties final : public WatchingProperties {
  public:
-  /// Watches the servers of `world`, from before they start.
+  /// Watches the servers of `world`. REQUIRES: the servers have not started yet.
   PaxosProperties(sim::World& world, std::size_t accept_quorum);
   void before_mending() override;
   void finish() override;
 
  private:
-  /// After so long without faults everybody has heard what was chosen before.
+  /// After this long without faults, every server must have learned all earlier chosen values.
   static constexpr sim::Duration kCatchUp = std::chrono::seconds(2);
 
-  /// What one ballot proposed for an instance, and who has accepted it.
+  /// One ballot's proposal for an instance, and the acceptors that accepted it.
   struct Bid {
     Proposal proposal;
     std::vector<sim::NodeId> voters;
   };
   struct Decision {
     std::vector<Bid> bids;
-    std::optional<Proposal> chosen;  // the first that a quorum accepted
-    std::uint64_t fingerprint = 0;   // of the first server that had applied everything up to here
+    std::optional<Proposal> chosen;  // the first proposal that a quorum accepted
+    std::uint64_t fingerprint = 0;  // from the first server to apply this instance
   };
-  /// What an acceptor has told others.
+  /// The promises and acceptances that an acceptor has reported.
   struct Word {
     Ballot promised;
     Ballot voted;
-    Instance voted_for = 0;  // the greatest
+    Instance voted_for = 0;  // highest instance accepted
   };
 
   void on_began(const Began& fact, sim::Node& node);
@@ -74,7 +75,7 @@ class PaxosProperties final : public WatchingProperties {
   std::size_t command_chosen_twice_;
   std::size_t read_under_lease_;
 
-  boost::unordered_flat_set<std::uint64_t> asked_;  // commands, by their hash
+  boost::unordered_flat_set<std::uint64_t> asked_;  // hashes of the commands received
   std::map<Ballot, sim::NodeId> begun_;
   std::map<sim::NodeId, Word> words_;
   std::vector<Decision> decisions_;  // by instance

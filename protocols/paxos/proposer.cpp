@@ -1,4 +1,5 @@
-// The proposer (Lamport 2001, section 2.2): two phases, each ended by the answers of a quorum.
+// Implements the Paxos proposer (Lamport 2001, section 2.2). Each of its two phases ends when a
+// quorum has replied.
 #include <algorithm>
 #include <map>
 
@@ -7,13 +8,13 @@
 
 namespace ordeal::protocols::paxos {
 
-// Phase 1, for all instances that are not known to be chosen, at once (section 3).
+// Runs phase 1 once for all instances after the last applied one (section 3). Blocks.
 void Paxos::prepare() {
   become_proposer();
   const Ballot ballot = ballot_;
   const Prepare request{ballot, learner_.applied() + 1};
-  // Trap: our own promise first, and on disk, before anybody hears of the ballot. After a crash we
-  // would use it again, for another value.
+  // Pitfall: make our own promise durable before any other server sees the ballot. Otherwise we
+  // could reuse the ballot for a different value after a crash.
   const Promise own = acceptor_.on(request);
   if (!prepares(ballot)) return;
   node_.note(Began{ballot});
@@ -33,8 +34,9 @@ bool Paxos::is_granted(const Ballot& ballot, const Round<Prepare>& promises) {
   return true;
 }
 
-// What may have been chosen already is proposed again: of each instance the latest proposal that
-// somebody in the quorum has accepted (P2c). If a value was chosen, that is it.
+// Returns the decrees that a new leader must propose. For each instance, this is the value of the
+// highest-numbered proposal that the quorum reported (P2c). If a value was already chosen, it is
+// that value.
 std::vector<Decree> Paxos::decrees_to_finish(Instance first, const Round<Prepare>& promises) {
   std::map<Instance, Proposal> latest;
   for (const auto& answer : promises.answers()) {
@@ -46,7 +48,8 @@ std::vector<Decree> Paxos::decrees_to_finish(Instance first, const Round<Prepare
   }
   std::vector<Decree> decrees;
   for (const auto& [instance, proposal] : latest) {
-    // Nobody can have chosen anything in between, and what comes after it waits: a no-op.
+    // No value can have been chosen in a gap. Fill it with no-ops so that later instances can be
+    // applied.
     for (; first < instance && options_.rules.gap_is_filled; ++first)
       decrees.push_back({first, {}});
     decrees.push_back(proposal.decree);
@@ -55,8 +58,8 @@ std::vector<Decree> Paxos::decrees_to_finish(Instance first, const Round<Prepare
   return decrees;
 }
 
-// Phase 2, until all of it is chosen, or we lead no longer: what nobody answers is asked again, for
-// somebody may have accepted it, and later instances wait. Blocks.
+// Runs phase 2 and blocks until `decrees` are chosen or we no longer lead `ballot`. Retries after a
+// timeout, because some acceptors may have accepted them and later instances depend on them.
 void Paxos::propose(const Ballot& ballot, const std::vector<Decree>& decrees) {
   for (const Decree& decree : decrees) node_.note(Proposed{{ballot, decree}});
   while (leads(ballot)) {
@@ -68,8 +71,8 @@ void Paxos::propose(const Ballot& ballot, const std::vector<Decree>& decrees) {
   }
 }
 
-// One round of phase 2: has a quorum accepted it? Of nothing at all it asks whether a quorum still
-// listens to us. Blocks.
+// Runs one round of phase 2 and returns true if a quorum accepted. With no decrees, it only
+// confirms that a quorum has promised no higher ballot. Blocks.
 bool Paxos::is_accepted(const Ballot& ballot, const std::vector<Decree>& decrees) {
   const Accept request{ballot, decrees};
   const auto round = ask_all(node_, others_, request, options_.round_timeout);

@@ -63,7 +63,7 @@ const std::vector<Variant<Rules>>& variants() {
   return rows;
 }
 
-/// How many have to promise, and how many to accept, so that the two always meet.
+/// The quorum sizes for phase 1 and phase 2, chosen so that the two always intersect.
 struct Quorums {
   std::size_t prepare;
   std::size_t accept;
@@ -90,7 +90,8 @@ std::string object(const Settings& given, std::size_t nodes) {
   return "lease is not longer than two heartbeats: it would be over before it is renewed";
 }
 
-// The ballots in which the last instances were accepted; those that are applied are settled.
+// Returns the accepted ballots of the last instances for display, with applied instances marked as
+// settled.
 std::vector<StateRow> state_of(const Paxos& server) {
   constexpr Instance kShown = 16;
   const Instance applied = server.learner().applied();
@@ -126,7 +127,8 @@ Options options_of(const Cluster& cluster) {
   options.leader_timeout = settings.durations("leader_timeout", options.leader_timeout);
   options.heartbeat = settings.duration("heartbeat", options.heartbeat);
   options.round_timeout = settings.duration("round_timeout", options.round_timeout);
-  // A leader needs two rounds, the client's and its own; who has to win a duel first needs more.
+  // A request to a leader takes two round trips: client to leader, and leader to acceptors. Dueling
+  // proposers need more.
   options.patience = (options.anybody_proposes ? 10 : 2) * options.round_timeout;
   options.pause = settings.durations("pause", options.pause);
   options.lease = settings.duration("lease", options.lease);

@@ -1,14 +1,15 @@
 #pragma once
-// Paxos as the harness meets it.
+// Registers Paxos with the test harness.
 
 #include "protocols/common/room.hpp"
 #include "protocols/paxos/paxos.hpp"
 
 namespace ordeal::protocols::paxos {
 
-/// The options that a cluster's settings and variant mean.
+/// Returns the server options for the cluster's settings and variant.
 Options options_of(const Cluster& cluster);
 
+/// Returns the protocol descriptor for Paxos.
 Room room();
 
 }  // namespace ordeal::protocols::paxos

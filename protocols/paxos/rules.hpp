@@ -1,29 +1,33 @@
 #pragma once
-// The rules of Paxos that a broken variant leaves out, one a line. All true: Paxos.
+// Lists the rules of Paxos that can be disabled. Each broken variant sets one to false; with all
+// true, the server is correct Paxos.
 
 namespace ordeal::protocols::paxos {
 
 struct Rules {
-  // the acceptor (section 2.2)
-  bool promise_is_kept = true;    ///< nothing is accepted below a ballot that was promised
-  bool promise_is_synced = true;  ///< a promise is durable before it is told,
-  bool vote_is_synced = true;     ///< and so is what was accepted
+  // Acceptor (section 2.2)
+  bool promise_is_kept = true;  ///< An acceptor accepts no ballot below its promise.
+  bool promise_is_synced = true;  ///< A promise is durable before it is sent.
+  bool vote_is_synced = true;  ///< An accepted proposal is durable before it is acknowledged.
 
-  // the proposer (section 2.2)
-  bool ballot_is_own = true;      ///< no two proposers ever use the same ballot
-  bool accepted_is_taken = true;  ///< it proposes what it finds accepted, not what it likes,
-  bool latest_is_taken = true;    ///< and of several the one of the highest ballot
-  bool quorums_meet = true;       ///< whoever promises meets whoever accepts
-  bool loser_pauses = true;       ///< who lost a duel waits for a time that luck decides
+  // Proposer (section 2.2)
+  bool ballot_is_own = true;  ///< No two proposers use the same ballot.
+  /// A proposer adopts a value reported in phase 1 instead of its own.
+  bool accepted_is_taken = true;
+  /// Among reported values, it adopts the one with the highest ballot.
+  bool latest_is_taken = true;
+  bool quorums_meet = true;  ///< Phase 1 quorums intersect phase 2 quorums.
+  bool loser_pauses = true;  ///< A preempted proposer backs off for a random time.
 
-  // many instances (section 3)
-  bool gap_is_filled = true;       ///< an instance that nobody needs gets a no-op
-  bool retry_applies_once = true;  ///< a command that was chosen twice is applied once
+  // Multiple instances (section 3)
+  bool gap_is_filled = true;  ///< A new leader fills gaps with no-ops.
+  bool retry_applies_once = true;  ///< A command that is chosen twice is applied once.
 
-  // reads, and the master lease
-  bool read_needs_quorum = true;  ///< a leader without a lease asks whether it still leads
-  bool lease_is_kept = true;      ///< nobody helps a new leader while an old one has its lease,
-  bool lease_is_feared = true;    ///< not even who has forgotten to whom it gave one
+  // Reads and the master lease
+  bool read_needs_quorum = true;  ///< A leader without a lease confirms its ballot before a read.
+  bool lease_is_kept = true;  ///< A server makes no promise to another proposer during a lease.
+  /// A restarted server waits out any lease that it may have granted.
+  bool lease_is_feared = true;
 };
 
 }  // namespace ordeal::protocols::paxos

@@ -1,13 +1,13 @@
-// What clients ask (Lamport 2001, section 3): a command is answered when it was chosen for an
-// instance, and those of all earlier ones have been applied.
+// Handles client requests (Lamport 2001, section 3). The server replies to a command once it has
+// been chosen for an instance and all instances up to that one have been applied.
 #include "protocols/paxos/facts.hpp"
 #include "protocols/paxos/paxos.hpp"
 
 namespace ordeal::protocols::paxos {
 
-// Where anybody proposes, two proposers can keep each other from phase 2 for ever: each new ballot
-// makes the other's worthless. No rule ends it for certain (Fischer, Lynch and Paterson, 1985);
-// that the loser waits for a while drawn at random does, soon.
+// If any server may propose, two proposers can livelock: each new ballot preempts the other's
+// before its phase 2. No deterministic rule can guarantee progress (Fischer, Lynch and Paterson,
+// 1985), but random backoff soon ends the duel.
 ClientReply Paxos::on(const Command& command, sim::NodeId) {
   node_.note(Asked{command});
   const sim::Duration deadline = node_.clock().monotonic() + options_.patience;
@@ -15,7 +15,8 @@ ClientReply Paxos::on(const Command& command, sim::NodeId) {
     if (role_ == Role::acceptor && lease_.allows(node_.id())) prepare();
     progress_.wait([&] { return role_ != Role::proposer; });
     if (const auto answer = serve(command)) return *answer;
-    // A server that still leads has lost no duel: this is a late copy, whose result is forgotten.
+    // A server that still leads was not preempted. The request is a delayed duplicate whose result
+    // is no longer stored.
     const bool pauses = options_.rules.loser_pauses || role_ == Role::leader;
     if (pauses) node_.sleep(node_.draw("pause", options_.pause));
   }
@@ -23,13 +24,14 @@ ClientReply Paxos::on(const Command& command, sim::NodeId) {
   return serve(command).value_or(reply({Status::outranked, {}}));
 }
 
-// Empty if we do not lead, or not for long enough.
+// Gets `command` chosen and applied, and returns the reply. Returns nullopt if this server is not
+// the leader, is preempted first, or no longer has the result.
 std::optional<ClientReply> Paxos::serve(const Command& command) {
   if (role_ != Role::leader) return std::nullopt;
   if (command.function == Function::read) return serve_read(command.key);
   const Ballot ballot = ballot_;
   Pending& pending = pending_[command.session];
-  if (pending.ballot != ballot || pending.serial != command.serial) {  // else its client asks again
+  if (pending.ballot != ballot || pending.serial != command.serial) {  // not a retry
     pending = {ballot, command.serial, next_instance_++};
     node_.spawn("propose", [this, ballot, decree = Decree{pending.instance, command}] {
       propose(ballot, {decree});
@@ -41,11 +43,12 @@ std::optional<ClientReply> Paxos::serve(const Command& command) {
   return result ? std::optional(reply(*result)) : std::nullopt;
 }
 
-// A read changes nothing, so no instance is spent on it. But it has to see what was chosen before
-// it began, and somebody else may have had something chosen since we were last heard.
+// Serves a linearizable read without using an instance. The read must observe every value chosen
+// before it began, possibly under another leader, so it needs the lease or a quorum's confirmation.
+// Returns nullopt if leadership cannot be confirmed.
 std::optional<ClientReply> Paxos::serve_read(const std::string& key) {
   const Ballot ballot = ballot_;
-  // A new leader does not know yet what its predecessors had chosen.
+  // A new leader must first finish the instances that earlier leaders may have had chosen.
   progress_.wait([&] { return !leads(ballot) || learner_.applied() >= unfinished_through_; });
   if (!leads(ballot)) return std::nullopt;
   if (lease_.is_held()) {

@@ -1,6 +1,6 @@
 #pragma once
-// Values by log index, the first of which may be forgotten: what a log looks like once snapshots
-// stand for its beginning.
+// Defines a sequence addressed by log index whose prefix can be discarded, as a log's prefix is
+// after compaction.
 
 #include <algorithm>
 #include <boost/container/deque.hpp>
@@ -12,7 +12,8 @@
 
 namespace ordeal::protocols::raft {
 
-/// Never empty: the value at first() stands for everything up to there.
+/// Holds one value for each index in [first(), last()]. Never empty: the value at first() is a
+/// sentinel that represents the whole discarded prefix.
 template <class T>
 class ByIndex {
  public:
@@ -20,7 +21,7 @@ class ByIndex {
 
   LogIndex first() const { return first_; }
   LogIndex last() const { return last_; }
-  /// Requires first() <= index <= last().
+  /// Returns the value at `index`. REQUIRES: first() <= index <= last().
   T& operator[](LogIndex index) { return kept_[place_of(index)]; }
   const T& operator[](LogIndex index) const { return kept_[place_of(index)]; }
   T& back() { return kept_.back(); }
@@ -30,12 +31,13 @@ class ByIndex {
     kept_.push_back(std::move(value));
     ++last_;
   }
-  /// Removes all behind `index`, or fills up to there. Requires index >= first().
+  /// Makes `index` the last index, by removing later values or appending default values.
+  /// REQUIRES: index >= first().
   void end_at(LogIndex index) {
     kept_.resize(index - first_ + 1);
     last_ = index;
   }
-  /// Keeps the last one, whatever its index.
+  /// Discards the values before `index`. Always keeps the last value, even if `index` > last().
   void forget_before(LogIndex index) {
     index = std::min(index, last_);
     if (index <= first_) return;
@@ -43,6 +45,7 @@ class ByIndex {
     kept_.erase(begin, begin + static_cast<std::ptrdiff_t>(index - first_));
     first_ = index;
   }
+  /// Replaces the contents with the single sentinel `value` at index `first`.
   void restart(LogIndex first, T value) {
     first_ = last_ = first;
     kept_.clear();
@@ -55,7 +58,7 @@ class ByIndex {
     return index - first_;
   }
 
-  // In blocks: a vector that outgrows its memory would move a long log, again and again.
+  // A deque, because a growing vector would move a long log on every reallocation.
   boost::container::deque<T, void,
                           boost::container::deque_options_t<boost::container::block_size<64>>>
       kept_;

@@ -36,14 +36,16 @@ Outcome RaftClient::perform(const Operation& operation) {
   return outcome;
 }
 
-// To the server of that name, and to no other; where none is named to whoever was the last one.
+// Pins the operation to the server called `named`. If there is no such server, unpins it and keeps
+// the previous target.
 void RaftClient::turn_to(const std::string& named) {
   const auto found = std::find(names_.begin(), names_.end(), named);
   is_bound_ = found != names_.end();
   if (is_bound_) target_ = static_cast<std::size_t>(found - names_.begin());
 }
 
-// The answer of a leader, or none. Leaves target_ with whoever gave it.
+// Sends `message` until a server handles it. Returns the reply and leaves `target_` at that server.
+// Returns nullopt on timeout, or after an indeterminate attempt if retries are disabled.
 template <class Message>
 std::optional<ClientReply> RaftClient::ask(const Message& message) {
   const sim::Duration deadline = machine_.clock().monotonic() + options_.timeout;
@@ -53,11 +55,12 @@ std::optional<ClientReply> RaftClient::ask(const Message& message) {
     if (left <= sim::Duration::zero()) return std::nullopt;
     const auto reply = machine_.call(servers_[target_], message, std::min(left, patience_.answer));
     if (!reply || reply->status == Status::deposed) {
-      if (!options_.retries) return std::nullopt;  // it may have happened: once more is a retry
+      // The request may have taken effect, so sending it again counts as a retry.
+      if (!options_.retries) return std::nullopt;
       try_next_server();
     } else if (reply->status == Status::not_leader) {
-      // A hint is followed at once, but not for ever: two
-      // servers may each take the other for the leader.
+      // Follow a hint immediately, but back off after two hints in a row: two servers may each
+      // believe that the other is the leader.
       redirected = redirect(*reply) && !redirected;
       if (!redirected) machine_.sleep(patience_.retreat);
     } else {
@@ -66,7 +69,8 @@ std::optional<ClientReply> RaftClient::ask(const Message& message) {
   }
 }
 
-// To the leader that the server named, if it named another; else to the next server.
+// Switches to the leader named in `refusal` and returns true. If the reply names no other server,
+// moves on to the next server and returns false. A pinned operation keeps its target.
 bool RaftClient::redirect(const ClientReply& refusal) {
   if (is_bound_) return false;
   const auto hint = refusal.leader ? std::find(servers_.begin(), servers_.end(), *refusal.leader)

@@ -1,7 +1,7 @@
 #pragma once
-// Raft's client (Ongaro and Ousterhout 2014, section 8): finds the
-// leader by the servers' hints, and sends a command again, with the same
-// serial number, until it is answered or the operation's time is up.
+// Implements the Raft client (Ongaro and Ousterhout 2014, section 8). It follows the servers' hints
+// to find the leader, and resends a command with the same serial number until it gets a reply or
+// the operation times out.
 
 #include <cstdint>
 #include <optional>
@@ -17,20 +17,26 @@ namespace ordeal::protocols::raft {
 
 class RaftClient final : public Client {
  public:
+  /// Timeouts and read routing.
   struct Patience {
-    sim::Duration answer;   ///< how long it waits for one server's answer
-    sim::Duration retreat;  ///< how long it waits before it asks again while nobody knows a leader
-    bool reads_anywhere = false;  ///< it asks a server of its own to read, whoever leads
+    sim::Duration answer;  ///< timeout for one request to one server
+    sim::Duration retreat;  ///< backoff before a retry while no leader is known
+    bool reads_anywhere = false;  ///< send reads to the client's home server, leader or not
   };
 
-  /// `process` is unique in its run: it is the client's session.
+  /// `process` identifies the client's session and must be unique within the run.
   RaftClient(const Cluster& cluster, sim::Node& machine, int process, const ClientOptions& options,
              Patience patience);
 
-  /// Endings: a read that got no answer is `fail`, for it changed nothing. A write or cas is `info`
-  /// then: even if every server refused it, the network may hold a copy that finds a leader later.
-  /// A cas that was answered with a mismatch is `fail`: its serial number is used up. Who is told
-  /// through which server stays with it, and has no answer unless that one comes to lead.
+  /// Performs `operation` and blocks until it completes or times out.
+  /// - A read that times out is `fail`, because it has no effect.
+  /// - A write or cas that times out is `info`. Even if every server rejected it, a copy may still
+  ///   be in the network and reach a leader later.
+  /// - A cas that reports a mismatch is `fail`. Its serial number is consumed, so it cannot apply
+  ///   later.
+  ///
+  /// If `operation.through` names a server, the client contacts only that server. A request that
+  /// needs the leader then times out unless that server becomes leader.
   Outcome perform(const Operation& operation) override;
 
  private:
@@ -45,10 +51,10 @@ class RaftClient final : public Client {
   const ClientOptions options_;
   const Patience patience_;
   std::vector<sim::NodeId> servers_;
-  std::vector<std::string> names_;  // by place in servers_
-  std::size_t target_;              // the place of the server to ask
-  std::size_t home_;                // that of its own server, for reads that any may answer
-  bool is_bound_ = false;           // to that one, leader or not, for this operation
+  std::vector<std::string> names_;  // parallel to `servers_`
+  std::size_t target_;  // index of the server to contact next
+  std::size_t home_;  // index of the home server, for follower reads
+  bool is_bound_ = false;  // the current operation is pinned to `target_`
   std::uint64_t session_;
   std::uint64_t serial_ = 0;
 };

@@ -1,5 +1,5 @@
-// Log compaction (Ongaro and Ousterhout 2014, section 7; dissertation, chapter 5): a snapshot of
-// the state machine stands for the entries that made it, which the log forgets.
+// Implements log compaction (Ongaro and Ousterhout 2014, section 7; dissertation, chapter 5). A
+// snapshot of the state machine replaces the log entries that produced it.
 #include <algorithm>
 #include <utility>
 
@@ -8,7 +8,7 @@
 
 namespace ordeal::protocols::raft {
 
-// --- every server, of its own state --------------------------------------------------------------
+// Taking snapshots (all servers)
 
 void Raft::take_snapshot_when_due() {
   const LogIndex covered = snapshot_file_.covers().last.index;
@@ -17,11 +17,13 @@ void Raft::take_snapshot_when_due() {
   node_.spawn("take_snapshot", [this] { take_snapshot(); });
 }
 
-// The log keeps what came since the snapshot before this one: a follower that is only a little
-// behind is sent entries, and no snapshot.
+// Saves a snapshot and compacts the log up to the previous snapshot only. A follower that lags
+// slightly can then catch up from the log and needs no snapshot.
 void Raft::take_snapshot() {
-  const bool is_there = last_applied_ <= log_.last_index();  // a broken variant may have lost it
-  if (!is_there || members_.is_joint_at(last_applied_)) {    // a snapshot knows no outgoing members
+  // False only if a broken variant has lost applied entries.
+  const bool is_there = last_applied_ <= log_.last_index();
+  // A snapshot cannot store a joint configuration.
+  if (!is_there || members_.is_joint_at(last_applied_)) {
     takes_snapshot_ = false;
     return;
   }
@@ -35,10 +37,10 @@ void Raft::take_snapshot() {
   takes_snapshot_ = false;
 }
 
-// --- the leader ----------------------------------------------------------------------------------
+// Sending snapshots (leader)
 
-// One piece a message, until the follower has them all. Once it has begun it is the same snapshot
-// to the end, though a later one is taken meanwhile.
+// Sends the snapshot to `follower`, one chunk per message. The whole transfer uses the same
+// snapshot, even if a newer one is taken in the meantime.
 void Raft::send_snapshot(Follower& follower, Term term) {
   const std::shared_ptr<const std::string> bytes = snapshot_file_.bytes();
   sim::require(bytes != nullptr, "a snapshot covers what a follower lacks and the log has not");
@@ -66,13 +68,13 @@ void Raft::send_snapshot(Follower& follower, Term term) {
   }
 }
 
-// --- its followers -------------------------------------------------------------------------------
+// Installing snapshots (followers)
 
 InstallSnapshotReply Raft::on(const InstallSnapshot& request, sim::NodeId) {
   if (request.term < current_term()) return {current_term(), false, 0};
   hear_leader(request.term, request.leader);
   if (request.last != incoming_.last) incoming_ = {request.last, {}};
-  // Pieces come twice, late and out of order: only the next one is added.
+  // Chunks may be duplicated, delayed or reordered. Accept only the next one.
   if (request.offset == incoming_.bytes.size()) {
     incoming_.bytes.append(request.piece.begin(), request.piece.end());
     if (request.is_last) install(Snapshot::of(std::exchange(incoming_.bytes, {})));
@@ -81,9 +83,11 @@ InstallSnapshotReply Raft::on(const InstallSnapshot& request, sim::NodeId) {
   return {current_term(), commit_index_ >= request.last.index, incoming_.bytes.size()};
 }
 
-// Trap: a piece may come late, and the leader may know less of this log than is in it. If the log
-// has the snapshot's last entry, it has all that the snapshot covers, and what follows may have
-// been promised: it stays.
+// Installs a snapshot received from the leader.
+//
+// Pitfall: a chunk may be delayed, and the leader may underestimate how much of the log this server
+// has. If the log contains the snapshot's last entry, it contains the whole prefix. The entries
+// after it may already have been acknowledged, so they must be retained.
 void Raft::install(const Snapshot& snapshot) {
   snapshot_file_.save(snapshot);
   const Position last = snapshot.covers.last;

@@ -1,64 +1,65 @@
 #pragma once
-// What a server notes of itself, for traces, properties and reports: Node::note(BecameLeader{...}).
+// Defines the trace events that a Raft server emits, for example with
+// `Node::note(BecameLeader{...})`. Properties and reports consume them.
 
 #include "protocols/raft/messages.hpp"
 
 namespace ordeal::protocols::raft {
 
-/// A vote was cast, its own included, and is about to be told.
+/// The server cast a vote, possibly for itself, and is about to announce it.
 struct Voted {
   Term term = 0;
   sim::NodeId candidate;
 };
 BOOST_DESCRIBE_STRUCT(Voted, (), (term, candidate))
 
-/// A majority would vote for it in that term, and it is about to stand.
+/// The server won the pre-vote for `term` and is about to start an election.
 struct Canvassed {
   Term term = 0;
-  sim::Duration took{};  ///< by its own clock
+  sim::Duration took{};  ///< duration of the pre-vote, by the local clock
 };
 BOOST_DESCRIBE_STRUCT(Canvassed, (), (term, took))
 
-/// It leads `term`; its log is still as it was elected with.
+/// The server became leader of `term`. It has not yet appended any entry in that term.
 struct BecameLeader {
   Term term = 0;
   LogIndex last_index = 0;
 };
 BOOST_DESCRIBE_STRUCT(BecameLeader, (), (term, last_index))
 
-/// Entries were removed from the end of the log, from this index on.
+/// The server removed the log entries at index `from` and above.
 struct Truncated {
   LogIndex from = 0;
 };
 BOOST_DESCRIBE_STRUCT(Truncated, (), (from))
 
-/// Entries were added at the end of the log; they may not be durable yet.
+/// The server appended the entries [first, last] to its log. They may not be durable yet.
 struct Appended {
   LogIndex first = 0;
   LogIndex last = 0;
 };
 BOOST_DESCRIBE_STRUCT(Appended, (), (first, last))
 
-/// Everything up to this index is committed, and applied here.
+/// All entries up to and including `through` are committed and applied on this server.
 struct Committed {
   LogIndex through = 0;
   Term term = 0;  ///< the server's current term
 };
 BOOST_DESCRIBE_STRUCT(Committed, (), (through, term))
 
-/// The log keeps nothing up to this index: a snapshot covers it.
+/// The server compacted its log up to and including `through`. A snapshot covers those entries.
 struct Forgotten {
   LogIndex through = 0;
 };
 BOOST_DESCRIBE_STRUCT(Forgotten, (), (through))
 
-/// The leader's snapshot took the place of what was applied here.
+/// The server replaced its state machine with the leader's snapshot, which ends at `through`.
 struct Installed {
   LogIndex through = 0;
 };
 BOOST_DESCRIBE_STRUCT(Installed, (), (through))
 
-/// A command came a second time and was answered from the session table.
+/// The server recognized a duplicate command and took the result from the session table.
 struct Deduplicated {
   std::uint64_t session = 0;
   std::uint64_t serial = 0;

@@ -1,6 +1,7 @@
-// Joint consensus (dissertation, section 4.3): one member takes the place of another in one change.
-// A majority of those before it and a majority of those after it need have no server in common. So
-// there is a time between the two in which whatever is decided needs both.
+// Implements joint consensus (dissertation, section 4.3), which replaces one member with another in
+// a single change. A majority of the old configuration (C_old) and a majority of the new one
+// (C_new) need not overlap. The cluster therefore passes through a joint configuration (C_old,new),
+// in which elections and commitment require both majorities.
 #include <algorithm>
 
 #include "protocols/raft/raft.hpp"
@@ -12,7 +13,7 @@ ClientReply Raft::on(const ReplaceMember& request, sim::NodeId) {
   const Term term = current_term();
   if (!members_settle(term, request.by)) return reply(Status::deposed);
   const bool is_there = members_.has(request.by);
-  if (is_there && !members_.has(request.server)) return reply(Status::ok);  // asked for before
+  if (is_there && !members_.has(request.server)) return reply(Status::ok);  // duplicate request
   if (is_there || !members_.has(request.server)) return reply(Status::mismatch);
   append({term, Command{.session = kOwnSession,
                         .function = Function::cas,
@@ -22,11 +23,12 @@ ClientReply Raft::on(const ReplaceMember& request, sim::NodeId) {
   return end_joint_change(term);
 }
 
-// The same entry again, from which on the new members decide alone. Whoever comes to lead between
-// the two ends what its predecessor has begun.
+// Leaves the joint configuration by appending the same command again, this time as the C_new entry.
+// A leader that is elected in the joint configuration also calls this, to finish its predecessor's
+// change.
 ClientReply Raft::end_joint_change(Term term) {
-  // Trap: until the first entry is committed, who lacks it may be elected by the old members alone,
-  // while the new ones alone commit ours.
+  // Pitfall: until C_old,new is committed, a server that lacks it can be elected by C_old alone,
+  // while C_new alone commits our entries.
   if (options_.rules.joint_change_is_committed) {
     progress_.wait([&] {
       return !leads(term) || commit_index_ >= std::max(no_op_index_, members_.changed_at());

@@ -11,8 +11,8 @@ std::uint64_t checksum_after(std::uint64_t before, const Entry& entry) {
   return sim::fold(before, sim::hash_of(entry));
 }
 
-// A file says first what its records follow, behind a 0, which is no entry's term; but not the file
-// that begins the log.
+// Encodes the file header: a zero byte, which cannot be an entry's term, followed by the prefix
+// that precedes the file's records. The file that starts at index 1 has no header.
 void encode_beginning(std::string& out, const Prefix& beginning) {
   if (beginning == Prefix{}) return;
   out += '\0';
@@ -35,8 +35,8 @@ Log::Log(sim::Node& node, const Prefix& snapshot)
            (rows[b].records.empty() || rows[a].before.last.index < rows[b].before.last.index);
   };
   std::size_t older = is_older(1, 0) ? 1 : 0;
-  // Trap: the other file was being emptied and begun anew, and the crash has left pieces of both.
-  // What begins within the snapshot needs nothing before it.
+  // Pitfall: a crash while the other file was being emptied and reused may leave a mix of its old
+  // and new contents. If the later file starts within the snapshot, the other file is not needed.
   const Row& later = rows[1 - older];
   if (!later.records.empty() && later.before.last.index <= snapshot.last.index) {
     files_[older].truncate(0);
@@ -47,7 +47,8 @@ Log::Log(sim::Node& node, const Prefix& snapshot)
   const Prefix& first = rows[older].records.empty() ? snapshot : rows[older].before;
   records_.restart(first.last.index, {{first.last.term, std::nullopt}, first.checksum});
   take(older, rows[older]);
-  // Trap: the newer file may be from before the older one was cut, and the emptying of it lost.
+  // Pitfall: the newer file may be stale. It may predate a truncation of the older file, if the
+  // crash lost its own truncation.
   if (!rows[newer].records.empty()) {
     if (rows[newer].before == prefix(last_index())) {
       take(newer, rows[newer]);
@@ -61,10 +62,11 @@ Log::Log(sim::Node& node, const Prefix& snapshot)
   if (!holds_snapshot) restart_behind(snapshot);
 }
 
-// Trap: checksums that cover only their own entry are not enough. A follower
-// truncates its log and appends records of the same size, the machine crashes,
-// and the disk has kept the appended bytes but not the truncation: then what
-// was cut off follows the new records again, each record valid by itself.
+// Reads the valid records of `file` and truncates the file after the last one.
+//
+// Pitfall: independent per-entry checksums are not enough. Suppose a follower truncates its log,
+// appends records of the same size and crashes, and the disk persists the appended bytes but not
+// the truncation. The deleted records then reappear after the new ones, each with a valid checksum.
 Log::Row Log::recover(StableFile& file) {
   const std::string bytes = file.read();
   std::string_view rest = bytes;
@@ -132,7 +134,7 @@ void Log::add_record(const Entry& entry) {
 
 void Log::truncate_from(LogIndex index) {
   records_.end_at(index - 1);
-  if (last_index() < begins_after_[newer_]) {  // back to the older file
+  if (last_index() < begins_after_[newer_]) {  // truncating into the older file
     files_[newer_].truncate(0);
     newer_ = 1 - newer_;
   }

@@ -1,10 +1,11 @@
 #pragma once
-// The replicated log of one server (Ongaro and Ousterhout 2014, section 5.3), in memory and on
-// disk. Its files are rows of records, entry and checksum. A checksum covers its entry and the
-// checksum before it, so a record is valid only behind the very records it was written behind.
+// Stores one server's replicated log (Ongaro and Ousterhout 2014, section 5.3) in memory and on
+// disk. A log file is a sequence of records, each an entry and a checksum. Checksums are chained:
+// each covers its entry and the previous checksum, so a record is valid only after the exact
+// records that preceded it when it was written.
 //
-// What a snapshot covers can be forgotten (section 7). For this there are two files that take
-// turns: when nothing in the older one is needed any more, it is emptied and becomes the newer one.
+// To support compaction (section 7), the log alternates between two files. When a snapshot covers
+// every entry in the older file, that file is emptied and becomes the newer file.
 
 #include <array>
 #include <cstdint>
@@ -19,72 +20,79 @@ namespace ordeal::protocols::raft {
 
 class Log {
  public:
-  /// Recovers what an earlier life left, up to the first record that is torn, missing or out of
-  /// place. Nothing behind that point was ever promised to anybody, for a promise waits for sync().
-  /// A log that does not hold what `snapshot` covers begins anew behind it.
+  /// Recovers the log from disk, up to the first torn, missing or misplaced record. No later entry
+  /// can have been acknowledged, because an acknowledgment waits for sync(). If the recovered log
+  /// does not contain the prefix `snapshot`, it is discarded and restarts after the snapshot.
   explicit Log(sim::Node& node, const Prefix& snapshot = {});
 
-  /// What comes before the first entry that is kept.
+  /// Returns the index just before the first retained entry, or 0 if nothing has been compacted.
   LogIndex before_first() const { return records_.first(); }
   LogIndex last_index() const { return records_.last(); }
   Position last() const { return {records_.back().entry.term, last_index()}; }
-  /// This and the next three require before_first() <= index <= last_index(). The term at 0 is 0.
+  /// Returns the term of the entry at `index`, or 0 for index 0.
+  /// REQUIRES: before_first() <= index <= last_index(), as do checksum() and prefix().
   Term term_at(LogIndex index) const { return records_[index].entry.term; }
-  /// Requires an index behind before_first().
+  /// Returns the entry at `index`. REQUIRES: before_first() < index <= last_index().
   const Entry& operator[](LogIndex index) const { return records_[index].entry; }
-  /// Stands for everything up to and including `index`:
-  /// two logs with equal checksums there are equal.
+  /// Returns a checksum of all entries up to and including `index`. Two logs with equal checksums
+  /// at an index are identical up to that index.
   std::uint64_t checksum(LogIndex index) const { return records_[index].checksum; }
   Prefix prefix(LogIndex index) const { return {{term_at(index), index}, checksum(index)}; }
-  /// Is there an entry of that term at that index? Then both logs agree up to there (Log Matching).
-  /// What is forgotten was committed, and is the same in the log of every leader that may ask.
+  /// Returns true if the log has an entry with this term and index. By the Log Matching Property,
+  /// both logs then agree up to that index. Compacted positions always match: they are committed,
+  /// so every legitimate leader has the same entries there.
   bool has(const Position& position) const {
     return position.index < before_first() ||
            (position.index <= last_index() && term_at(position.index) == position.term);
   }
-  /// The first index of the run of equal terms that `index` is in. Linear in that run.
+  /// Returns the first retained index that has the same term as `index`. Takes time linear in the
+  /// number of entries of that term.
   LogIndex first_of_term_at(LogIndex index) const;
-  /// Does everything up to and including `index` surely survive a crash? For properties.
+  /// Returns true if all entries up to and including `index` are certain to survive a crash. Used
+  /// by properties.
   bool is_durable(LogIndex index) const {
     return index <= last_index() && file_of(index).is_durable(records_[index].written_by);
   }
 
-  /// Adds one entry at the end. Not durable before sync().
+  /// Appends `entry`. The entry is not durable until sync().
   void append(const Entry& entry);
 
-  /// What store() did.
+  /// The changes that store() made.
   struct Stored {
-    LogIndex truncated_from = 0;  ///< the first entry removed; 0 for none
-    LogIndex appended_from = 0;   ///< the first entry added; 0 for none
+    LogIndex truncated_from = 0;  ///< first index removed, or 0 if none
+    LogIndex appended_from = 0;  ///< first index appended, or 0 if none
   };
-  /// Makes `entries` the ones that follow `previous`: keeps those that are there already, removes
-  /// the first one that conflicts and all that follow it, adds the rest. Never shortens a log that
-  /// agrees: the message may be an old one, overtaken by its successors. Not durable before sync().
+  /// Stores `entries` after index `previous`, as the AppendEntries receiver does. Skips entries
+  /// that are already present, deletes the first conflicting entry and all that follow it, and
+  /// appends the rest. Never truncates without a conflict, because the request may be an old one
+  /// that newer requests have overtaken. The changes are not durable until sync().
   Stored store(LogIndex previous, const std::vector<Entry>& entries);
 
-  /// Returns when everything done before the call is durable. Blocks.
+  /// Blocks until all changes made before the call are durable.
   void sync() {
     for (StableFile& file : files_) file.sync();
   }
 
-  /// The same for who goes on when the disk fails: false, and the entries that were not durable are
-  /// gone.
+  /// Like sync(), but for callers that survive a disk error. On error, removes the entries that are
+  /// not durable and returns false.
   bool try_sync();
 
-  /// Entries up to `index` are needed no more. Requires a durable snapshot that covers them.
+  /// Discards the entries up to and including `index`.
+  /// REQUIRES: a durable snapshot covers them.
   void forget_through(LogIndex index);
-  /// Forgets every entry, and goes on behind `snapshot`, which is durable.
+  /// Discards all entries and continues the log after `snapshot`.
+  /// REQUIRES: the snapshot is durable.
   void restart_behind(const Prefix& snapshot);
 
  private:
   struct Record {
     Entry entry;
     std::uint64_t checksum = 0;
-    std::uint64_t end = 0;         // in its file
-    std::uint64_t written_by = 0;  // which change of that; 0 in an earlier life
+    std::uint64_t end = 0;  // end offset in its file
+    std::uint64_t written_by = 0;  // the file's change number; 0 if recovered from disk
   };
 
-  /// What a file holds.
+  /// The decoded contents of one log file.
   struct Row {
     Prefix before;
     std::vector<Record> records;
@@ -99,11 +107,11 @@ class Log {
     return files_[index > begins_after_[newer_] ? newer_ : 1 - newer_];
   }
 
-  std::array<StableFile, 2> files_;         // each: a Prefix, and the records behind it
-  std::array<LogIndex, 2> begins_after_{};  // the index of that prefix
-  std::size_t newer_ = 0;                   // the file that records are added to
+  std::array<StableFile, 2> files_;  // each holds a Prefix, then records
+  std::array<LogIndex, 2> begins_after_{};  // last index of each file's Prefix
+  std::size_t newer_ = 0;  // the file that receives appends
   ByIndex<Record> records_;
-  std::string written_;  // the bytes of the records being added
+  std::string written_;  // scratch buffer for encoded records
 };
 
 }  // namespace ordeal::protocols::raft

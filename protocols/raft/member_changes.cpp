@@ -1,5 +1,5 @@
-// Changes of membership, one server at a time (dissertation, section 4.1): any majority of the old
-// members and any of the new ones have a server in common, so nobody has to wait for both.
+// Implements single-server membership changes (dissertation, section 4.1). Every majority of the
+// old configuration overlaps every majority of the new one, so no joint configuration is needed.
 #include <algorithm>
 
 #include "protocols/raft/raft.hpp"
@@ -10,22 +10,25 @@ ClientReply Raft::on(const ChangeMembers& request, sim::NodeId) {
   if (role_ != Role::leader || hands_over_) return reply(Status::not_leader);
   const Term term = current_term();
   const bool adds = request.function == Function::add;
-  if (members_.has(request.server) == adds) return reply(Status::ok);  // asked for before
+  if (members_.has(request.server) == adds) return reply(Status::ok);  // duplicate request
   if (!members_settle(term, adds ? request.server : node_.id())) return reply(Status::deposed);
-  // Trap: asked before the wait, two servers might each be removed as the last but one.
+  // Pitfall: check again after the wait. With only the earlier check, two concurrent requests could
+  // each remove one of the last two members.
   if (members_.has(request.server) == adds) return reply(Status::ok);
-  if (!adds && members_.members().size() == 1) return reply(Status::mismatch);  // nobody is left
+  // Refuse to remove the last member.
+  if (!adds && members_.members().size() == 1) return reply(Status::mismatch);
   return propose({.session = kOwnSession,
                   .function = request.function,
                   .key = {},
                   .value = static_cast<std::int64_t>(request.server.value)});
 }
 
-// Waits until the members may change: earlier changes are committed, and `newcomer` has the log.
+// Waits until a configuration change may start: earlier changes are committed and `newcomer` has
+// caught up. Returns false on timeout or if this server is no longer leader of `term`.
 bool Raft::members_settle(Term term, sim::NodeId newcomer) {
-  // Trap: the leader before this one may have changed the members too, in an entry that is on few
-  // servers. A majority after its change and one after ours need have no server in common, unless
-  // an entry of our term is committed first: then its entry can no longer win.
+  // Pitfall: the previous leader may have started its own change, in an entry that reached only a
+  // few servers. A majority of its configuration and a majority of ours need not overlap.
+  // Committing an entry of our term first ensures that its entry can no longer be committed.
   const LogIndex needed = options_.rules.change_needs_own_commit ? no_op_index_ : 0;
   const auto is_caught_up = [&] {
     const auto server = std::find_if(followers_.begin(), followers_.end(),
@@ -40,7 +43,7 @@ bool Raft::members_settle(Term term, sim::NodeId newcomer) {
   return is_ready && leads(term);
 }
 
-// Whose votes and whose logs count from now on.
+// Recomputes, from the latest configuration, which servers count toward majorities.
 void Raft::count_members() {
   const auto seat_of = [this](sim::NodeId server) {
     const Membership::Members& old = members_.outgoing();
@@ -50,7 +53,8 @@ void Raft::count_members() {
   for (Follower& follower : followers_) follower.seat = seat_of(follower.id);
 }
 
-// A leader that has removed itself leads until that is committed, and does not count itself.
+// Steps down once this leader's own removal is committed. Until then it keeps leading, but does not
+// count itself in majorities.
 void Raft::step_down_if_removed() {
   if (seat_.has_vote() || role_ != Role::leader || commit_index_ < members_.changed_at()) return;
   become_follower(current_term());

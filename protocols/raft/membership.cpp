@@ -38,7 +38,7 @@ bool Membership::may_stand(sim::NodeId server, LogIndex commit_index) const {
 
 void Membership::change(LogIndex index, const Entry& entry, bool jointly) {
   const Command& command = *entry.command;
-  if (is_joint()) {  // and the same entry again ends it
+  if (is_joint()) {  // the repeated command is the C_new entry
     configurations_.push_back({index, members(), {}});
     return;
   }

@@ -1,6 +1,7 @@
 #pragma once
-// Members vote, and majorities are counted among them (dissertation, chapter 4). All other servers
-// learn: they are sent the log, and may be asked to read, and that is all.
+// Tracks the cluster configuration (dissertation, chapter 4). Members vote and count toward
+// majorities. All other servers are learners (non-voting members): they only receive the log and
+// may serve follower reads.
 
 #include <utility>
 #include <vector>
@@ -9,41 +10,47 @@
 
 namespace ordeal::protocols::raft {
 
-/// Is that entry a change of members?
+/// Returns true if `entry` is a configuration change.
 inline bool changes_members(const Entry& entry) {
   return entry.command && entry.command->session == kOwnSession;
 }
 
-/// The members as the log has them. A change counts from when its entry is in the log, committed or
-/// not; so it goes when the entry is removed. Never empty: the first configuration stays.
+/// The sequence of configurations in a server's log. A configuration takes effect as soon as its
+/// entry is appended, committed or not, and is rolled back if the entry is truncated. The initial
+/// configuration is never removed.
 class Membership {
  public:
   using Members = std::vector<sim::NodeId>;
 
-  /// Members of the log's beginning up to and including `index`.
+  /// Starts with `members` as the configuration in effect at `index`.
   Membership(LogIndex index, Members members) : configurations_{{index, std::move(members), {}}} {}
 
+  /// Returns the members of the latest configuration (C_new during joint consensus).
   const Members& members() const { return configurations_.back().members; }
-  /// Those before them, as long as a majority of these is needed, too (section 4.3). Else empty.
+  /// Returns the members of C_old during joint consensus (section 4.3). Empty otherwise.
   const Members& outgoing() const { return configurations_.back().outgoing; }
   bool is_joint() const { return !outgoing().empty(); }
+  /// Returns true if `server` is in members().
   bool has(sim::NodeId server) const;
-  /// Are the servers a majority of the members, and of the outgoing ones?
+  /// Returns true if `servers` includes a majority of members() and, during joint consensus, a
+  /// majority of outgoing().
   bool is_majority(const Members& servers) const;
-  /// May the server stand for election? One that is being removed may still be needed, until that
-  /// is committed; one that only learns may not.
+  /// Returns true if `server` may start an election. A server that is being removed may do so until
+  /// its removal is committed, because the cluster may still need it. A learner may not.
   bool may_stand(sim::NodeId server, LogIndex commit_index) const;
-  /// The index of the latest change.
+  /// Returns the log index of the latest configuration.
   LogIndex changed_at() const { return configurations_.back().since; }
 
-  /// Members of the log up to `index`. Requires one that the first configuration is not behind.
+  /// Returns the members in effect at `index`.
+  /// REQUIRES: `index` is not before the initial configuration.
   const Members& at(LogIndex index) const { return configuration_at(index).members; }
   bool is_joint_at(LogIndex index) const { return !configuration_at(index).outgoing.empty(); }
 
-  /// Requires an entry that changes them, behind all others. `jointly`: those whom a replacement
-  /// removes are needed until it is ended.
+  /// Applies the configuration change `entry`, stored at `index`. If `jointly` is true, a
+  /// replacement enters a joint configuration, which the next change ends.
+  /// REQUIRES: changes_members(entry), and `index` follows all earlier changes.
   void change(LogIndex index, const Entry& entry, bool jointly);
-  /// True if the members are others now.
+  /// Rolls back the configurations at `index` and above. Returns true if there were any.
   bool truncate_from(LogIndex index);
 
  private:
@@ -54,7 +61,7 @@ class Membership {
   };
   const Configuration& configuration_at(LogIndex index) const;
 
-  std::vector<Configuration> configurations_;  // one for each change, in order
+  std::vector<Configuration> configurations_;  // in log order
 };
 
 }  // namespace ordeal::protocols::raft

@@ -1,7 +1,6 @@
 #pragma once
-// What Raft's servers and clients say to each other: Ongaro and
-// Ousterhout 2014, figure 2 and section 8, in the paper's words. An index
-// counts log entries from 1; terms count elections from 1; 0 is "before".
+// Defines the RPCs between Raft servers and clients, named as in Ongaro and Ousterhout 2014, figure
+// 2 and section 8. Log indexes and terms start at 1; 0 means "before the first".
 
 #include <compare>
 #include <cstdint>
@@ -17,8 +16,8 @@ namespace ordeal::protocols::raft {
 using Term = std::uint64_t;
 using LogIndex = std::uint64_t;
 
-/// An entry as another server knows it. Ordered by term first, then index: of two logs, the one
-/// whose last position is greater is more up-to-date (section 5.4.1).
+/// Identifies a log entry by term and index. Positions compare by term, then by index, so the log
+/// with the greater last position is more up-to-date (section 5.4.1).
 struct Position {
   Term term = 0;
   LogIndex index = 0;
@@ -26,7 +25,8 @@ struct Position {
 };
 BOOST_DESCRIBE_STRUCT(Position, (), (term, index))
 
-/// Everything in a log up to and including an entry. Equal prefixes hold equal entries.
+/// Identifies a log prefix by its last position and its checksum. Equal prefixes hold equal
+/// entries.
 struct Prefix {
   Position last;
   std::uint64_t checksum = 0;
@@ -34,30 +34,31 @@ struct Prefix {
 };
 BOOST_DESCRIBE_STRUCT(Prefix, (), (last, checksum))
 
-// --- what clients ask ----------------------------------------------------------------------------
+// Client requests
 
+/// The result of a client request.
 enum class Status : std::uint8_t {
   ok,
-  mismatch,    ///< a cas found another value than it expected; nothing changed, and nothing will
-  not_leader,  ///< this server did nothing with it: ask `leader`
-  deposed,     ///< the server lost its leadership on the way: it may yet happen
+  mismatch,  ///< a cas found a different value; it has not taken effect and never will
+  not_leader,  ///< the server did not process the request; retry at `leader`
+  deposed,  ///< leadership was lost mid-request; the request may still take effect
 };
 BOOST_DESCRIBE_ENUM(Status, ok, mismatch, not_leader, deposed)
 
 struct ClientReply {
   Status status = Status::ok;
-  std::optional<std::int64_t> value;  ///< what a read found
-  Term term = 0;                      ///< the answering server's
-  std::optional<sim::NodeId> leader;  ///< whom it takes for the leader of that term
+  std::optional<std::int64_t> value;  ///< the value read, if any
+  Term term = 0;  ///< the replying server's current term
+  std::optional<sim::NodeId> leader;  ///< the leader of that term, if known
 };
 BOOST_DESCRIBE_STRUCT(ClientReply, (), (status, value, term, leader))
 
-/// A change of the key-value store: what log entries hold. A command sent again bears the same
-/// session and serial, and is applied once (section 8).
+/// An update to the key-value store, as stored in a log entry. A retried command carries the same
+/// session and serial number, and is applied only once (section 8).
 struct Command {
   using Reply = ClientReply;
-  std::uint64_t session = 0;            ///< unique to a client
-  std::uint64_t serial = 0;             ///< counts the commands of a session
+  std::uint64_t session = 0;  ///< unique per client
+  std::uint64_t serial = 0;  ///< increases with each command of the session
   Function function = Function::write;  ///< write, cas or remove
   std::string key;
   std::int64_t value = 0;
@@ -65,34 +66,35 @@ struct Command {
 };
 BOOST_DESCRIBE_STRUCT(Command, (), (session, serial, function, key, value, expected))
 
-/// The session of the cluster itself, whose commands add a server to the members or remove one:
-/// that which `value` names. A cas puts it in the place of that which `expected` names.
+/// The session reserved for configuration changes. Its commands add or remove the server whose id
+/// is `value`. A cas replaces the member `expected` with the server `value`.
 inline constexpr std::uint64_t kOwnSession = 0;
 
-/// Asks for a key's value. It leaves no entry in the log.
+/// Reads the value of a key without appending a log entry.
 struct Read {
   using Reply = ClientReply;
   std::string key;
 };
 BOOST_DESCRIBE_STRUCT(Read, (), (key))
 
-/// An operator's wish: that another server lead. Answered with ok when this one leads no more.
+/// Admin request to transfer leadership to `to`. The reply is `ok` once the receiver has stepped
+/// down.
 struct TransferLeadership {
   using Reply = ClientReply;
   sim::NodeId to;
 };
 BOOST_DESCRIBE_STRUCT(TransferLeadership, (), (to))
 
-/// The same: that a server be a member, or be none. Answered with ok when that is committed,
-/// or when the leader has been asked before and is about it.
+/// Admin request to add or remove one member. The reply is `ok` once the change is committed, or
+/// immediately if the leader's latest configuration, committed or not, already reflects it.
 struct ChangeMembers {
   using Reply = ClientReply;
-  Function function = Function::add;  ///< or remove
+  Function function = Function::add;  ///< `add` or `remove`
   sim::NodeId server;
 };
 BOOST_DESCRIBE_STRUCT(ChangeMembers, (), (function, server))
 
-/// The same: that a server take the place of a member, in one change.
+/// Admin request to replace the member `server` with `by` in a single change (joint consensus).
 struct ReplaceMember {
   using Reply = ClientReply;
   sim::NodeId server;
@@ -100,14 +102,15 @@ struct ReplaceMember {
 };
 BOOST_DESCRIBE_STRUCT(ReplaceMember, (), (server, by))
 
-// --- what servers ask ----------------------------------------------------------------------------
+// RPCs between servers
 
 struct Entry {
   Term term = 0;
-  std::optional<Command> command;  ///< empty: the no-op at the start of a term (section 8)
+  std::optional<Command> command;  ///< empty for a new leader's no-op entry (section 8)
 };
 BOOST_DESCRIBE_STRUCT(Entry, (), (term, command))
 
+/// The reply to a vote or pre-vote request.
 struct Vote {
   Term term = 0;
   bool granted = false;
@@ -118,24 +121,27 @@ struct RequestVote {
   using Reply = Vote;
   Term term = 0;
   sim::NodeId candidate;
-  Position last;  ///< of the candidate's log
+  Position last;  ///< the candidate's last log entry
 };
 BOOST_DESCRIBE_STRUCT(RequestVote, (), (term, candidate, last))
 
-/// Would it be granted that vote? Nobody's term changes by the question (dissertation, 9.6).
+/// Asks whether the receiver would grant `vote` (Pre-Vote; dissertation, section 9.6). The request
+/// does not change the receiver's term.
 struct RequestPreVote {
   using Reply = Vote;
   RequestVote vote;
 };
 BOOST_DESCRIBE_STRUCT(RequestPreVote, (), (vote))
 
-/// The leader tells a server to stand at once (dissertation, 3.10),
+/// Instructs the target of a leadership transfer to start an election immediately (dissertation,
+/// section 3.10).
 struct TimeoutNow {
   Term term = 0;
 };
 BOOST_DESCRIBE_STRUCT(TimeoutNow, (), (term))
 
-/// and that one asks for votes also from who hears the leader (4.2.3).
+/// A RequestVote sent after TimeoutNow. Receivers process it even if they have recently heard from
+/// the leader (dissertation, section 4.2.3).
 struct RequestVoteByOrder {
   using Reply = Vote;
   RequestVote vote;
@@ -144,33 +150,34 @@ BOOST_DESCRIBE_STRUCT(RequestVoteByOrder, (), (vote))
 
 struct ReadIndexReply {
   Status status = Status::ok;
-  LogIndex index = 0;  ///< a read that is answered with all up to there applied is not stale
+  LogIndex index = 0;  ///< a read is up to date once this index is applied
 };
 BOOST_DESCRIBE_STRUCT(ReadIndexReply, (), (status, index))
 
-/// A follower that was asked to read asks the leader how much it has to have applied for that.
+/// Asks the leader for the read index: the index that a follower must apply before it serves a
+/// read.
 struct ReadIndex {
   using Reply = ReadIndexReply;
-  Term term = 0;  ///< the follower's
+  Term term = 0;  ///< the follower's current term
 };
 BOOST_DESCRIBE_STRUCT(ReadIndex, (), (term))
 
 struct AppendEntriesReply {
   Term term = 0;
   bool success = false;
-  /// After success: the end of what is known to match. Else where the
-  /// leader should try next: the first entry of the conflicting term,
-  /// or the end of a log that is too short (end of section 5.3).
+  /// On success, the index after the last entry known to match. On failure, the index that the
+  /// leader should try next: the first entry of the conflicting term, or the index after the end of
+  /// a log that is too short (end of section 5.3).
   LogIndex next = 0;
 };
 BOOST_DESCRIBE_STRUCT(AppendEntriesReply, (), (term, success, next))
 
-/// Also the heartbeat, and the leader's question whether it still leads.
+/// Replicates log entries. Also serves as the heartbeat, and confirms leadership for reads.
 struct AppendEntries {
   using Reply = AppendEntriesReply;
   Term term = 0;
   sim::NodeId leader;
-  Position previous;  ///< of the entry before `entries`
+  Position previous;  ///< prevLogTerm and prevLogIndex
   std::vector<Entry> entries;
   LogIndex leader_commit = 0;
 };
@@ -178,19 +185,19 @@ BOOST_DESCRIBE_STRUCT(AppendEntries, (), (term, leader, previous, entries, leade
 
 struct InstallSnapshotReply {
   Term term = 0;
-  bool is_installed = false;   ///< the server has all that the snapshot covers
-  std::uint64_t received = 0;  ///< else: so many of its bytes, from the front
+  bool is_installed = false;  ///< the follower has every entry that the snapshot covers
+  std::uint64_t received = 0;  ///< otherwise, the number of bytes received so far
 };
 BOOST_DESCRIBE_STRUCT(InstallSnapshotReply, (), (term, is_installed, received))
 
-/// A piece of a snapshot, for a server that lacks entries which the leader has forgotten (figure
-/// 13). Also a heartbeat.
+/// Carries one chunk of a snapshot to a follower that needs entries the leader has compacted
+/// (figure 13). Also serves as a heartbeat.
 struct InstallSnapshot {
   using Reply = InstallSnapshotReply;
   Term term = 0;
   sim::NodeId leader;
-  Position last;             ///< of the entries that the snapshot covers
-  std::uint64_t offset = 0;  ///< of the piece
+  Position last;  ///< lastIncludedTerm and lastIncludedIndex
+  std::uint64_t offset = 0;  ///< byte offset of `piece` in the snapshot
   std::vector<std::uint8_t> piece;
   bool is_last = false;
 };

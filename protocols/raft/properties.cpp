@@ -51,11 +51,12 @@ RaftProperties::RaftProperties(sim::World& world, const Options& options)
       [this](const Forgotten& fact, sim::Node& node) { on_forgotten(fact, node); });
 }
 
-// What election safety stands on: a vote told to one
-// candidate is not given to another, not even after a crash.
+// Checks that a server votes for at most one candidate per term, even across crashes. Election
+// Safety depends on this.
 void RaftProperties::on_voted(const Voted& fact, sim::Node& node) {
   Voted& latest = votes_.try_emplace(node.id(), fact).first->second;
-  if (fact.term < latest.term) return;  // its sync took longer than that of a later term's vote
+  // Ignore a vote whose sync finished after that of a later term's vote.
+  if (fact.term < latest.term) return;
   expect(one_vote_per_term_, latest.term != fact.term || latest.candidate == fact.candidate, [&] {
     return node.name() + " voted for " + world_.node(latest.candidate).name() + " and for " +
            world_.node(fact.candidate).name() + " in term " + number(fact.term);
@@ -63,12 +64,13 @@ void RaftProperties::on_voted(const Voted& fact, sim::Node& node) {
   latest = fact;
 }
 
-// With pre-vote, whoever stands was told by a majority that it heard no leader. Who has heard one
-// since long before the question, and not only since then, cannot have said so. Clocks may run at
-// half or at one and a half times the speed: three of its own spans are longer than any other's.
+// Checks that a pre-vote did not succeed while a majority was hearing from a leader. A server must
+// have rejected the pre-vote if it last heard from a leader before the pre-vote began and still
+// within the minimum election timeout. Clocks may run at 0.5 to 1.5 times real speed, so the
+// comparison with the candidate's measured duration uses a factor of 3.
 void RaftProperties::on_canvassed(const Canvassed& fact, const sim::Node& node) {
   if (!no_election_without_need_) return;
-  // Its clock may have stood still in a pause, and then the question is older than it knows.
+  // The candidate's clock may have stopped during a pause, so `fact.took` may be too small.
   if (world_.now() - woke_at_[node.id()] <= 2 * fact.took) return;
   const Raft& candidate = raft(node);
   const auto said_no = [&](sim::NodeId id) {
@@ -86,8 +88,9 @@ void RaftProperties::on_canvassed(const Canvassed& fact, const sim::Node& node) 
   });
 }
 
-// With check quorum, nobody goes on leading whom no majority hears. A paused one cannot know; one
-// that has just woken, or has other members now, looks at its next heartbeat.
+// Checks that, with check quorum, a leader steps down when it loses contact with a majority. Paused
+// leaders are exempt. The grace period covers a leader that has just resumed or changed
+// configuration, which notices only at its next heartbeat.
 void RaftProperties::check_leaders() {
   if (!leader_has_majority_) return;
   for (std::uint32_t i = 0; i < world_.node_count(); ++i) {
@@ -95,7 +98,8 @@ void RaftProperties::check_leaders() {
     const Raft* server = node.program<Raft>();
     const bool leads =
         server != nullptr && server->role() == Role::leader && !world_.is_paused(node.id());
-    if (leads && !server->options().check_quorum) continue;  // it runs another version
+    // This server runs a version without check quorum.
+    if (leads && !server->options().check_quorum) continue;
     if (!leads || server->silence() <= server->options().election_timeout.high) {
       unheard_since_.erase(node.id());
       continue;
@@ -110,7 +114,7 @@ void RaftProperties::check_leaders() {
   }
 }
 
-// At most one leader can be elected in a given term.
+// Election Safety: at most one leader can be elected in a given term.
 void RaftProperties::on_became_leader(const BecameLeader& fact, sim::Node& node) {
   held(leader_elected_);
   if (!leaderships_.empty() && !leaderships_.contains(fact.term)) held(leadership_changed_);
@@ -126,13 +130,15 @@ void RaftProperties::on_became_leader(const BecameLeader& fact, sim::Node& node)
   if (lease_excludes_others_) check_leases(node, fact.term);
 }
 
-// Nobody is elected while another leader reads by its lease (dissertation, section 6.4.1).
+// Checks that no leader is elected while another still holds a read lease (dissertation, section
+// 6.4.1).
 void RaftProperties::check_leases(const sim::Node& elected, Term term) {
   for (std::uint32_t i = 0; i < world_.node_count(); ++i) {
     const sim::Node& node = world_.node(sim::NodeId{i});
     const Raft* server = node.program<Raft>();
     if (server == nullptr || node.id() == elected.id() || world_.is_paused(node.id())) continue;
-    if (server->current_term() > term) continue;  // late votes: who has the lease came after
+    // The votes arrived late, and this server is already in a later term.
+    if (server->current_term() > term) continue;
     expect(*lease_excludes_others_, !server->reads_by_lease(), [&] {
       return elected.name() + " leads term " + number(term) + ", while " + node.name() +
              ", leader of term " + number(server->current_term()) + ", still reads by its lease";
@@ -140,11 +146,11 @@ void RaftProperties::check_leases(const sim::Node& elected, Term term) {
   }
 }
 
-// If an entry is committed in a given term, it is
-// present in the logs of the leaders of all later terms.
+// Leader Completeness: if an entry is committed in a given term, it is present in the logs of the
+// leaders of all later terms.
 void RaftProperties::check_completeness(const Log& log, Term term, const sim::Node& node) {
-  // Terms of commitment rise along the record. A leader
-  // elected late may be of an earlier term already.
+  // Binary search for the last entry committed before `term`; commit terms increase along the
+  // shadow log. If votes were delayed, a later term may already have committed entries.
   LogIndex last = shadow_.first();
   for (LogIndex end = shadow_.last() + 1; end - last > 1;) {
     const LogIndex middle = last + (end - last) / 2;
@@ -161,7 +167,8 @@ void RaftProperties::check_completeness(const Log& log, Term term, const sim::No
   });
 }
 
-// A leader never overwrites or deletes entries in its log; it only appends new entries.
+// Leader Append-Only: a leader never overwrites or deletes entries in its log; it only appends new
+// entries.
 void RaftProperties::on_truncated(const Truncated& fact, sim::Node& node) {
   held(suffix_truncated_);
   check_majority();
@@ -184,16 +191,17 @@ void RaftProperties::on_appended(const Appended& fact, sim::Node& node) {
   for (LogIndex i = fact.first; i <= fact.last; ++i) check_matching(server.log(), i, node);
 }
 
-// Does the log hold what was committed, up to `index`? Where one of the two has forgotten that, the
-// next entry that both remember stands for it.
+// Returns true if `log` matches the shadow log up to `index`. If either has compacted that index,
+// compares at the first index that both retain.
 bool RaftProperties::agrees(const Log& log, LogIndex index) const {
   const LogIndex at = std::max({index, log.before_first(), shadow_.first()});
-  // Trap: once a broken variant applies something else, a snapshot may be ahead of all we know.
+  // Pitfall: once a broken variant has diverged, a snapshot may be ahead of the shadow log.
   return at <= std::min(log.last_index(), shadow_.last()) &&
          log.checksum(at) == shadow_[at].checksum;
 }
 
-// If two logs contain an entry with the same index and term, they are identical up to that index.
+// Log Matching: if two logs contain an entry with the same index and term, they are identical up to
+// that index.
 void RaftProperties::check_matching(const Log& log, LogIndex index, const sim::Node& node) {
   const Seen now{log.term_at(index), log.checksum(index)};
   if (index > first_seen_.last()) first_seen_.end_at(index);
@@ -209,7 +217,8 @@ void RaftProperties::check_matching(const Log& log, LogIndex index, const sim::N
   });
 }
 
-// If a server has applied an entry at an index, no other ever applies a different one there.
+// State Machine Safety: if a server has applied an entry at an index, no other server ever applies
+// a different entry at that index.
 void RaftProperties::on_committed(const Committed& fact, sim::Node& node) {
   const Raft& server = raft(node);
   const Log& log = server.log();
@@ -239,8 +248,8 @@ void RaftProperties::on_committed(const Committed& fact, sim::Node& node) {
   });
 }
 
-// What is committed is on the disks of a majority, from then on (section 5.3). Of a server that is
-// down nobody can tell.
+// Checks that committed entries remain durable on a majority (section 5.3). A server that is down
+// cannot be inspected and is assumed to have them.
 void RaftProperties::check_majority() {
   const LogIndex last = shadow_.last();
   const auto has_all = [&](sim::NodeId id) {
@@ -259,8 +268,8 @@ void RaftProperties::check_majority() {
   if (!outgoing_.empty()) expect_majority(outgoing_);
 }
 
-// A leader may have been elected while the entries were
-// still on their way to a majority of an earlier term.
+// Checks Leader Completeness again for the newest leader, which may have been elected while entries
+// of an earlier term were still being replicated to a majority.
 void RaftProperties::check_newest_leader() {
   const auto& [term, leadership] = *leaderships_.rbegin();
   const sim::Node& node = world_.node(leadership.leader);
@@ -275,7 +284,8 @@ void RaftProperties::before_mending() {
   committed_when_mended_ = shadow_.last();
 }
 
-// Claimed only of a run that leaves time for an election after its faults.
+// Checks that every running server has caught up. Skipped unless the run leaves enough time for an
+// election after the faults are healed.
 void RaftProperties::finish() {
   if (world_.now() - mended_ < kCatchUp) return;
   for (std::uint32_t i = 0; i < world_.node_count(); ++i) {
@@ -290,7 +300,7 @@ void RaftProperties::finish() {
   }
 }
 
-// Remembers no more than the logs hold together: a run may be long.
+// Discards the shadow entries that every server has compacted, to bound memory in long runs.
 void RaftProperties::on_forgotten(const Forgotten& fact, const sim::Node& node) {
   check_majority();
   forgotten_[node.id()] = fact.through;

@@ -1,8 +1,7 @@
 #pragma once
-// What Raft promises (Ongaro and Ousterhout 2014, figure 3), watched from
-// outside all servers. What was committed is remembered in a record that no
-// server can lose. A log is known by its checksum, which stands for everything
-// up to an index, so every look costs the same however long the logs are.
+// Checks Raft's safety properties (Ongaro and Ousterhout 2014, figure 3) from outside the servers.
+// Committed entries are recorded in a shadow log that no crash can affect. Logs are compared by
+// their chained checksums, so the cost of a comparison does not depend on their length.
 
 #include <cstdint>
 #include <map>
@@ -20,29 +19,29 @@ namespace ordeal::protocols::raft {
 
 class RaftProperties final : public WatchingProperties {
  public:
-  /// Watches the servers of `world`, from before they start. Claims what they promise with these
-  /// options.
+  /// Watches the servers of `world` and declares the properties that apply under `options`.
+  /// REQUIRES: the servers have not started yet.
   RaftProperties(sim::World& world, const Options& options);
   void before_mending() override;
   void finish() override;
 
  private:
-  /// After so long without faults everybody has what was committed before.
+  /// After this long without faults, every server must have applied all earlier commits.
   static constexpr sim::Duration kCatchUp = std::chrono::seconds(2);
 
-  /// One committed entry.
+  /// One committed entry in the shadow log.
   struct Shadow {
-    std::uint64_t checksum = 0;     // of the log up to it
-    Term term = 0;                  // of the entry
-    Term committed_in = 0;          // the term of the server that first said so,
-    sim::NodeId committed_by = {};  // and who that was
-    std::uint64_t fingerprint = 0;  // of the state machine after it
+    std::uint64_t checksum = 0;  // log checksum up to this entry
+    Term term = 0;  // the entry's term
+    Term committed_in = 0;  // term of the first server to report the commit
+    sim::NodeId committed_by = {};  // the first server to report the commit
+    std::uint64_t fingerprint = 0;  // state machine fingerprint after this entry
   };
   struct Leadership {
     sim::NodeId leader;
-    LogIndex last_index;  // of its log, as far as it was seen to grow
+    LogIndex last_index;  // last index seen in the leader's log
   };
-  /// What was first seen at an index: the term there, and the log's checksum.
+  /// The term and log checksum first observed at an index.
   struct Seen {
     Term term = 0;
     std::uint64_t checksum = 0;
@@ -73,9 +72,9 @@ class RaftProperties final : public WatchingProperties {
   std::size_t leader_completeness_;
   std::size_t state_machine_safety_;
   std::size_t committed_is_on_majority_;
-  std::optional<std::size_t> no_election_without_need_;  // declared with pre-vote alone,
-  std::optional<std::size_t> leader_has_majority_;       // this with check quorum,
-  std::optional<std::size_t> lease_excludes_others_;     // and this with leases
+  std::optional<std::size_t> no_election_without_need_;  // only with pre-vote
+  std::optional<std::size_t> leader_has_majority_;  // only with check quorum
+  std::optional<std::size_t> lease_excludes_others_;  // only with leases
   std::size_t everybody_catches_up_;
   std::size_t leader_elected_;
   std::size_t entry_committed_;
@@ -84,17 +83,19 @@ class RaftProperties final : public WatchingProperties {
   std::size_t retry_deduplicated_;
   std::size_t snapshot_installed_;
 
-  std::map<sim::NodeId, Voted> votes_;              // each server's latest
-  std::map<sim::NodeId, sim::Time> unheard_since_;  // leaders that seem to have no majority
-  std::map<sim::NodeId, sim::Time> woke_at_;        // from the last pause, or started
+  std::map<sim::NodeId, Voted> votes_;  // each server's latest vote
+  // When each leader was first seen without a majority.
+  std::map<sim::NodeId, sim::Time> unheard_since_;
+  std::map<sim::NodeId, sim::Time> woke_at_;  // last start or resume from a pause
   std::map<Term, Leadership> leaderships_;
-  std::map<sim::NodeId, LogIndex> forgotten_;  // up to there, by each server
+  std::map<sim::NodeId, LogIndex> forgotten_;  // last compacted index per server
   ByIndex<Seen> first_seen_;
-  std::map<std::pair<LogIndex, Term>, std::uint64_t> seen_later_;  // other terms at an index
-  ByIndex<Shadow> shadow_;  // what any server's log may still hold
+  // Checksums of entries whose term differs from the first term seen at their index.
+  std::map<std::pair<LogIndex, Term>, std::uint64_t> seen_later_;
+  ByIndex<Shadow> shadow_;  // committed entries that some log may still hold
   StateMachine shadow_machine_;
-  std::vector<sim::NodeId> members_;   // whose majority has all that is committed,
-  std::vector<sim::NodeId> outgoing_;  // as these have while the members change jointly
+  std::vector<sim::NodeId> members_;  // a majority must store all committed entries
+  std::vector<sim::NodeId> outgoing_;  // likewise for C_old during joint consensus
   sim::Time mended_;
   LogIndex committed_when_mended_ = 0;
 };

@@ -1,4 +1,5 @@
-// Roles and elections (Ongaro and Ousterhout 2014, sections 5.1, 5.2 and 5.4.1).
+// Implements role transitions and leader election (Ongaro and Ousterhout 2014, sections 5.1, 5.2
+// and 5.4.1).
 #include "protocols/raft/raft.hpp"
 
 #include "protocols/raft/facts.hpp"
@@ -30,7 +31,8 @@ Raft::Raft(sim::Node& node, const Options& options)
 
 void Raft::start() {
   node_.take_role("follower", current_term());
-  // Trap: before the crash this server may have heard a leader, whose lease counts on it.
+  // Pitfall: just before the crash, this server may have acknowledged a leader whose lease relies
+  // on it not voting. Assume that it did.
   const bool is_careful = options_.rules.lease_outlives_restart;
   leader_heard_at_ = lease_clock() - (is_careful ? sim::Duration{} : options_.election_timeout.low);
   restart_election_timer();
@@ -42,7 +44,8 @@ void Raft::become_follower(Term term) {
   leader_.reset();
   if (term > current_term()) vote_.enter(term);
   node_.take_role("follower", term);
-  if (!was_leader) return;  // the timer runs on: only a leader's word or our vote puts it off
+  // Keep the election timer running. Only a message from the leader or a granted vote resets it.
+  if (!was_leader) return;
   for (const Proposal& proposal : proposals_) proposal.result->set(Status::deposed);
   proposals_.clear();
   work_.notify_all();
@@ -77,7 +80,7 @@ void Raft::request_vote(sim::NodeId voter, Term term, Election why) {
                           : node_.call(voter, request, options_.rpc_timeout);
     if (!vote) continue;
     if (vote->term > current_term()) return become_follower(vote->term);
-    // Trap: while we waited, another vote may have made us leader, or this term may be over.
+    // Pitfall: during the call, other votes may have made us leader, or the term may have ended.
     if (!vote->granted || !is_candidate_in(term)) return;
     votes_.push_back(voter);
     if (members_.is_majority(votes_)) become_leader();
@@ -106,12 +109,13 @@ Vote Raft::cast_vote(const RequestVote& request) {
     node_.note(Voted{request.term, request.candidate});
     node_.reached("vote_granted");
   }
-  // A vote stays cast in its term, but if a later one
-  // began meanwhile the candidate had better know.
+  // The vote remains cast in the request's term. If a later term began during the sync, the reply
+  // carries that term so that the candidate steps down.
   return {current_term(), granted};
 }
 
-// Nobody is told of our term or vote before this. Blocks if either has changed.
+// Makes the term and vote durable, blocking if either has changed. Must be called before a message
+// reveals them.
 void Raft::sync_vote() {
   if (options_.rules.vote_is_synced) vote_.sync();
 }
@@ -160,9 +164,9 @@ void Raft::wait_for_election(sim::Duration span) {
   election_timer_ = node_.after(span, [this] { on_election_timeout(); });
 }
 
-// Heartbeats only move heard_at_. Cancelling and setting a timer for
-// each would cost more than the heartbeat; this way the timer goes off
-// once a timeout, sees that it was put off, and waits for the rest.
+// Starts an election if the timeout has really elapsed. Heartbeats only update `heard_at_`, because
+// resetting a timer for each would cost more than the heartbeat itself. Instead, the timer fires
+// about once per timeout and is set again for the remaining time.
 void Raft::on_election_timeout() {
   const sim::Duration left = heard_at_ + election_timeout_ - node_.clock().monotonic();
   if (left > sim::Duration::zero()) return wait_for_election(left);

@@ -1,21 +1,29 @@
 #pragma once
-// Raft: a replicated log for one state machine. D. Ongaro and J. Ousterhout, "In Search of an
-// Understandable Consensus Algorithm" (2014, extended version), and D. Ongaro's dissertation (2014)
-// for reads (section 6.4) and for writing to the leader's disk in parallel (section 10.2.1).
+// Implements a Raft server, which replicates a log for one state machine. Sources: D. Ongaro and J.
+// Ousterhout, "In Search of an Understandable Consensus Algorithm" (2014, extended version), and D.
+// Ongaro's dissertation (2014) for reads (section 6.4) and for writing to the leader's disk in
+// parallel (section 10.2.1).
 //
-// Tolerates: crashes of fewer than half of the servers, with the loss of anything not synced;
-// messages lost, delayed, doubled and out of order; clocks and pauses of any kind (time decides
-// only how soon there is a leader). With leases, clocks must keep within `drift_max` and go on in a
-// pause. Not built: joint changes of several members at once, sessions that expire.
+// Fault model: fewer than half of the servers may crash, losing unsynced writes. Messages may be
+// lost, delayed, duplicated or reordered. Clock errors and pauses affect only how soon a leader is
+// elected. With leases, however, clock drift must stay within `drift_max` and clocks must keep
+// running during a pause.
 //
-//   raft.cpp           roles and elections          replication.cpp  the log, commitment
-//   steady_leader.cpp  pre-vote, check quorum       compaction.cpp   snapshots, and who needs one
-//   service.cpp        commands of clients          reads.cpp        read index, leases
-//   transfer.cpp       of leadership                member_changes.cpp  one server at a time
-//   properties.hpp     what must hold               joint_consensus.cpp  one in another's place
+// Not implemented: joint changes of several members at once, and session expiry.
 //
-// Fibers interleave at their waits. So whoever has waited, for a disk or for an answer, must ask
-// again whether it is still what it was, by naming the term it believes in: leads(term).
+//   raft.cpp             roles and elections
+//   replication.cpp      log replication and commitment
+//   steady_leader.cpp    pre-vote and check quorum
+//   compaction.cpp       snapshots
+//   service.cpp          client commands
+//   reads.cpp            read index and leases
+//   transfer.cpp         leadership transfer
+//   member_changes.cpp   single-server membership changes
+//   joint_consensus.cpp  replacing a member by joint consensus
+//   properties.hpp       safety and liveness properties
+//
+// Other fibers run whenever a fiber blocks. After every wait for the disk or an RPC, code must
+// therefore check that its role and term still hold, for example with `leads(term)`.
 
 #include <algorithm>
 #include <cstdint>
@@ -35,63 +43,82 @@
 
 namespace ordeal::protocols::raft {
 
-/// The rules that a broken variant leaves out. All true: Raft.
+/// The rules of the protocol that can be disabled. Each broken variant sets one to false (see
+/// variants.cpp); with all true, the server is correct Raft.
 struct Rules {
-  bool read_needs_heartbeat = true;     ///< a read waits until a majority says that this one leads,
-  bool read_needs_own_commit = true;    ///< and for an entry of the leader's term to be committed
-  bool vote_is_synced = true;           ///< term and vote are durable before they are told
-  bool match_needs_answer = true;       ///< a follower has what it says that it has
-  bool commit_needs_own_term = true;    ///< only entries of the current term commit by counting
-  bool vote_needs_log_check = true;     ///< no vote for a candidate whose log is less up-to-date
-  bool retry_applies_once = true;       ///< the session table answers a command that is sent again
-  bool snapshot_holds_sessions = true;  ///< a snapshot remembers who was answered what
-  bool snapshot_keeps_newer_entries = true;   ///< what follows a snapshot in the log stays there
-  bool pre_vote_needs_silence = true;         ///< who hears a leader encourages no other candidate
-  bool leader_needs_majority = true;          ///< a leader whom no majority answers steps down
-  bool answer_confirms_earlier_reads = true;  ///< and none that came after its question
-  bool lease_outlives_restart = true;     ///< a restarted voter may have heard a leader just before
-  bool lease_is_monotonic = true;         ///< leases are measured by a clock that nobody sets
-  bool change_needs_own_commit = true;    ///< members change when an entry of the term is committed
-  bool replacement_is_joint = true;       ///< whom it removes is needed until it is ended,
-  bool joint_change_is_committed = true;  ///< which takes both majorities first
-  bool lease_ends_with_transfer = true;   ///< who offers its leadership has no lease any more
-  bool entry_is_synced = true;            ///< a follower has what is on its disk
-  bool forgotten_is_no_conflict = true;   ///< what a log has forgotten is what every leader has
-  bool write_error_is_fatal = true;       ///< a leader whose disk fails does not lead on
+  /// A read waits until a majority confirms the server's leadership.
+  bool read_needs_heartbeat = true;
+  /// A read waits until an entry of the leader's term is committed.
+  bool read_needs_own_commit = true;
+  bool vote_is_synced = true;  ///< The term and vote are durable before the server reveals them.
+  /// `match_index` advances only when the follower acknowledges the entries.
+  bool match_needs_answer = true;
+  /// Only entries of the current term are committed by counting replicas.
+  bool commit_needs_own_term = true;
+  /// A server denies its vote to a candidate whose log is less up-to-date.
+  bool vote_needs_log_check = true;
+  bool retry_applies_once = true;  ///< The session table deduplicates retried commands.
+  bool snapshot_holds_sessions = true;  ///< A snapshot includes the session table.
+  /// Installing a snapshot that matches the log retains the entries after it.
+  bool snapshot_keeps_newer_entries = true;
+  /// A server that has recently heard from a leader rejects pre-votes.
+  bool pre_vote_needs_silence = true;
+  /// With check quorum, a leader steps down when no majority responds.
+  bool leader_needs_majority = true;
+  /// A heartbeat reply confirms only reads that arrived before the heartbeat was sent.
+  bool answer_confirms_earlier_reads = true;
+  /// A restarted server assumes that it heard from a leader just before it crashed.
+  bool lease_outlives_restart = true;
+  /// Leases are measured by the monotonic clock, not the wall clock.
+  bool lease_is_monotonic = true;
+  /// A leader changes the configuration only after it commits an entry of its term.
+  bool change_needs_own_commit = true;
+  bool replacement_is_joint = true;  ///< Replacing a member goes through a joint configuration.
+  bool joint_change_is_committed = true;  ///< C_old,new is committed before C_new is appended.
+  bool lease_ends_with_transfer = true;  ///< A leader gives up its lease when it sends TimeoutNow.
+  bool entry_is_synced = true;  ///< A follower syncs entries before it acknowledges them.
+  /// A position in the compacted prefix passes the AppendEntries consistency check.
+  bool forgotten_is_no_conflict = true;
+  bool write_error_is_fatal = true;  ///< A leader does not continue after a disk write error.
 };
 
+/// The configuration of a Raft server.
 struct Options {
+  /// All servers, including learners.
   std::vector<sim::NodeId> servers;
-  std::vector<sim::NodeId> members;  ///< of them, at first; empty: all
-  /// A server that hears of no leader for so long starts
-  /// an election. Well above heartbeat + a round.
+  std::vector<sim::NodeId> members;  ///< initial voting members; empty means all servers
+  /// A server starts an election if it hears from no leader for this long. Should be well above
+  /// `heartbeat` plus one round trip.
   sim::Distribution election_timeout =
       sim::Distribution::uniform(std::chrono::milliseconds(150), std::chrono::milliseconds(300));
-  sim::Duration heartbeat = std::chrono::milliseconds(50);    ///< of an idle leader
-  sim::Duration rpc_timeout = std::chrono::milliseconds(50);  ///< then a question is asked again
-  std::uint64_t batch_max = 64;                               ///< entries in one AppendEntries
-  std::uint64_t pipeline = 1;  ///< of these, under way at once to a follower that keeps up
-  std::uint64_t snapshot_every = 1'000'000'000;  ///< entries applied between two
-  std::uint64_t piece_max = 65'536;              ///< bytes in one InstallSnapshot
-  bool pre_vote = false;        ///< ask whether an election can be won before it is begun
-  bool check_quorum = false;    ///< a leader without a majority steps down
-  bool follower_reads = false;  ///< followers answer reads, too
-  bool leases = false;          ///< reads need no heartbeats while no other leader can be elected
-  std::uint64_t drift_max = 1000;  ///< how wrong clocks may run then, in parts per million
+  sim::Duration heartbeat = std::chrono::milliseconds(50);  ///< heartbeat interval
+  sim::Duration rpc_timeout = std::chrono::milliseconds(50);  ///< retry an RPC after this
+  std::uint64_t batch_max = 64;  ///< max entries per AppendEntries
+  std::uint64_t pipeline = 1;  ///< max AppendEntries in flight to a follower that keeps up
+  std::uint64_t snapshot_every = 1'000'000'000;  ///< applied entries between snapshots
+  std::uint64_t piece_max = 65'536;  ///< max bytes per InstallSnapshot
+  bool pre_vote = false;  ///< run a pre-vote before each election
+  bool check_quorum = false;  ///< a leader steps down if no majority responds
+  bool follower_reads = false;  ///< followers also serve reads
+  bool leases = false;  ///< a leader that holds a lease serves reads without heartbeats
+  std::uint64_t drift_max = 1000;  ///< assumed bound on clock drift for leases, in ppm
   Rules rules;
 };
 
 enum class Role : std::uint8_t { follower, candidate, leader };
-/// Why a server stands: it has heard no leader, or the leader told it to.
+/// The reason for an election: an election timeout, or TimeoutNow from the leader.
 enum class Election : std::uint8_t { by_timeout, by_order };
 
+/// One Raft server. Each `on` overload handles one message type and may block its fiber.
 class Raft {
  public:
   using Handles = sim::Handles<RequestVote, RequestPreVote, RequestVoteByOrder, TimeoutNow,
                                AppendEntries, InstallSnapshot, ReadIndex, Command, Read,
                                TransferLeadership, ChangeMembers, ReplaceMember>;
 
+  /// Recovers the term, vote, snapshot and log from the node's disk.
   Raft(sim::Node& node, const Options& options);
+  /// Starts as a follower and sets the election timer.
   void start();
 
   Vote on(const RequestVote& request, sim::NodeId from);
@@ -107,12 +134,13 @@ class Raft {
   ClientReply on(const ChangeMembers& request, sim::NodeId from);
   ClientReply on(const ReplaceMember& request, sim::NodeId from);
 
-  // --- for properties and tests ----------------------------------------------------------------
+  // Accessors for properties and tests
   Role role() const { return role_; }
   Term current_term() const { return vote_.term(); }
   LogIndex commit_index() const { return commit_index_; }
   const Log& log() const { return log_; }
-  /// Does everything up to and including `index` surely survive a crash here?
+  /// Returns true if all entries up to and including `index` are certain to survive a crash of this
+  /// server, in the log or in a snapshot.
   bool is_durable(LogIndex index) const {
     return index <= log_.last_index() &&
            (index <= snapshot_file_.covers().last.index || log_.is_durable(index));
@@ -121,48 +149,51 @@ class Raft {
   const std::vector<sim::NodeId>& servers() const { return options_.servers; }
   const Membership& membership() const { return members_; }
   const Options& options() const { return options_; }
-  /// By its own clock: how long it has heard no leader, or how long no majority has answered it.
+  /// Returns the time, by the local clock, since this server last heard from a leader. On a leader,
+  /// returns the time since it sent the latest request that a majority has acknowledged.
   sim::Duration silence() const {
     return lease_clock() - (role_ == Role::leader ? heard_by_majority() : leader_heard_at_);
   }
-  /// Does it answer reads without asking anybody? Not before an entry of its term is committed.
+  /// Returns true if this server would serve a read under its lease, without contacting other
+  /// servers. False until an entry of its term is committed.
   bool reads_by_lease() const {
     return role_ == Role::leader && commit_index_ >= no_op_index_ && has_lease();
   }
 
  private:
-  /// In which majorities a server counts.
+  /// The configurations in which a server votes.
   struct Seat {
     bool is_member = true;
-    bool is_outgoing = false;  // between two configurations, in the one before
+    bool is_outgoing = false;  // member of C_old during joint consensus
     bool has_vote() const { return is_member || is_outgoing; }
   };
-  /// What a leader knows of another server.
+  /// The leader's state for one other server.
   struct Follower {
     sim::NodeId id;
-    LogIndex next_index = 1;      // the next entry to send
-    LogIndex match_index = 0;     // the last known to be durable there; match_index < next_index
-    std::uint64_t confirmed = 0;  // the latest round in which it took us for the leader
-    std::uint64_t asked_at = 0;   // when the latest question was sent that it has answered
-    bool keeps_up = false;        // it took the entries of the latest question that it answered
+    LogIndex next_index = 1;  // the next entry to send
+    LogIndex match_index = 0;  // last index known durable there; < next_index
+    std::uint64_t confirmed = 0;  // latest read round that it acknowledged
+    std::uint64_t asked_at = 0;  // send time of the latest request that it acknowledged
+    bool keeps_up = false;  // the latest AppendEntries to complete succeeded
     Seat seat = {};
     void send_from(LogIndex index) {
       next_index = index;
       match_index = std::min(match_index, index - 1);
     }
   };
-  /// What an answer to a question that is sent now will prove.
+  /// The read round and the time at which a request is sent. A reply confirms leadership as of this
+  /// point, not as of its arrival.
   struct Question {
     std::uint64_t round;
     std::uint64_t asked_at;  // by lease_clock(), in nanoseconds
   };
-  /// A client's command between its append and its commitment.
+  /// A client command that has been appended but not yet committed.
   struct Proposal {
     LogIndex index;
     sim::Future<Status>* result;
   };
 
-  // roles and elections: raft.cpp
+  // Roles and elections (raft.cpp)
   bool leads(Term term) const { return role_ == Role::leader && current_term() == term; }
   bool is_candidate_in(Term term) const {
     return role_ == Role::candidate && current_term() == term;
@@ -177,13 +208,13 @@ class Raft {
   void wait_for_election(sim::Duration span);
   void on_election_timeout();
 
-  // elections only where there is need: steady_leader.cpp
+  // Pre-vote and check quorum (steady_leader.cpp)
   void canvass();
   bool hears_leader() const;
   void watch_majority(Term term);
   sim::Duration heard_by_majority() const;
 
-  // the log: replication.cpp
+  // Log replication (replication.cpp)
   void append(const Entry& entry);
   void replicate(Follower& follower, Term term);
   void replicate_ahead(Follower& follower, Term term);
@@ -201,13 +232,13 @@ class Raft {
   LogIndex store(const AppendEntries& request);
   LogIndex where_to_try_next(const Position& previous) const;
 
-  // snapshots: compaction.cpp
+  // Snapshots (compaction.cpp)
   void take_snapshot_when_due();
   void take_snapshot();
   void send_snapshot(Follower& follower, Term term);
   void install(const Snapshot& snapshot);
 
-  // reads: reads.cpp
+  // Reads (reads.cpp)
   ReadIndexReply ask_for_read_index();
   ReadIndexReply read_index();
   Question question() const;
@@ -215,7 +246,7 @@ class Raft {
   bool has_lease() const;
   sim::Duration lease_clock() const;
 
-  // members: member_changes.cpp, joint_consensus.cpp
+  // Membership changes (member_changes.cpp, joint_consensus.cpp)
   void note_members(LogIndex index, const Entry& entry) {
     if (!changes_members(entry)) return;
     members_.change(index, entry, options_.rules.replacement_is_joint);
@@ -226,50 +257,54 @@ class Raft {
   bool members_settle(Term term, sim::NodeId newcomer);
   ClientReply end_joint_change(Term term);
 
-  // clients: service.cpp
+  // Client commands (service.cpp)
   ClientReply propose(const Command& command);
   ClientReply reply(Status status, std::optional<std::int64_t> value = std::nullopt) const;
 
   sim::Node& node_;
   const Options options_;
 
-  // persistent state on all servers (figure 2)
+  // Persistent state on all servers (figure 2)
   VoteFile vote_;
   SnapshotFile snapshot_file_;
   Log log_;
-  Membership members_;  // as the log has them,
-  Seat seat_;           // and our own place among them
+  Membership members_;  // derived from the snapshot and the log
+  Seat seat_;  // this server's place in `members_`
 
-  // volatile state on all servers
+  // Volatile state on all servers
   Role role_ = Role::follower;
-  std::optional<sim::NodeId> leader_;  // of the current term, if known
+  std::optional<sim::NodeId> leader_;  // leader of the current term, if known
   LogIndex commit_index_ = 0;          // last_applied_ <= commit_index_ <= log_.last_index()
   LogIndex last_applied_ = 0;
   StateMachine machine_;
   sim::Timer election_timer_;
   sim::Duration election_timeout_{};
-  sim::Duration heard_at_{};  // when the leader, or a candidate with our vote, was last heard
-  sim::Duration leader_heard_at_{};  // the leader alone, by lease_clock()
+  sim::Duration heard_at_{};  // start of the current election timeout
+  sim::Duration leader_heard_at_{};  // last message from a leader, by lease_clock()
 
   bool takes_snapshot_ = false;
   struct {
     Position last;
-    std::string bytes;  // so far
-  } incoming_;          // the snapshot that a leader is sending
+    std::string bytes;  // received so far
+  } incoming_;  // the snapshot being received from the leader
 
-  // volatile state on candidates
+  // Volatile state on candidates
   std::vector<sim::NodeId> votes_;
 
-  // volatile state on leaders: made anew by become_leader()
+  // Volatile state on leaders, reinitialized by become_leader()
   std::vector<Follower> followers_;
-  LogIndex no_op_index_ = 0;      // where our term begins in the log
-  LogIndex own_match_index_ = 0;  // the last of our own entries known to be durable
-  std::uint64_t round_ = 0;       // counts reads: an answer confirms the rounds before its question
-  bool hands_over_ = false;       // a transfer is under way
-  bool lease_is_given_up_ = false;  // for the rest of the term
-  std::deque<Proposal> proposals_;  // by index
-  sim::Condition work_;             // there is something to send or to sync, or we lead no longer
-  sim::Condition progress_;  // a round was confirmed or an entry committed, or we lead no longer
+  LogIndex no_op_index_ = 0;  // index of this term's no-op entry
+  LogIndex own_match_index_ = 0;  // last index known to be durable locally
+  // Incremented by each read that needs heartbeats. A reply confirms the rounds that began before
+  // its request was sent.
+  std::uint64_t round_ = 0;
+  bool hands_over_ = false;  // a leadership transfer is in progress
+  bool lease_is_given_up_ = false;  // stays set for the rest of the term
+  std::deque<Proposal> proposals_;  // ordered by index
+  // Signaled when there is something to send or sync, and on loss of leadership.
+  sim::Condition work_;
+  // Signaled when a follower replies or an entry is committed, and on loss of leadership.
+  sim::Condition progress_;
 };
 
 }  // namespace ordeal::protocols::raft

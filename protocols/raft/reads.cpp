@@ -1,18 +1,19 @@
-// Reads that leave no entry in the log (dissertation, section 6.4): by read index, through
-// followers too, and by lease.
+// Implements read-only queries that bypass the log (dissertation, section 6.4): read index,
+// follower reads and lease reads.
 #include "protocols/raft/raft.hpp"
 
 namespace ordeal::protocols::raft {
 
-// A read changes nothing, so the log need not hold it; but it must see whatever was committed
-// before it began, and this server may be neither up to date nor leader any more.
+// Serves a linearizable read. The read needs no log entry, but it must observe every entry
+// committed before it began, and this server may be behind or may have been deposed.
 ClientReply Raft::on(const Read& read, sim::NodeId) {
   const bool asks_leader = options_.follower_reads && role_ != Role::leader && leader_;
   const ReadIndexReply permission = asks_leader ? ask_for_read_index() : read_index();
   if (permission.status != Status::ok) return reply(permission.status);
   const bool is_there = progress_.wait(options_.election_timeout.low,
                                        [&] { return last_applied_ >= permission.index; });
-  if (!is_there) return reply(Status::deposed);  // cut off: another server had better be asked
+  // Probably partitioned; the client should try another server.
+  if (!is_there) return reply(Status::deposed);
   return reply(Status::ok, machine_.read(read.key));
 }
 
@@ -23,18 +24,19 @@ ReadIndexReply Raft::ask_for_read_index() {
   return answer.value_or(ReadIndexReply{Status::deposed, 0});
 }
 
-// The leader's part: up to where has everything been committed that a read must see?
+// Returns the read index, which covers every entry committed before the call. Blocks until
+// leadership is confirmed. Fails with `not_leader` or `deposed`.
 ReadIndexReply Raft::read_index() {
   if (role_ != Role::leader) return {Status::not_leader, 0};
   const Term term = current_term();
   if (options_.rules.read_needs_own_commit) {
-    // A new leader has all that was committed, but
-    // knows what that is only with an entry of its own.
+    // A new leader has all committed entries, but does not know which they are until it commits an
+    // entry of its own term.
     progress_.wait([&] { return !leads(term) || commit_index_ >= no_op_index_; });
     if (!leads(term)) return {Status::deposed, 0};
   }
-  // Trap: noted before the heartbeats, not after: they prove that nobody had committed more until
-  // they were sent, and nothing about later.
+  // Pitfall: record the commit index before the heartbeats, not after. They prove that no other
+  // leader had committed more when they were sent, and say nothing about later times.
   const LogIndex index = commit_index_;
   if (options_.rules.read_needs_heartbeat && !has_lease()) {
     const std::uint64_t round = ++round_;
@@ -46,8 +48,8 @@ ReadIndexReply Raft::read_index() {
   return {Status::ok, index};
 }
 
-// An answer says that its server took us for the leader when it was asked, and no more. One that a
-// later answer has overtaken says nothing new.
+// Records a reply from `follower`. The reply confirms our leadership only as of the time the
+// request was sent. Ignores a reply to an earlier round than the one already confirmed.
 void Raft::note_answer(Follower& follower, const Question& question) {
   if (question.round < follower.confirmed) return;
   const bool counts_from_question = options_.rules.answer_confirms_earlier_reads;
@@ -59,8 +61,9 @@ Raft::Question Raft::question() const {
   return {round_, static_cast<std::uint64_t>(lease_clock().count())};
 }
 
-// Lease: who has heard us votes for nobody else within the shortest election timeout of its own
-// clock. By ours that may be less: one of the two runs fast, the other slow.
+// Returns true if the leader's lease is valid. A server that has heard from us votes for no other
+// candidate within the minimum election timeout, by its own clock. The lease is shortened for the
+// worst case, in which its clock runs fast and ours slow.
 bool Raft::has_lease() const {
   if (!options_.leases || lease_is_given_up_) return false;
   constexpr std::int64_t kMillion = 1'000'000;
@@ -70,7 +73,8 @@ bool Raft::has_lease() const {
   return lease_clock() - heard_by_majority() < span;
 }
 
-// Trap: a wall clock may be set back, and then the lease goes on for so much longer.
+// Returns the time by which leases are measured. Pitfall: if the wall clock is used and is set
+// back, the lease is extended by the same amount.
 sim::Duration Raft::lease_clock() const {
   return options_.rules.lease_is_monotonic ? node_.clock().monotonic()
                                            : node_.clock().wall().time_since_epoch();

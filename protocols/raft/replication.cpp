@@ -1,4 +1,4 @@
-// The log: replication and commitment (Ongaro and Ousterhout 2014, sections 5.3 and 5.4.2).
+// Implements log replication and commitment (Ongaro and Ousterhout 2014, sections 5.3 and 5.4.2).
 #include <algorithm>
 #include <boost/container/small_vector.hpp>
 #include <functional>
@@ -9,7 +9,7 @@
 
 namespace ordeal::protocols::raft {
 
-// --- the leader ----------------------------------------------------------------------------------
+// Leader
 
 void Raft::append(const Entry& entry) {
   log_.append(entry);
@@ -19,9 +19,9 @@ void Raft::append(const Entry& entry) {
   work_.notify_all();
 }
 
-// One fiber per follower while we lead. What accumulates while a question
-// is under way goes out together with the next one. A question without
-// answer is asked again, which is also its heartbeat.
+// Replicates the log to `follower` while this server leads `term`. Runs in one fiber per follower.
+// Entries appended while a request is in flight are batched into the next one. A request that times
+// out is retried, and the retry doubles as the heartbeat.
 void Raft::replicate(Follower& follower, Term term) {
   while (leads(term)) {
     if (follower.next_index <= log_.before_first()) {
@@ -35,8 +35,9 @@ void Raft::replicate(Follower& follower, Term term) {
   }
 }
 
-// Pipelining (dissertation, section 10.2.2): each further fiber has one more question under way.
-// To a follower that does not keep up it would say the same again.
+// Implements pipelining (dissertation, section 10.2.2). Each additional fiber keeps one more
+// request in flight. The fiber idles while the follower is not keeping up, because it would only
+// resend the same entries.
 void Raft::replicate_ahead(Follower& follower, Term term) {
   while (leads(term)) {
     work_.wait([&] {
@@ -47,7 +48,8 @@ void Raft::replicate_ahead(Follower& follower, Term term) {
   }
 }
 
-// Returns whether the follower has answered the leader of this term.
+// Sends one AppendEntries and processes the reply. Returns true if the follower replied and this
+// server still leads `term`.
 bool Raft::send_entries(Follower& follower, Term term) {
   sim::require(follower.match_index < follower.next_index, "match_index < next_index");
   const Question asked = question();
@@ -68,9 +70,9 @@ bool Raft::send_entries(Follower& follower, Term term) {
     return false;
   }
   note_answer(follower, asked);
-  // Only a leader that has taken entries back may hear of more than it has.
+  // The reply can point past our log only after take_back_from().
   const LogIndex next = std::min(reply->next, log_.last_index() + 1);
-  if (reply->success) {  // to the latest question, or to an earlier one
+  if (reply->success) {  // replies may arrive out of order
     follower.next_index = std::max(follower.next_index, next);
     follower.match_index = std::max(follower.match_index, next - 1);
     if (follower.match_index > commit_index_) advance_commit_index();
@@ -96,9 +98,9 @@ AppendEntries Raft::next_entries_for(const Follower& follower) const {
   return request;
 }
 
-// The leader's own disk is one of the majority, no more: entries
-// go out while they are being written here (dissertation, section
-// 10.2.1). One sync covers whatever was appended before it began.
+// Syncs the leader's log in parallel with replication (dissertation, section 10.2.1). The leader's
+// disk counts toward the majority like any other. One sync covers all entries appended before it
+// began.
 void Raft::sync_own_log(Term term) {
   while (leads(term)) {
     const LogIndex covered = log_.last_index();
@@ -108,7 +110,8 @@ void Raft::sync_own_log(Term term) {
       take_back_from(log_.last_index() + 1);
       continue;
     }
-    // Trap: if a new leader has truncated our log meanwhile, `covered` is about other entries.
+    // Pitfall: if a new leader truncated our log during the sync, `covered` refers to other
+    // entries.
     if (!leads(term)) return;
     own_match_index_ = covered;
     advance_commit_index();
@@ -116,8 +119,9 @@ void Raft::sync_own_log(Term term) {
   }
 }
 
-// What a broken variant does whose disk has failed. Trap: followers may have been sent the entries,
-// and the next ones get the same places in the same term.
+// Abandons the entries from `index` on after a disk error. Only a broken variant does this. It is
+// unsafe because followers may already have these entries, and new entries will reuse the same
+// indexes in the same term.
 void Raft::take_back_from(LogIndex index) {
   for (Follower& follower : followers_) follower.send_from(std::min(follower.next_index, index));
   while (!proposals_.empty() && proposals_.back().index >= index) {
@@ -128,10 +132,12 @@ void Raft::take_back_from(LogIndex index) {
   node_.note(Truncated{index});
 }
 
-// Trap: an entry of an earlier term on a majority is not committed by being
-// there. A server that lacks it but has a later term at the end of its log
-// can still be elected, and remove it (figure 8). It is committed with the
-// first entry of our own term behind it, which no such server can outvote.
+// Commits the highest index stored on a majority, if its entry is from the current term.
+//
+// Pitfall: an entry from an earlier term is not committed just because a majority stores it. A
+// server that lacks it, but whose last entry has a later term, can still be elected and overwrite
+// it (figure 8). The entry is committed indirectly with the first entry of the current term, after
+// which no such server can win an election.
 void Raft::advance_commit_index() {
   const LogIndex agreed = reached_by_majority(&Follower::match_index, own_match_index_);
   if (agreed <= commit_index_) return;
@@ -141,8 +147,8 @@ void Raft::advance_commit_index() {
   step_down_if_removed();
 }
 
-// The greatest value that a majority of the members has reached, and of the outgoing ones: `own`
-// here, `progress` elsewhere.
+// Returns the greatest value that a majority has reached, using `own` for this server and the field
+// `progress` for followers. During joint consensus, both majorities must have reached it.
 std::uint64_t Raft::reached_by_majority(std::uint64_t Follower::*progress,
                                         std::uint64_t own) const {
   const auto reached_by = [&](const Membership::Members& servers, bool Seat::*counts) {
@@ -161,7 +167,7 @@ std::uint64_t Raft::reached_by_majority(std::uint64_t Follower::*progress,
              : reached;
 }
 
-// --- all servers ---------------------------------------------------------------------------------
+// All servers
 
 AppendEntriesReply Raft::on(const AppendEntries& request, sim::NodeId) {
   AppendEntriesReply reply{request.term, false, 0};
@@ -177,13 +183,14 @@ AppendEntriesReply Raft::on(const AppendEntries& request, sim::NodeId) {
   }
   sync_vote();
   if (options_.rules.entry_is_synced) log_.sync();
-  // Trap: while we synced, a later leader may have
-  // truncated what this one sent. Then it is not here.
+  // Pitfall: during the sync, a newer leader may have truncated these entries, so they must not be
+  // acknowledged.
   if (request.term < current_term()) return {current_term(), false, 0};
   return reply;
 }
 
-// Requires a term that is not over.
+// Records a message from `leader` and postpones the next election.
+// REQUIRES: term >= current_term().
 void Raft::hear_leader(Term term, sim::NodeId leader) {
   if (term > current_term() || role_ != Role::follower) become_follower(term);
   leader_ = leader;
@@ -191,7 +198,8 @@ void Raft::hear_leader(Term term, sim::NodeId leader) {
   leader_heard_at_ = lease_clock();
 }
 
-// Returns the index behind the entries, which are in the log now, if not yet durable.
+// Stores the request's entries, without syncing, and advances the commit index. Returns the index
+// after the last of them.
 LogIndex Raft::store(const AppendEntries& request) {
   const Log::Stored stored = log_.store(request.previous.index, request.entries);
   if (stored.truncated_from != 0) {
@@ -205,22 +213,23 @@ LogIndex Raft::store(const AppendEntries& request) {
     node_.note(Appended{stored.appended_from, log_.last_index()});
     node_.reached("entry_appended_unsynced");
   }
-  // Behind the last new entry our log may still hold what no leader knows of: not committed,
-  // whatever the leader's commit index.
+  // Entries after the last new one may be left over from an old leader. They must not be committed,
+  // even if the leader's commit index is higher.
   const LogIndex last_new = request.previous.index + request.entries.size();
   const LogIndex through = std::min(request.leader_commit, last_new);
   if (through > commit_index_) commit_and_apply(through);
   return last_new + 1;
 }
 
-// Skips all of a conflicting term at once (end of section 5.3).
+// Returns the index that the leader should try after a failed consistency check. Skips the whole
+// conflicting term at once (end of section 5.3).
 LogIndex Raft::where_to_try_next(const Position& previous) const {
   if (previous.index > log_.last_index()) return log_.last_index() + 1;
   return log_.first_of_term_at(previous.index);
 }
 
-// Applying takes no time here, so last_applied_ lags
-// behind commit_index_ nowhere but in this function.
+// Commits and applies the entries up to `through` and completes their proposals. Applying never
+// blocks, so `last_applied_` equals `commit_index_` outside this function.
 void Raft::commit_and_apply(LogIndex through) {
   commit_index_ = through;
   while (last_applied_ < commit_index_) {

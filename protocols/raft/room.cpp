@@ -11,7 +11,7 @@
 namespace ordeal::protocols::raft {
 namespace {
 
-// The terms of the last entries; those that are committed are settled.
+// Returns the terms of the last log entries for display, with committed entries marked as settled.
 std::vector<StateRow> state_of(const Raft& server) {
   constexpr LogIndex kShown = 16;
   const Log& log = server.log();
@@ -34,7 +34,8 @@ void watch_states(sim::World& world, const TellState& tell) {
   world.watch<Committed>(look);
 }
 
-// Whoever leads has to hear of it: each server is asked, for a while.
+// Sends the admin request `wish` to each server in turn, since the leader is unknown. Returns true
+// on the first `ok`, or false after five rounds.
 template <class Wish>
 bool ask_leader(const Cluster& cluster, sim::Node& desk, const Wish& wish) {
   for (int attempt = 0; attempt < 5; ++attempt) {
@@ -47,7 +48,7 @@ bool ask_leader(const Cluster& cluster, sim::Node& desk, const Wish& wish) {
   return false;
 }
 
-// In one change, or in two.
+// Replaces `server` with `by`, either by joint consensus or by two single-server changes.
 bool replace(const Cluster& cluster, sim::Node& desk, sim::NodeId server, sim::NodeId by) {
   const bool is_joint = SettingsReader(cluster.settings).word("replacement", "joint") == "joint";
   if (is_joint) return ask_leader(cluster, desk, ReplaceMember{server, by});
@@ -103,7 +104,7 @@ std::vector<SettingRow> settings() {
   };
 }
 
-// Whichever they are, a majority of the members is among them.
+// Returns the smallest number of healthy nodes that always includes a majority of the members.
 std::size_t serves_with(const Settings& given, std::size_t nodes) {
   const std::uint64_t members = SettingsReader(given).count("members", nodes);
   return nodes - (std::min<std::uint64_t>(members, nodes) - 1) / 2;
@@ -152,7 +153,7 @@ std::vector<std::string> messages() {
 std::unique_ptr<Client> client_of(const Cluster& cluster, sim::Node& machine, int process,
                                   const ClientOptions& client) {
   const Options options = options_of(cluster);
-  // An answer takes two rounds: the client's to the leader, and the leader's to its followers.
+  // A request takes two round trips: client to leader, and leader to followers.
   const RaftClient::Patience patience{2 * options.rpc_timeout, options.heartbeat,
                                       options.follower_reads};
   return std::make_unique<RaftClient>(cluster, machine, process, client, patience);

@@ -1,14 +1,15 @@
 #pragma once
-// Raft as the harness meets it.
+// Registers Raft with the test harness.
 
 #include "protocols/common/room.hpp"
 #include "protocols/raft/raft.hpp"
 
 namespace ordeal::protocols::raft {
 
-/// The options that a cluster's settings and variant mean.
+/// Returns the server options for the cluster's settings and variant.
 Options options_of(const Cluster& cluster);
 
+/// Returns the protocol descriptor for Raft.
 Room room();
 
 }  // namespace ordeal::protocols::raft

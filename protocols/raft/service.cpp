@@ -1,4 +1,4 @@
-// Changes that clients ask for (Ongaro and Ousterhout 2014, section 8; dissertation, section 6.3).
+// Handles client commands (Ongaro and Ousterhout 2014, section 8; dissertation, section 6.3).
 #include "protocols/raft/raft.hpp"
 
 namespace ordeal::protocols::raft {
@@ -8,7 +8,8 @@ ClientReply Raft::on(const Command& command, sim::NodeId) {
   return propose(command);
 }
 
-// Returns when the command is applied, or will not be by us.
+// Appends `command` and blocks until it is applied. Returns `deposed` if this server loses
+// leadership first.
 ClientReply Raft::propose(const Command& command) {
   append({current_term(), command});
   sim::Future<Status> result(node_);

@@ -40,7 +40,9 @@ void SnapshotFile::save(const Snapshot& snapshot) {
   disk_.write(kDraft, 0, *bytes);
   disk_.sync(kDraft);
   disk_.rename(kDraft, kName);
-  disk_.sync(kName);  // else the old one may come back, when the log has forgotten what it needs
+  // Make the rename durable. Otherwise a crash could restore the old snapshot after the log entries
+  // that follow it have been discarded.
+  disk_.sync(kName);
   covers_ = snapshot.covers;
   bytes_ = std::move(bytes);
 }

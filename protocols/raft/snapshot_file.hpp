@@ -1,6 +1,5 @@
 #pragma once
-// The latest snapshot of one server (Ongaro and Ousterhout 2014, section 7): what the state machine
-// had become when the entries up to an index were applied. It stands for these entries.
+// Stores a server's latest snapshot (Ongaro and Ousterhout 2014, section 7).
 
 #include <memory>
 #include <string>
@@ -12,29 +11,32 @@
 
 namespace ordeal::protocols::raft {
 
+/// The state that results from applying the log prefix `covers`. It replaces those entries.
 struct Snapshot {
   Prefix covers;
-  std::vector<sim::NodeId> members;  // as they were then
+  std::vector<sim::NodeId> members;  // configuration at the last covered entry
   MachineState machine;
 
+  /// Serializes the snapshot.
   std::string bytes() const;
-  /// Requires bytes that bytes() made.
+  /// Deserializes a snapshot. REQUIRES: `bytes` was produced by bytes().
   static Snapshot of(const std::string& bytes);
 };
 BOOST_DESCRIBE_STRUCT(Snapshot, (), (covers, members, machine))
 
-/// Replaces the file as a whole, never a part of it, and never by an older one.
+/// The snapshot on disk. It is replaced atomically, and never by an older snapshot.
 class SnapshotFile {
  public:
-  /// Reads what an earlier life left.
+  /// Loads the snapshot saved by a previous incarnation, if any.
   explicit SnapshotFile(sim::Node& node);
 
-  /// What the latest durable one covers; nothing where there is none.
+  /// Returns the prefix that the latest durable snapshot covers. Empty if there is no snapshot.
   const Prefix& covers() const { return covers_; }
-  /// Its bytes; null where there is none. They stay as they are when a later one is saved.
+  /// Returns the serialized snapshot, or null if there is none. A later save() does not modify the
+  /// returned bytes.
   std::shared_ptr<const std::string> bytes() const { return bytes_; }
 
-  /// Returns when it, or a later one, is durable. Blocks.
+  /// Blocks until `snapshot`, or a newer snapshot, is durable.
   void save(const Snapshot& snapshot);
 
  private:

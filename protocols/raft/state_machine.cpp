@@ -3,10 +3,10 @@
 namespace ordeal::protocols::raft {
 
 StateMachine::Applied StateMachine::apply(const Command& command) {
-  if (command.session == kOwnSession) return {};  // members: none of the store's business
+  if (command.session == kOwnSession) return {};  // a configuration change
   Session& session = sessions_[command.session];
-  // A smaller serial is a straggler of a command that its client has given up: it must not take
-  // effect after later ones, and nobody reads its answer.
+  // A smaller serial number is a delayed copy of a command that the client has abandoned. It must
+  // not take effect after later commands, and its result is never read.
   if (applies_once_ && command.serial <= session.serial) return {session.status, true};
   session = {command.serial, change(command)};
   return {session.status, false};

@@ -1,7 +1,7 @@
 #pragma once
-// The replicated state machine: a key-value store, and the sessions by which a command that is sent
-// again is applied once (Ongaro and Ousterhout 2014, section 8). The same commands in the same
-// order make the same state on every server.
+// Defines the replicated state machine: a key-value store, and a session table that deduplicates
+// retried commands (Ongaro and Ousterhout 2014, section 8). It is deterministic: the same commands
+// in the same order produce the same state on every server.
 
 #include <boost/unordered/unordered_flat_map.hpp>
 #include <cstdint>
@@ -13,14 +13,14 @@
 
 namespace ordeal::protocols::raft {
 
-/// How a session's latest command ended: what a command that is sent again is answered.
+/// The serial number and result of a session's latest command. A retry receives this result.
 struct Session {
   std::uint64_t serial = 0;
   Status status = Status::ok;
 };
 BOOST_DESCRIBE_STRUCT(Session, (), (serial, status))
 
-/// All that a state machine is, in an order of its own: equal ones have equal bytes.
+/// The complete state in canonical order, so that equal states serialize to equal bytes.
 struct MachineState {
   std::uint64_t fingerprint = 0;
   std::map<std::string, std::int64_t> values;
@@ -30,23 +30,27 @@ BOOST_DESCRIBE_STRUCT(MachineState, (), (fingerprint, values, sessions))
 
 class StateMachine {
  public:
-  /// `applies_once`: false leaves the session table out, and a retried command is applied again.
+  /// If `applies_once` is false, the session table is ignored and a retried command is applied
+  /// again.
   explicit StateMachine(bool applies_once = true) : applies_once_(applies_once) {}
 
   struct Applied {
-    Status status = Status::ok;  ///< ok or mismatch
-    bool repeated = false;       ///< nothing was done: the session's table had the answer already
+    Status status = Status::ok;  ///< `ok` or `mismatch`
+    bool repeated = false;  ///< a duplicate; the status is from the session table
   };
+  /// Applies `command` unless it is a duplicate. Configuration changes have no effect.
   Applied apply(const Command& command);
 
-  /// Empty for a key that was never written.
+  /// Returns the value of `key`. Empty if the key was never written or has been removed.
   std::optional<std::int64_t> read(const std::string& key) const;
 
-  /// Stands for every change there has been, in order: equal states have equal fingerprints.
+  /// Returns a hash of all updates so far, in order. Servers that have applied the same commands
+  /// have equal fingerprints.
   std::uint64_t fingerprint() const { return fingerprint_; }
 
+  /// Returns a copy of the state, for a snapshot.
   MachineState state() const;
-  /// Becomes what another one was.
+  /// Replaces the state with `state`.
   void restore(const MachineState& state);
 
  private:
@@ -54,8 +58,8 @@ class StateMachine {
 
   bool applies_once_;
   std::uint64_t fingerprint_ = 0;
-  boost::unordered_flat_map<std::string, std::int64_t> values_;  // never iterated
-  boost::unordered_flat_map<std::uint64_t, Session> sessions_;   // never iterated
+  boost::unordered_flat_map<std::string, std::int64_t> values_;  // order must not be relied on
+  boost::unordered_flat_map<std::uint64_t, Session> sessions_;  // order must not be relied on
 };
 
 }  // namespace ordeal::protocols::raft

@@ -1,17 +1,19 @@
-// Elections only where there is need, and leaders only with a majority (dissertation, sections 9.6,
-// 4.2.3 and 6.2): what keeps a server that was cut off from deposing a leader that all others hear.
+// Implements pre-vote and check quorum (dissertation, sections 9.6, 4.2.3 and 6.2). Pre-vote keeps
+// a server that was partitioned from deposing a healthy leader. Check quorum makes a leader step
+// down when it loses contact with a majority.
 #include "protocols/common/round.hpp"
 #include "protocols/raft/facts.hpp"
 #include "protocols/raft/raft.hpp"
 
 namespace ordeal::protocols::raft {
 
-// Pre-vote: would a majority vote for us? Nobody's term changes before the answer is yes.
+// Runs a pre-vote, and starts an election only if a majority would vote for this server. The term
+// is not incremented until then.
 void Raft::canvass() {
-  // Trap: a voter that is asked again puts off its own election again. So a candidate that hears no
-  // answers has to stop asking, or everybody waits for it.
+  // Pitfall: each repeated RequestVote resets the voter's election timer. A candidate that receives
+  // no replies must stop sending them, or no other server will start an election.
   if (role_ == Role::candidate) become_follower(current_term());
-  restart_election_timer();  // too few answers: once more
+  restart_election_timer();  // retries if too few servers reply
   const Term term = current_term();
   const sim::Duration began = node_.clock().monotonic();
   std::vector<sim::NodeId> voters;
@@ -27,7 +29,7 @@ void Raft::canvass() {
     if (vote.term > current_term()) return become_follower(vote.term);
     if (vote.granted) votes.push_back(voter);
   }
-  // Trap: while we waited, a leader may have been elected, or have come back.
+  // Pitfall: during the wait, a leader may have been elected or may have become reachable again.
   if (current_term() != term || role_ == Role::leader || hears_leader()) return;
   node_.note(Canvassed{term + 1, node_.clock().monotonic() - began});
   become_candidate(Election::by_timeout);
@@ -40,15 +42,16 @@ Vote Raft::on(const RequestPreVote& request, sim::NodeId) {
   return {current_term(), is_needed && could_win};
 }
 
-// Has a leader been heard within the shortest election timeout? A leader asks whether a majority
-// has heard it.
+// Returns true if this server has heard from a leader within the minimum election timeout. On a
+// leader, returns true if a majority has heard from it within that time.
 bool Raft::hears_leader() const {
   return lease_clock() - (role_ == Role::leader ? heard_by_majority() : leader_heard_at_) <
          options_.election_timeout.low;
 }
 
-// Check quorum: a leader whom no majority answers can commit nothing and confirm no read. Its
-// clients had better know.
+// Implements check quorum: steps down if no majority has responded within the maximum election
+// timeout. Such a leader can neither commit entries nor confirm reads, so its clients should go
+// elsewhere.
 void Raft::watch_majority(Term term) {
   while (leads(term)) {
     if (lease_clock() - heard_by_majority() > options_.election_timeout.high) {
@@ -58,7 +61,7 @@ void Raft::watch_majority(Term term) {
   }
 }
 
-// The latest instant such that a majority has answered what was asked then or later.
+// Returns the latest time T such that a majority has replied to requests sent at or after T.
 sim::Duration Raft::heard_by_majority() const {
   return sim::Duration{static_cast<sim::Duration::rep>(
       reached_by_majority(&Follower::asked_at, static_cast<std::uint64_t>(lease_clock().count())))};

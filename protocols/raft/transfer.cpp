@@ -1,5 +1,6 @@
-// Transfer of leadership (dissertation, section 3.10): before maintenance, or to a better machine.
-// The leader brings the other server up to date and tells it to stand at once.
+// Implements leadership transfer (dissertation, section 3.10), used before maintenance or to move
+// to a better machine. The leader brings the target up to date and sends TimeoutNow, which makes
+// the target start an election immediately.
 #include <algorithm>
 
 #include "protocols/raft/raft.hpp"
@@ -10,15 +11,15 @@ ClientReply Raft::on(const TransferLeadership& request, sim::NodeId) {
   const auto target = std::find_if(followers_.begin(), followers_.end(),
                                    [&](const Follower& f) { return f.id == request.to; });
   if (role_ != Role::leader || hands_over_) return reply(Status::not_leader);
-  if (target == followers_.end()) return reply(Status::ok);  // that is this server
+  if (target == followers_.end()) return reply(Status::ok);  // the target is this server
   if (!target->seat.is_member) return reply(Status::mismatch);
   const Term term = current_term();
-  hands_over_ = true;  // takes no commands meanwhile: else the other one may never be up to date
+  hands_over_ = true;  // Reject new commands during the transfer, or the target may never catch up.
   progress_.wait(options_.election_timeout.high,
                  [&] { return !leads(term) || target->match_index == log_.last_index(); });
   if (leads(term) && target->match_index == log_.last_index()) {
-    // Trap: who stands by our order is voted for by servers that hear us. So our lease is worth
-    // nothing from now on, even if we go on leading: the order may arrive late.
+    // Pitfall: servers vote for the target even if they have just heard from us, so our lease is no
+    // longer safe. This holds even if the transfer fails, because TimeoutNow may arrive late.
     if (options_.rules.lease_ends_with_transfer) lease_is_given_up_ = true;
     node_.send(target->id, TimeoutNow{term});
     node_.reached("leadership_offered");
@@ -26,7 +27,7 @@ ClientReply Raft::on(const TransferLeadership& request, sim::NodeId) {
   }
   if (!leads(term)) return reply(Status::ok);
   hands_over_ = false;
-  return reply(Status::deposed);  // in vain: it leads still
+  return reply(Status::deposed);  // the transfer timed out; this server is still leader
 }
 
 void Raft::on(const TimeoutNow& order, sim::NodeId) {
@@ -35,7 +36,7 @@ void Raft::on(const TimeoutNow& order, sim::NodeId) {
   }
 }
 
-// The leader itself wants this election, so it does not matter who hears it.
+// The leader requested this election, so skip the check for a recently heard leader.
 Vote Raft::on(const RequestVoteByOrder& request, sim::NodeId) { return cast_vote(request.vote); }
 
 }  // namespace ordeal::protocols::raft

@@ -88,7 +88,7 @@ std::vector<Variant<Rules>> variants_of_membership() {
   };
 }
 
-// Each has a report of its own in scenarios/incidents/.
+// Returns the variants modeled on real incidents. Each has a report in scenarios/incidents/.
 std::vector<Variant<Rules>> variants_of_the_wild() {
   return {
       {{"entry_without_sync",

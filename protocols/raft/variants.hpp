@@ -1,5 +1,5 @@
 #pragma once
-// Raft's broken variants: each rule, and what becomes of a cluster without it.
+// Lists the deliberately broken variants of Raft.
 
 #include <vector>
 
@@ -8,6 +8,7 @@
 
 namespace ordeal::protocols::raft {
 
+// Returns all variants. Each disables one rule and describes the failure that results.
 const std::vector<Variant<Rules>>& variants();
 
 }  // namespace ordeal::protocols::raft

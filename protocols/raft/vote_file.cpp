@@ -7,7 +7,7 @@ namespace ordeal::protocols::raft {
 VoteFile::VoteFile(sim::Node& node) : file_(node, "vote") {
   const std::string bytes = file_.read();
   std::string_view rest = bytes;
-  if (bytes.empty()) return;  // the first life
+  if (bytes.empty()) return;  // nothing saved yet
   sim::require(sim::decode(rest, saved_), "a server that cannot know its vote does not start");
 }
 

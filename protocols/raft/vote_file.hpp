@@ -1,5 +1,5 @@
 #pragma once
-// currentTerm and votedFor (Ongaro and Ousterhout 2014, figure 2), which survive crashes.
+// Persists currentTerm and votedFor (Ongaro and Ousterhout 2014, figure 2).
 
 #include <optional>
 
@@ -10,25 +10,25 @@ namespace ordeal::protocols::raft {
 
 struct TermAndVote {
   Term term = 0;
-  std::optional<sim::NodeId> voted_for;  ///< in that term
+  std::optional<sim::NodeId> voted_for;  ///< empty if no vote was cast in `term`
 };
 BOOST_DESCRIBE_STRUCT(TermAndVote, (), (term, voted_for))
 
-/// A small file, rewritten at each change; less than a
-/// disk sector, so it is written whole or not at all.
+/// A small file that is rewritten on every change. It fits in one disk sector, so writes are
+/// atomic.
 class VoteFile {
  public:
-  /// Reads what an earlier life left.
+  /// Loads the term and vote saved by a previous incarnation, if any.
   explicit VoteFile(sim::Node& node);
 
   Term term() const { return saved_.term; }
   std::optional<sim::NodeId> voted_for() const { return saved_.voted_for; }
 
-  /// Goes on to a later term, in which this server has not voted. Not durable before sync().
+  /// Advances to the later term `term` and clears the vote. Not durable until sync().
   void enter(Term term) { save({term, std::nullopt}); }
-  /// Casts the vote of the present term. Not durable before sync().
+  /// Records a vote for `candidate` in the current term. Not durable until sync().
   void vote(sim::NodeId candidate) { save({saved_.term, candidate}); }
-  /// Blocks.
+  /// Blocks until the term and vote are durable.
   void sync() { file_.sync(); }
 
  private:

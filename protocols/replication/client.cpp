@@ -32,14 +32,15 @@ Outcome ReplicationClient::perform(const Operation& operation) {
         reply && (reply->status == Status::ok || reply->status == Status::mismatch);
     if (is_served) return outcome_of(*reply);
     const bool is_refused = reply && reply->status == Status::elsewhere;
-    if (!is_refused && !client_.retries) break;  // it may have happened: once more is a retry
+    // may have taken effect, so resending counts as a retry
+    if (!is_refused && !client_.retries) break;
     choose_next(target, reply);
     if (reply) machine_.sleep(kRetreat);
   }
   return is_read ? Outcome::failed("timeout") : Outcome::in_doubt("timeout");
 }
 
-// Whom the server named, if it named another; else the next.
+// Follows the redirect if it names a different server, and otherwise moves on to the next server.
 void ReplicationClient::choose_next(Target& target,
                                     const std::optional<ClientReply>& refusal) const {
   const Target next = (target + 1) % options_.servers.size();

@@ -1,6 +1,6 @@
 #pragma once
-// The client: asks one server, goes where that one sends it, and asks again, under the same serial
-// number, until it is answered or the operation's time is up.
+// The client sends each command to one server and follows redirects. It retries with the same
+// serial number until the command is served or the operation times out.
 
 #include <cstdint>
 #include <vector>
@@ -14,16 +14,17 @@ namespace ordeal::protocols::replication {
 
 class ReplicationClient final : public Client {
  public:
-  /// `process` is unique in its run: it is the client's session.
+  /// `process` must be unique within the run, because the client's session id is derived from it.
   ReplicationClient(const Cluster& cluster, sim::Node& machine, int process, const Options& options,
                     const ClientOptions& client);
 
-  /// Endings: a read without an answer is `fail`, for it changed nothing; anything else is `info`.
-  /// An operation that names a server is sent to that server alone.
+  /// Runs one operation. On timeout, a read returns `fail` because it has no effect, and any other
+  /// operation returns `info`. An operation that names a server in `through` is sent only to that
+  /// server.
   Outcome perform(const Operation& operation) override;
 
  private:
-  /// Whom to ask, as a place in the list of servers.
+  /// An index into `Options::servers`.
   using Target = std::size_t;
 
   void choose_next(Target& target, const std::optional<ClientReply>& refusal) const;
@@ -32,8 +33,8 @@ class ReplicationClient final : public Client {
   sim::Node& machine_;
   const Options options_;
   const ClientOptions client_;
-  Target reader_;  // who answered, or is to answer, reads,
-  Target writer_;  // and everything else
+  Target reader_;  // server to contact for reads
+  Target writer_;  // server to contact for all other operations
   const std::uint64_t session_;
   std::uint64_t serial_ = 0;
 };

@@ -1,41 +1,41 @@
 #pragma once
-// What servers and the view service note, for traces, properties and reports. A fingerprint stands
-// for all updates up to its position, in their order.
+// Defines the trace events that servers and the view service emit for property checks and reports.
+// A fingerprint is an order-dependent hash of all updates up to a position.
 
 #include "protocols/replication/messages.hpp"
 
 namespace ordeal::protocols::replication {
 
-/// The view service has begun a view.
+/// The view service has installed a new view.
 struct Viewed {
   View view;
-  std::uint64_t heard = 0;  ///< so many could be asked who is the most advanced; 0: nobody was
+  std::uint64_t heard = 0;  ///< backups that responded during failover; 0 if not a failover
 };
 BOOST_DESCRIBE_STRUCT(Viewed, (), (view, heard))
 
-/// A server begins to lead, with all that it has.
+/// A server has become the primary, starting from this state.
 struct Led {
   Standing standing;
   std::uint64_t fingerprint = 0;
 };
 BOOST_DESCRIBE_STRUCT(Led, (), (standing, fingerprint))
 
-/// A leader has put a command behind all others.
+/// The primary has applied a command at the next position in the update order.
 struct Wrote {
   std::uint64_t position = 0;
-  std::uint64_t before = 0;  ///< the fingerprint one position earlier
+  std::uint64_t before = 0;  ///< fingerprint at the previous position
   std::uint64_t after = 0;
 };
 BOOST_DESCRIBE_STRUCT(Wrote, (), (position, before, after))
 
-/// A backup is about to say that it has everything up to there.
+/// A backup is about to acknowledge all updates up to `position`.
 struct Followed {
   std::uint64_t position = 0;
   std::uint64_t fingerprint = 0;
 };
 BOOST_DESCRIBE_STRUCT(Followed, (), (position, fingerprint))
 
-/// A leader is about to tell a client what came of the command at that position.
+/// The primary is about to send a client the result of the command at `position`.
 struct Answered {
   std::uint64_t view = 0;
   std::uint64_t position = 0;
@@ -43,7 +43,7 @@ struct Answered {
 };
 BOOST_DESCRIBE_STRUCT(Answered, (), (view, position, fingerprint))
 
-/// A client has asked again for what was done already.
+/// The primary has detected a retry of a command that was already applied.
 struct Recognised {
   std::uint64_t session = 0;
   std::uint64_t serial = 0;

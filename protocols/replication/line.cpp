@@ -1,6 +1,6 @@
-// The line of servers: who is behind whom, what they are told, and who counts. In a star everybody
-// is behind the leader. In a chain each has one behind it, so that no machine has to send more
-// than another.
+// Propagates updates to downstream servers and tracks their acknowledgments. In the star topology
+// (primary-backup), every backup is directly downstream of the primary. In chain replication, each
+// server forwards to its successor only, which spreads the sending load evenly.
 #include <algorithm>
 
 #include "protocols/replication/facts.hpp"
@@ -12,8 +12,8 @@ bool Server::serves(std::uint64_t view) const {
   return view_.number == view && !view_.members.empty() && store_.standing().view == view;
 }
 
-// Those who are in no view are told as well, so that they can be let in: by the leader, or by the
-// last of a chain.
+// Returns the servers to which this server sends updates. Servers outside the view receive updates
+// too, from the primary or the tail of the chain, so that they can catch up and join.
 std::vector<sim::NodeId> Server::behind() const {
   const auto self = std::ranges::find(view_.members, node_.id());
   if (self == view_.members.end()) return {};
@@ -27,7 +27,8 @@ std::vector<sim::NodeId> Server::behind() const {
   return others;
 }
 
-// Once in a view, and hear_of() has forgotten the followers of the last one.
+// Starts replicating to each downstream server.
+// REQUIRES: called once per view, after `hear_of()` has cleared the previous view's followers.
 void Server::begin_line() {
   for (const sim::NodeId server : behind()) {
     followers_[server].counts = is_member(view_, server);
@@ -35,7 +36,8 @@ void Server::begin_line() {
   }
 }
 
-// One fiber for each server behind us, as long as the view lasts.
+// Replicates to the downstream server `to` until `view` ends. Runs in its own fiber. Proposes a
+// view without `to` if it stops responding.
 void Server::tell(sim::NodeId to, std::uint64_t view) {
   sim::Duration heard_at = node_.clock().monotonic();
   while (true) {
@@ -63,7 +65,8 @@ void Server::tell(sim::NodeId to, std::uint64_t view) {
   }
 }
 
-// What it lacks, if we still have that; else everything.
+// Sends the missing updates if they are still available, and otherwise a full state transfer.
+// Returns nullopt on timeout.
 std::optional<Held> Server::tell_once(sim::NodeId to, const Follower& follower) {
   if (!follower.held || !store_.has_after(*follower.held)) {
     return node_.call(to, Copy{view_, store_.contents()}, options_.round_timeout);
@@ -72,8 +75,10 @@ std::optional<Held> Server::tell_once(sim::NodeId to, const Follower& follower) 
   return node_.call(to, update, options_.round_timeout);
 }
 
-// Trap: the view service lets it in, we do not know yet and answer clients without it. Then all
-// others fail, and it leads, and lacks what we have acknowledged. So it counts from now on.
+// Proposes a view that includes `server`, if it has caught up. Its acknowledgment is required from
+// this moment on. Otherwise the view service could add it while this server, not yet aware of that,
+// commits updates without it. If all other servers then failed, it would become primary and lack
+// acknowledged updates.
 void Server::let_join(sim::NodeId server) {
   Follower& joiner = followers_[server];
   if (joiner.held < held_through()) return;
@@ -84,7 +89,8 @@ void Server::let_join(sim::NodeId server) {
   node_.spawn("propose", [this, next] { propose(next); });
 }
 
-// Enough of those behind us have everything up to there.
+// Returns the highest position that enough downstream servers have acknowledged, as required by
+// `Options::acknowledged_by`.
 std::uint64_t Server::held_through() const {
   std::uint64_t least = store_.position();
   std::uint64_t greatest = 0;
@@ -105,7 +111,7 @@ Held Server::on(const Copy& copy, sim::NodeId) {
   const std::uint64_t view = copy.view.number;
   hear_of(copy.view);
   if (view_.number != view || view_.members.empty()) return {};
-  if (copy.contents.standing > store_.standing()) {  // else it is late
+  if (copy.contents.standing > store_.standing()) {  // ignore a stale copy
     const bool was_in_line = serves(view);
     store_.replace(copy.contents);
     node_.note(Followed{store_.position(), store_.contents().fingerprint});
@@ -131,8 +137,9 @@ bool Server::listens_in(std::uint64_t view) const {
   return serves(view) || !options_.rules.old_view_is_refused;
 }
 
-// How far we have it, on disk, and everybody behind us. Waits for them, but not so long that who is
-// before us takes us for dead.
+// Syncs the store and returns the position that this server and all downstream servers have on
+// disk. The wait for downstream servers is bounded, so that the upstream server does not consider
+// this one failed.
 Held Server::hold(std::uint64_t view) {
   const std::uint64_t position = store_.position();
   store_.sync();

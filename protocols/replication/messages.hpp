@@ -1,6 +1,6 @@
 #pragma once
-// What the leader, its backups, the view service and clients say to each other. All of it may be
-// lost, doubled or late.
+// Defines the messages exchanged by the primary, its backups, the view service and clients. Any
+// message may be lost, duplicated or delayed.
 
 #include <compare>
 #include <cstdint>
@@ -14,14 +14,16 @@
 
 namespace ordeal::protocols::replication {
 
-/// A view lists the servers in service. It never changes; one with the next number replaces it.
+/// A view lists the servers in service. Views are immutable: a reconfiguration installs a new view
+/// with the next number.
 struct View {
   std::uint64_t number = 0;
-  std::vector<sim::NodeId> members;  ///< the first one leads; a chain has their order
+  std::vector<sim::NodeId> members;  ///< the primary first; in a chain, from head to tail
 };
 BOOST_DESCRIBE_STRUCT(View, (), (number, members))
 
-/// How far a server is: the view in which it got its latest update, and how many there were.
+/// Describes how up to date a server is: the view of its latest update, and the total number of
+/// updates applied.
 struct Standing {
   std::uint64_t view = 0;
   std::uint64_t position = 0;
@@ -29,30 +31,29 @@ struct Standing {
 };
 BOOST_DESCRIBE_STRUCT(Standing, (), (view, position))
 
-// --- what clients ask ----------------------------------------------------------------------------
+// Client requests
 
 enum class Status : std::uint8_t {
   ok,
-  mismatch,    ///< a cas found another value than it expected; nothing changed, and nothing will
-  elsewhere,   ///< this server did nothing with it: ask `ask`
-  view_ended,  ///< the server was replaced meanwhile: it may yet have happened
+  mismatch,  ///< a compare-and-set found a different value; it definitely had no effect
+  elsewhere,  ///< not executed; retry at the server in `ask`
+  view_ended,  ///< the view changed during the request; it may have taken effect
 };
 BOOST_DESCRIBE_ENUM(Status, ok, mismatch, elsewhere, view_ended)
 
 struct ClientReply {
   Status status = Status::ok;
-  std::optional<std::int64_t> value;  ///< what a read found
-  std::uint64_t view = 0;             ///< in which it was served
-  std::optional<sim::NodeId> ask;     ///< who serves it
+  std::optional<std::int64_t> value;  ///< the value read
+  std::uint64_t view = 0;  ///< view in which the request was handled
+  std::optional<sim::NodeId> ask;  ///< the server that handled it, or the redirect target
 };
 BOOST_DESCRIBE_STRUCT(ClientReply, (), (status, value, view, ask))
 
-/// What a client wants done to the key-value store. Sent again it bears the same session and
-/// serial.
+/// A client operation on the key-value store. A retry carries the same `session` and `serial`.
 struct Command {
   using Reply = ClientReply;
-  std::uint64_t session = 0;           ///< unique to a client
-  std::uint64_t serial = 0;            ///< counts the commands of a session
+  std::uint64_t session = 0;  ///< unique per client
+  std::uint64_t serial = 0;  ///< command number within the session
   Function function = Function::read;  ///< read, write, cas or remove
   std::string key;
   std::int64_t value = 0;
@@ -60,19 +61,19 @@ struct Command {
 };
 BOOST_DESCRIBE_STRUCT(Command, (), (session, serial, function, key, value, expected))
 
-// --- what servers tell those behind them ---------------------------------------------------------
+// Replication to downstream servers
 
-/// The latest command of a client, and what came of it.
+/// A client's latest command and its result, kept to detect retries.
 struct Session {
   std::uint64_t serial = 0;
   std::uint64_t position = 0;
-  std::uint64_t fingerprint = 0;  ///< stands for all updates up to there
+  std::uint64_t fingerprint = 0;  ///< hash of all updates up to `position`
   Status status = Status::ok;
   std::optional<std::int64_t> value;
 };
 BOOST_DESCRIBE_STRUCT(Session, (), (serial, position, fingerprint, status, value))
 
-/// All that a server holds.
+/// A server's complete replicated state.
 struct Contents {
   Standing standing;
   std::uint64_t fingerprint = 0;
@@ -81,14 +82,16 @@ struct Contents {
 };
 BOOST_DESCRIBE_STRUCT(Contents, (), (standing, fingerprint, values, sessions))
 
-/// "I have everything up to there, and so has everybody behind me." A view of 0 says no.
+/// Acknowledges that the sender and all servers downstream of it have every update up to
+/// `position`. A `view` of 0 means that the request was rejected.
 struct Held {
   std::uint64_t view = 0;
   std::uint64_t position = 0;
 };
 BOOST_DESCRIBE_STRUCT(Held, (), (view, position))
 
-/// "Take over all that I have": how a server gets in line.
+/// A state transfer, which replaces the receiver's entire state. A backup needs this to start
+/// serving in a view.
 struct Copy {
   using Reply = Held;
   View view;
@@ -96,31 +99,33 @@ struct Copy {
 };
 BOOST_DESCRIBE_STRUCT(Copy, (), (view, contents))
 
-/// "Do this, too."
+/// Forwards consecutive commands for the receiver to apply.
 struct Update {
   using Reply = Held;
   std::uint64_t view = 0;
-  std::uint64_t first = 0;  ///< the position of the first command
+  std::uint64_t first = 0;  ///< position of the first command
   std::vector<Command> commands;
 };
 BOOST_DESCRIBE_STRUCT(Update, (), (view, first, commands))
 
-// --- the view service ----------------------------------------------------------------------------
+// View service
 
-/// "I am here. Which view is it?"
+/// A server's heartbeat. The response is the current view.
 struct Alive {
   using Reply = View;
 };
 BOOST_DESCRIBE_STRUCT(Alive, (), ())
 
-/// "Let this be the next view." The answer is the view that there is then.
+/// Proposes the next view. The response is the current view, whether or not the proposal was
+/// accepted.
 struct Propose {
   using Reply = View;
   View next;
 };
 BOOST_DESCRIBE_STRUCT(Propose, (), (next))
 
-/// "Help nobody any more in this view, and tell me how far you are."
+/// Fences the old primary during failover: the receiver stops serving in `view` and reports how up
+/// to date it is.
 struct Stop {
   using Reply = Standing;
   std::uint64_t view = 0;
@@ -132,7 +137,7 @@ struct Promoted {
 };
 BOOST_DESCRIBE_STRUCT(Promoted, (), (is_done))
 
-/// An operator: "Let this server lead."
+/// An operator's request to make `server` the primary.
 struct Promote {
   using Reply = Promoted;
   sim::NodeId server;

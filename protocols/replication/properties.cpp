@@ -35,9 +35,9 @@ void ReplicationProperties::on_viewed(const Viewed& fact) {
   if (members_ == servers_) was_whole_ = true;
 }
 
-// Goes back from where the leader stands to the last position that was acknowledged: over what was
-// under way when its predecessor ended, and no more. Who hears late that it leads, when others do
-// already, has nothing to keep.
+// Checks that a new primary has every acknowledged update. Walks back from its position to the last
+// acknowledged position, which covers only the updates in flight when its predecessor stopped. A
+// stale primary that is already superseded is exempt.
 void ReplicationProperties::on_led(const Led& fact, const sim::Node& node) {
   if (fact.standing.view < acknowledged_in_) return;
   const std::uint64_t last = acknowledged_.size() - 1;
@@ -77,7 +77,7 @@ void ReplicationProperties::before_mending() {
   was_whole_ = members_ == servers_;
 }
 
-// Claimed only of a run that leaves time after its faults.
+// Checks liveness, but only if the run continued for at least `kCatchUp` after faults were healed.
 void ReplicationProperties::finish() {
   if (world_.now() - mended_ < kCatchUp) return;
   expect(everybody_gets_in_line_, was_whole_, [&] {

@@ -1,11 +1,14 @@
 #pragma once
-// What has to be true of a leader and its backups, watched while they run.
+// Checks the guarantees of primary-backup replication during a run.
 //
-//   acknowledged-is-kept (always)     who leads has everything that a client was told is done
-//   one-history (always)              no two commands are acknowledged for one position
-//   copies-are-exact (always)         a backup has what some leader had there, and nothing else
-//   everybody-gets-in-line (eventually) at some time after the faults all are in the view
-//   leader-replaced, server-rejoined, retry-recognised (sometimes)
+// - `acknowledged-is-kept` (always): a new primary has every update that was acknowledged to a
+//   client.
+// - `one-history` (always): no two different commands are acknowledged at the same position.
+// - `copies-are-exact` (always): a backup's history is exactly one that some primary had.
+// - `everybody-gets-in-line` (eventually): all servers are in the view at some point after the
+//   faults end.
+// - `leader-replaced`, `server-rejoined`, `retry-recognised` (sometimes): record whether a run
+//   reached these situations.
 
 #include <boost/unordered/unordered_flat_map.hpp>
 #include <cstdint>
@@ -25,10 +28,10 @@ class ReplicationProperties final : public WatchingProperties {
   void finish() override;
 
  private:
-  /// One update, as its leader made it.
+  /// One update as a primary applied it, linked to its predecessor.
   struct Link {
     std::uint64_t position = 0;
-    std::uint64_t before = 0;  ///< the fingerprint one position earlier
+    std::uint64_t before = 0;  ///< fingerprint at the previous position
   };
 
   void on_viewed(const Viewed& fact);
@@ -49,10 +52,12 @@ class ReplicationProperties final : public WatchingProperties {
 
   boost::unordered_flat_map<std::uint64_t, Link> written_;  // by fingerprint; never iterated
   std::vector<std::uint64_t>
-      acknowledged_;                   // fingerprints by position; 0: none; the last is none's
-  std::uint64_t acknowledged_in_ = 0;  // the latest view in which anything was
+      // Acknowledged fingerprints by position, or 0 where none was acknowledged. Ends at the
+      // highest acknowledged position.
+      acknowledged_;
+  std::uint64_t acknowledged_in_ = 0;  // latest view with an acknowledgment
   std::size_t members_ = 0;
-  bool was_whole_ = true;  // all servers were in the view at some time since the faults ended
+  bool was_whole_ = true;  // all servers were in the view at some point after the faults
   sim::Time mended_{};
 };
 

@@ -70,7 +70,7 @@ std::string operate(const Cluster& cluster, sim::Node& desk, const protocols::Co
   return promoted && promoted->is_done ? "" : name + " cannot lead";
 }
 
-// Of each server its latest updates by number, and which of them everybody behind it has.
+// Reports each server's update count, view number and stored values, for diagrams.
 void watch_states(sim::World& world, const TellState& tell) {
   const auto look = [tell](const auto&, sim::Node& node) {
     const Server* server = node.program<Server>();
@@ -95,7 +95,7 @@ Options options_of(const Cluster& cluster) {
   Options options;
   options.rules = rules_of(variants(), cluster.variant);
   options.servers = cluster.nodes;
-  // The first machine beside the servers: Room::furnish.
+  // The view service is the first node after the servers; `Room::furnish` adds it.
   options.view_service = sim::NodeId{static_cast<std::uint32_t>(cluster.nodes.size())};
   options.is_chain = settings.word("shape", "star") == "chain";
   const std::string by = settings.word("acknowledged_by", "all");

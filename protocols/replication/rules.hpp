@@ -1,24 +1,24 @@
 #pragma once
-// The rules of primary and backups that a broken variant leaves out, one a line. All true: the
-// protocol.
+// Lists the rules of primary-backup replication that the broken variants disable, one rule per
+// variant. The correct protocol has every rule enabled.
 
 namespace ordeal::protocols::replication {
 
 struct Rules {
-  bool update_is_synced = true;    ///< nobody says that it has what is not on its disk
-  bool retry_applies_once = true;  ///< a command that a client sends again is not applied again
+  bool update_is_synced = true;  ///< an update is durable before it is acknowledged
+  bool retry_applies_once = true;  ///< a retried command is not applied again
 
-  // one leader
-  bool old_view_is_refused = true;  ///< who has heard of a later view helps no earlier leader
-  bool new_life_needs_view = true;  ///< who restarts takes no part in the view it was in
+  // Single primary
+  bool old_view_is_refused = true;  ///< updates from an earlier view are rejected
+  bool new_life_needs_view = true;  ///< a restarted server does not resume its old view
 
-  // who counts
-  bool removal_comes_first = true;    ///< a silent backup counts until the view is without it,
-  bool joiner_counts_at_once = true;  ///< and a new one from when the leader asks for it
+  // Required acknowledgments
+  bool removal_comes_first = true;  ///< a silent backup is required until a view drops it
+  bool joiner_counts_at_once = true;  ///< a joining backup is required once it is proposed
 
-  // failover
-  bool member_leads = true;         ///< only who was in the last view can lead the next,
-  bool most_advanced_leads = true;  ///< and of those who has the latest update
+  // Failover
+  bool member_leads = true;  ///< the new primary must be in the previous view
+  bool most_advanced_leads = true;  ///< the most up-to-date member becomes primary
 };
 
 }  // namespace ordeal::protocols::replication

@@ -1,24 +1,31 @@
 #pragma once
-// One leader and its backups: P. Alsberg and J. Day, "A Principle for Resilient Sharing of
-// Distributed Resources" (1976); N. Budhiraja, K. Marzullo, F. Schneider and S. Toueg, "The
-// Primary-Backup Approach" (1993). As a chain: R. van Renesse and F. Schneider, "Chain Replication
-// for Supporting High Throughput and Availability" (2004).
+// Implements primary-backup replication and chain replication. Sources: P. Alsberg and J. Day, "A
+// Principle for Resilient Sharing of Distributed Resources" (1976); N. Budhiraja, K. Marzullo, F.
+// Schneider and S. Toueg, "The Primary-Backup Approach" (1993); R. van Renesse and F. Schneider,
+// "Chain Replication for Supporting High Throughput and Availability" (2004).
 //
-// A *view* names the leader and its backups; a service of its own decides it (view_service.hpp).
-// A client is answered when all, one or none of the backups have its command. With all of them
-// it tolerates: crashes, with the loss of anything not synced, as long as one member of the last
-// view comes back; messages lost, delayed, doubled and out of order; servers taken for dead that
-// are not; clocks and pauses of any kind. With one or none a failover may lose what was
-// acknowledged, and that is what they are here for.
+// A view names the primary (`leader` in the code) and its backups, and is decided by a separate
+// view service (view_service.hpp). The primary responds to a client once all, one or none of the
+// backups have acknowledged the command.
 //
-//   views.cpp   which view it is, and what a restart means     store.cpp         what is held
-//   line.cpp    who is behind whom, is told what, and counts   view_service.cpp  failover
-//   service.cpp what clients ask
+// When all backups must acknowledge, the protocol tolerates crashes that lose unsynced writes, as
+// long as one member of the last view recovers; lost, delayed, duplicated and reordered messages;
+// false failure suspicions; and arbitrary clocks and pauses. With one or none, a failover may lose
+// acknowledged writes; those modes exist to demonstrate this.
 //
-// Simpler than the papers: in a chain the head answers, once the tail has the command, where the
-// tail would; and a new tail gets a copy of everything, not the updates that it lacks. Not built:
-// a view service that can fail (a room such as paxos would be one), several updates under way to
-// one server.
+//   views.cpp          view changes and restarts
+//   line.cpp           update propagation and acknowledgments
+//   service.cpp        client request processing
+//   store.cpp          the persistent key-value store
+//   view_service.cpp   failover
+//
+// Simplifications compared with the papers:
+// - In a chain, the head rather than the tail responds to the client, once the tail has the
+//   command.
+// - A new tail receives a full state transfer rather than only the missing updates.
+//
+// Not implemented: a view service that can fail (it could be replicated with a protocol such as
+// Paxos), and pipelining of updates to a server.
 
 #include <cstdint>
 #include <map>
@@ -34,10 +41,11 @@
 
 namespace ordeal::protocols::replication {
 
-/// How many backups have a command before its client is answered.
+/// How many backups must acknowledge a command before the primary responds: synchronous,
+/// semi-synchronous or asynchronous replication.
 enum class AcknowledgedBy : std::uint8_t { all, one, none };
-/// A read is answered by the leader, once it has its place among the updates; or from local state,
-/// by the tail of a chain or by any server.
+/// Selects how reads are served. With `in_order`, the primary orders and replicates a read like an
+/// update. With `tail` or `anybody`, the tail of the chain or any server responds from local state.
 enum class Reads : std::uint8_t { in_order, tail, anybody };
 
 struct Options {
@@ -46,11 +54,12 @@ struct Options {
   bool is_chain = false;
   AcknowledgedBy acknowledged_by = AcknowledgedBy::all;
   Reads reads = Reads::in_order;
-  bool fails_over = true;  ///< else an operator has to choose the next leader
-  sim::Duration heartbeat = std::chrono::milliseconds(50);       ///< to the view service
-  sim::Duration round_timeout = std::chrono::milliseconds(100);  ///< then it is told again
+  bool fails_over = true;  ///< if false, an operator must promote the next primary
+  sim::Duration heartbeat = std::chrono::milliseconds(50);  ///< to the view service
+  sim::Duration round_timeout = std::chrono::milliseconds(100);  ///< retry interval
   sim::Duration patience =
-      std::chrono::milliseconds(400);  ///< who is silent for longer is replaced
+      /// A server that does not respond for longer than this is removed from the view.
+      std::chrono::milliseconds(400);
   Rules rules;
 };
 
@@ -65,30 +74,32 @@ class Server {
   Held on(const Copy& copy, sim::NodeId from);
   Held on(const Update& update, sim::NodeId from);
   std::optional<Standing> on(const Stop& stop, sim::NodeId from);
+  /// Serves a client command, or redirects it. On the primary, blocks until enough backups have
+  /// acknowledged the command or the view ends.
   ClientReply on(const Command& command, sim::NodeId from);
 
-  // --- for properties and pictures
-  // -----------------------------------------------------------------
+  // Accessors for properties and diagrams
   const Store& store() const { return store_; }
   const View& view() const { return view_; }
-  /// Does it have all that its leader had when that view began, and is that the latest view?
+  /// Returns true if `view` is the latest view known here, and this server has the state with which
+  /// the primary started that view.
   bool serves(std::uint64_t view) const;
 
  private:
-  /// A server behind us.
+  /// The replication state of a downstream server.
   struct Follower {
-    bool counts = false;  ///< is in the view, or is about to be
+    bool counts = false;  ///< in the view or joining, so its acknowledgment counts
     bool is_joining = false;
     bool is_silent = false;
-    std::optional<std::uint64_t> held;  ///< it and all behind it have everything up to there
+    std::optional<std::uint64_t> held;  ///< position acknowledged by it and its successors
   };
 
-  // which view it is: views.cpp
+  // View changes (views.cpp)
   void take_part();
   void hear_of(const View& view);
   void propose(const View& next);
 
-  // those behind us: line.cpp
+  // Replication to downstream servers (line.cpp)
   std::vector<sim::NodeId> behind() const;
   void begin_line();
   void tell(sim::NodeId to, std::uint64_t view);
@@ -98,21 +109,23 @@ class Server {
   bool listens_in(std::uint64_t view) const;
   Held hold(std::uint64_t view);
 
-  // clients: service.cpp
+  // Client requests (service.cpp)
   bool leads() const;
   ClientReply read(const std::string& key) const;
 
   sim::Node& node_;
   const Options options_;
-  Store store_;  // all that survives a crash
+  Store store_;  // the only persistent state
 
-  bool knows_view_ = false;  // this life has heard which it is; before that it hears nobody
-  View view_;                // the latest heard of; without members: none in which we may serve
-  std::map<sim::NodeId, Follower> followers_;  // in this view
-  sim::Condition changed_;                     // the view, what is held here, or behind us
+  // False until this incarnation has heard from the view service. Until then it accepts no view
+  // from other servers.
+  bool knows_view_ = false;
+  View view_;  // latest known view; no members if this server may not serve
+  std::map<sim::NodeId, Follower> followers_;  // in the current view
+  sim::Condition changed_;  // signaled when the view, the store or `followers_` changes
 };
 
-/// Is the server in it?
+/// Returns true if `server` is a member of `view`.
 bool is_member(const View& view, sim::NodeId server);
 
 }  // namespace ordeal::protocols::replication

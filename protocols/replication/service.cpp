@@ -1,5 +1,5 @@
-// What clients ask: a command takes its place behind all others, and is answered once enough
-// backups have it.
+// Processes client requests. The primary applies each command at the next position in the update
+// order, and responds once enough backups have acknowledged it.
 #include "protocols/replication/facts.hpp"
 #include "protocols/replication/server.hpp"
 
@@ -7,7 +7,8 @@ namespace ordeal::protocols::replication {
 
 namespace {
 
-// Where reads or updates are served, as far as we know.
+// Returns the tail of `view` if `is_tail`, and otherwise its primary. Empty if the view has no
+// members.
 std::optional<sim::NodeId> end_of(const View& view, bool is_tail) {
   if (view.members.empty()) return std::nullopt;
   return is_tail ? view.members.back() : view.members.front();
@@ -26,7 +27,8 @@ ClientReply Server::on(const Command& command, sim::NodeId) {
   const Session* latest = store_.latest(command.session);
   if (latest != nullptr && latest->serial >= command.serial && options_.rules.retry_applies_once) {
     node_.note(Recognised{command.session, command.serial});
-    if (latest->serial > command.serial) return {Status::view_ended, {}, view, {}};  // long over
+    // stale duplicate
+    if (latest->serial > command.serial) return {Status::view_ended, {}, view, {}};
   } else {
     const std::uint64_t before = store_.contents().fingerprint;
     store_.apply({command});
@@ -42,8 +44,8 @@ ClientReply Server::on(const Command& command, sim::NodeId) {
   return {session.status, session.value, view, node_.id()};
 }
 
-// From what is here. The tail of a chain has only what everybody has; anybody else may have what is
-// lost again, or lack what was acknowledged.
+// Serves a read from local state. The tail of a chain has only updates that every member has. Any
+// other server may return an update that is later lost, or miss one that was acknowledged.
 ClientReply Server::read(const std::string& key) const {
   const bool is_tail = serves(view_.number) && view_.members.back() == node_.id();
   if (options_.reads == Reads::tail && !is_tail) {

@@ -1,6 +1,6 @@
 #pragma once
-// What a server holds: a key-value store that commands change one after the other, and who asked
-// for them last. It survives a crash as far as it was synced.
+// Implements a server's state machine: a key-value store to which commands are applied in order,
+// plus each client's latest command for detecting retries. Synced changes survive a crash.
 
 #include <cstdint>
 #include <optional>
@@ -14,7 +14,7 @@
 
 namespace ordeal::protocols::replication {
 
-/// One record of the disk: all that there is, or what is added to it.
+/// A write-ahead log record: either a full snapshot (`contents`) or a batch of commands.
 struct Change {
   std::uint64_t view = 0;
   std::optional<Contents> contents;
@@ -30,22 +30,23 @@ class Store {
   const Standing& standing() const { return contents_.standing; }
   std::uint64_t position() const { return contents_.standing.position; }
   std::optional<std::int64_t> read(const std::string& key) const;
-  /// The latest command of that client; null if it had none.
+  /// Returns the latest command of `session`, or null if there is none.
   const Session* latest(std::uint64_t session) const;
 
-  /// What was here goes on in a new view, under its leader.
+  /// Carries the current state over into the new view `view`.
   void go_on(std::uint64_t view);
-  /// Does these commands, in their order. Not durable before sync().
+  /// Applies `commands` in order. They are not durable until `sync()` returns.
   void apply(const std::vector<Command>& commands);
-  /// Forgets everything and takes this over. Not durable before sync().
+  /// Replaces the entire state with `contents`. It is not durable until `sync()` returns.
   void replace(const Contents& contents);
-  /// Blocks.
+  /// Blocks until all earlier changes are durable.
   void sync();
 
-  /// Are the commands behind that position kept? Only those are that came since go_on() or
-  /// replace().
+  /// Returns true if all commands after `position` are still available. Only commands applied since
+  /// the last `go_on()` or `replace()` are retained.
   bool has_after(std::uint64_t position) const { return position >= position_before_; }
-  /// Requires has_after(position) and position <= position().
+  /// Returns the commands after `position`.
+  /// REQUIRES: `has_after(position)` and `position <= position()`.
   std::vector<Command> after(std::uint64_t position) const;
 
  private:
@@ -54,8 +55,8 @@ class Store {
   const Rules rules_;
   RecordFile<Change> file_;
   Contents contents_;
-  std::uint64_t position_before_ = 0;  // before the first of `recent_`
-  std::vector<Command> recent_;        // position_before_ + recent_.size() == position()
+  std::uint64_t position_before_ = 0;  // position just before `recent_[0]`
+  std::vector<Command> recent_;  // position_before_ + recent_.size() == position()
 };
 
 }  // namespace ordeal::protocols::replication

@@ -27,7 +27,8 @@ View ViewService::on(const Alive&, sim::NodeId from) {
   return view_;
 }
 
-// The first that is asked for is the next. Who asked for another is told, and asks anew.
+// The first proposal for the next view number wins. A losing proposer learns the current view from
+// the response and can propose again.
 View ViewService::on(const Propose& proposal, sim::NodeId from) {
   heard_at_[from] = node_.clock().monotonic();
   if (proposal.next.number == view_.number + 1) {
@@ -43,8 +44,9 @@ Promoted ViewService::on(const Promote& order, sim::NodeId) {
   return {view_.number > before && view_.members.front() == order.server};
 }
 
-// By the given successor, or by the most advanced: with all backups asked before a client is
-// answered, any of them has what was acknowledged; with fewer, only that one may.
+// Fails over to `successor` if given, and otherwise to the most up-to-date backup. If all backups
+// acknowledge each update, any of them has every acknowledged update. With fewer acknowledgments,
+// possibly only the most up-to-date backup does.
 void ViewService::replace_leader(std::optional<sim::NodeId> successor) {
   const View old = view_;
   std::vector<Candidate> candidates = stop(old);
@@ -61,7 +63,8 @@ void ViewService::replace_leader(std::optional<sim::NodeId> successor) {
   node_.note(Viewed{view_, candidates.size()});
 }
 
-// Who answers is in no view until there is a new one; in the order of the old one.
+// Stops the backups of `view` and returns those that responded, in view order. They do not serve
+// again until there is a new view.
 std::vector<ViewService::Candidate> ViewService::stop(const View& view) {
   std::vector<sim::NodeId> others = options_.rules.member_leads ? view.members : options_.servers;
   std::erase(others, view.members.front());

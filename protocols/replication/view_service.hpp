@@ -1,9 +1,10 @@
 #pragma once
-// The view service: decides who leads and who follows (the "master" of van Renesse and Schneider,
-// 2004, section 3). As there, it never fails and can always be reached.
+// Implements the view service, which decides the primary and the backups. It is the "master" of van
+// Renesse and Schneider (2004, section 3) and, as in the paper, is assumed never to fail and to be
+// always reachable.
 //
-// Failover: a leader that is silent for too long is replaced by a member of its view, and before
-// that the members are asked to help it no longer. Or an operator says who leads.
+// If the primary's heartbeats stop for too long, the service fences it by stopping the other
+// members of its view, and then promotes one of them. An operator can also choose the new primary.
 
 #include <map>
 #include <optional>

@@ -1,5 +1,5 @@
-// Which view it is. Whoever has heard of a later one takes no part in an earlier one any more, so
-// a leader that was replaced finds nobody who helps it.
+// Implements a server's handling of view changes. A server that learns of a later view stops
+// participating in earlier views, so a deposed primary can no longer obtain its acknowledgments.
 #include <algorithm>
 
 #include "protocols/replication/facts.hpp"
@@ -16,10 +16,10 @@ void Server::start() {
   node_.spawn("views", [this] { take_part(); });
 }
 
-// Trap: a server restarts so soon that nobody noticed, and goes on in the view that it was in. It
-// has forgotten what it told the others: as a leader it gives a position twice, to two commands.
-// Nor does it know whom it has asked to let in, and who must count since. So a life begins with a
-// new view.
+// Sends heartbeats to the view service and tracks the current view. A member that restarts first
+// forces a new view, even if the restart went unnoticed. It cannot safely resume the old view
+// because it has forgotten what it sent: as primary, it could assign one position to two commands.
+// It has also forgotten which joining servers it proposed, whose acknowledgments are required.
 void Server::take_part() {
   while (!knows_view_) {
     const auto now = node_.call(options_.view_service, Alive{}, options_.round_timeout);
@@ -51,7 +51,7 @@ void Server::hear_of(const View& view) {
   changed_.notify_all();
 }
 
-// Until it is the next view, or another is. Blocks.
+// Proposes `next`, and blocks until it or a competing view is installed.
 void Server::propose(const View& next) {
   while (view_.number < next.number) {
     const auto now = node_.call(options_.view_service, Propose{next}, options_.round_timeout);
@@ -59,7 +59,8 @@ void Server::propose(const View& next) {
   }
 }
 
-// Silent as long as it knows of no view, for then it cannot leave one.
+// Does not respond until this incarnation has learned the current view, since before that it has no
+// view to leave.
 std::optional<Standing> Server::on(const Stop& stop, sim::NodeId) {
   if (!knows_view_) return std::nullopt;
   if (view_.number <= stop.view) {

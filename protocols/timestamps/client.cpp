@@ -27,8 +27,9 @@ Outcome TimestampClient::perform(const Operation& operation) {
   });
 }
 
-// Everything that was told before is below the latest that the time can be. A hybrid clock is at
-// least at what this client has seen, and may miss what others have.
+// Runs a read-only transaction at TT.now().latest, which exceeds the timestamp of every commit
+// acknowledged earlier. With hybrid logical clocks, the read timestamp only covers this client's
+// own observations, so the read may miss commits that other clients have seen.
 Attempted TimestampClient::read(const std::vector<MicroOperation>& parts, sim::Duration deadline) {
   known_ = std::max(known_, true_time(machine_, options_.uncertainty).latest);
   const Stamp moment = known_;

@@ -1,6 +1,7 @@
 #pragma once
-// A client: reads, works out what its transaction leaves, and has a coordinator commit it all. One
-// that only reads chooses a moment by its own clock, and needs nobody's leave.
+// The Spanner client runs a read-write transaction by reading its keys, buffering its writes and
+// asking a coordinator to commit. A read-only transaction takes no locks and needs no coordinator:
+// the client picks a read timestamp from its own clock.
 
 #include <cstdint>
 #include <vector>
@@ -16,12 +17,13 @@ namespace ordeal::protocols::timestamps {
 
 class TimestampClient final : public Client {
  public:
-  /// `process` is unique in its run: it is the client's session.
+  /// `process` must be unique within the run, because the client's session id is derived from it.
   TimestampClient(sim::Node& machine, int process, const ClientOptions& client,
                   const Options& options);
 
-  /// Requires a transaction. One that is aborted is tried again, if `client` lets it. Endings:
-  /// `info` where a commit is not answered, else `fail`.
+  /// Runs a transaction, retrying after a conflict if `client` allows retries. Returns `info` if
+  /// the commit request times out, and `fail` for any other timeout or abort.
+  /// REQUIRES: `operation` is a transaction.
   Outcome perform(const Operation& operation) override;
 
  private:
@@ -33,7 +35,7 @@ class TimestampClient final : public Client {
   const Options options_;
   const std::uint64_t session_;
   std::uint64_t attempts_ = 0;
-  Stamp known_ = 0;  // the latest stamp or moment that we know of
+  Stamp known_ = 0;  // highest commit or read timestamp seen so far
 };
 
 }  // namespace ordeal::protocols::timestamps

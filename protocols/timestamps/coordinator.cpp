@@ -1,5 +1,5 @@
-// Two-phase commit with timestamps (Corbett and others 2012, section 4.2.1). The coordinator is a
-// participant, too: the owner of the transaction's first key.
+// Implements the coordinator's side of two-phase commit with commit timestamps (Corbett et al.
+// 2012, section 4.2.1). The coordinator is the participant that owns the transaction's first key.
 #include <algorithm>
 
 #include "protocols/common/round.hpp"
@@ -8,8 +8,9 @@
 
 namespace ordeal::protocols::timestamps {
 
-// Trap: who asks again after a crash must not begin anew. Participants were told meanwhile that the
-// transaction, of which this life knew nothing, was aborted.
+// A commit request retried after a coordinator crash must not restart two-phase commit. The new
+// incarnation has no record of the transaction, and may already have reported it to participants as
+// aborted.
 Known Shard::on(const Commit& request, sim::NodeId) {
   const TransactionId& transaction = request.transaction;
   changed_.wait([&] { return !deciding_.contains(transaction); });
@@ -55,8 +56,9 @@ Known Shard::decide(const TransactionId& transaction, const Accesses& accesses) 
   return outcome;
 }
 
-// Commit wait: whoever begins when the answer is out gets a greater stamp, whatever his clock says.
-// Hybrid clocks do not know how wrong they are, and so there is nothing to wait for.
+// Commit wait: blocks until TT.after(stamp) is true. Any transaction that starts after the commit
+// is acknowledged then gets a greater timestamp, whichever node's clock it uses. Hybrid logical
+// clocks have no error bound, so they do not wait.
 void Shard::wait_until_past(Stamp stamp) {
   if (options_.uncertainty == sim::Duration::zero()) return;
   while (true) {
@@ -66,8 +68,8 @@ void Shard::wait_until_past(Stamp stamp) {
   }
 }
 
-// What is not known here was aborted, for the decision to commit is on disk before anybody hears
-// it.
+// Presumed abort: an unknown transaction must have aborted, because a commit decision is durable
+// before it is announced.
 Known Shard::on(const Inquire& question, sim::NodeId) {
   if (deciding_.contains(question.transaction)) return {Fate::undecided, 0};
   const auto known = outcomes_.find(question.transaction);

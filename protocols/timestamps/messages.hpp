@@ -1,6 +1,6 @@
 #pragma once
-// What clients, coordinators and participants say to each other. Every message may come late, twice
-// or never; a copy is told apart by its transaction.
+// Defines the messages exchanged by clients, coordinators and participants. Any message may be
+// delayed, duplicated or lost. Duplicates are detected by transaction id.
 
 #include <compare>
 #include <cstdint>
@@ -13,41 +13,45 @@
 
 namespace ordeal::protocols::timestamps {
 
-/// Nanoseconds on the time line of wall clocks; the order of commits. 0: before all.
+/// A timestamp in wall-clock nanoseconds. Commit timestamps define the serial order. 0 means before
+/// the first commit.
 using Stamp = std::int64_t;
-/// Nothing for a key that has no value; one for a register or an account; any number for a list.
+/// The value of a key: empty if the key is unset, one element for a register or an account, and any
+/// number of elements for a list.
 using Value = std::vector<std::int64_t>;
 
 struct TransactionId {
-  std::uint64_t session = 0;  ///< the client's
-  std::uint64_t number = 0;   ///< counts its attempts
+  std::uint64_t session = 0;  ///< identifies the client
+  std::uint64_t number = 0;  ///< attempt number within the session
   auto operator<=>(const TransactionId&) const = default;
 };
 BOOST_DESCRIBE_STRUCT(TransactionId, (), (session, number))
 
-/// What a transaction has read of a key, and what it leaves there.
+/// A transaction's read of one key and its buffered write, if any.
 struct Access {
-  Stamp seen = 0;              ///< of the version that it has read
-  std::optional<Value> value;  ///< empty if it changes nothing
+  Stamp seen = 0;  ///< timestamp of the version read
+  std::optional<Value> value;  ///< the new value; empty if only read
 };
 BOOST_DESCRIBE_STRUCT(Access, (), (seen, value))
 using Accesses = std::map<std::string, Access>;
 
+/// The response to `Read` and `ReadAt`.
 struct Seen {
-  Stamp stamp = 0;  ///< of the version
+  Stamp stamp = 0;  ///< commit timestamp of the version; 0 if there is none
   Value value;
-  std::uint64_t life = 0;  ///< of the answering node
+  std::uint64_t life = 0;  ///< incarnation of the responding node
 };
 BOOST_DESCRIBE_STRUCT(Seen, (), (stamp, value, life))
 
-/// A transaction that will write asks for the last version.
+/// Requests the latest version of a key, for a read-write transaction.
 struct Read {
   using Reply = Seen;
   std::string key;
 };
 BOOST_DESCRIBE_STRUCT(Read, (), (key))
 
-/// One that only reads asks for the version of a moment.
+/// A snapshot read for a read-only transaction. Requests the version of a key as of timestamp
+/// `moment`.
 struct ReadAt {
   using Reply = Seen;
   std::string key;
@@ -55,32 +59,33 @@ struct ReadAt {
 };
 BOOST_DESCRIBE_STRUCT(ReadAt, (), (key, moment))
 
-/// What became of a transaction, as far as the answering node knows.
+/// The outcome of a transaction, as far as the responding node knows.
 enum class Fate : std::uint8_t { undecided, committed, aborted };
 BOOST_DESCRIBE_ENUM(Fate, undecided, committed, aborted)
 
 struct Known {
   Fate fate = Fate::undecided;
-  Stamp stamp = 0;  ///< of a commit
+  Stamp stamp = 0;  ///< commit timestamp, if committed
 };
 BOOST_DESCRIBE_STRUCT(Known, (), (fate, stamp))
 
-/// A client asks the owner of the first key to coordinate the end.
+/// Asks the owner of the transaction's first key to coordinate two-phase commit.
 struct Commit {
   using Reply = Known;
   TransactionId transaction;
-  std::uint64_t life = 0;  ///< of the coordinator, when the transaction read there
-  Stamp known = 0;         ///< the latest of which the client knows; this one is above
+  std::uint64_t life = 0;  ///< the coordinator's incarnation when the client read from it
+  Stamp known = 0;  ///< client's highest timestamp; the commit timestamp exceeds it
   Accesses accesses;
 };
 BOOST_DESCRIBE_STRUCT(Commit, (), (transaction, life, known, accesses))
 
 struct Vote {
   bool yes = false;
-  Stamp stamp = 0;  ///< the transaction gets none below it
+  Stamp stamp = 0;  ///< prepare timestamp: a lower bound on the commit timestamp
 };
 BOOST_DESCRIBE_STRUCT(Vote, (), (yes, stamp))
 
+/// Phase 1 of two-phase commit: asks a participant to lock and validate its keys, and to vote.
 struct Prepare {
   using Reply = Vote;
   TransactionId transaction;
@@ -88,14 +93,15 @@ struct Prepare {
 };
 BOOST_DESCRIBE_STRUCT(Prepare, (), (transaction, accesses))
 
-/// Told once: whoever misses it asks.
+/// Phase 2 of two-phase commit: the coordinator's decision. It is sent only once; a participant
+/// that misses it sends `Inquire`.
 struct Decide {
   TransactionId transaction;
   Known outcome;
 };
 BOOST_DESCRIBE_STRUCT(Decide, (), (transaction, outcome))
 
-/// A participant asks the coordinator what became of a transaction.
+/// Sent by an in-doubt participant to ask the coordinator for a transaction's outcome.
 struct Inquire {
   using Reply = Known;
   TransactionId transaction;

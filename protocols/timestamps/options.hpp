@@ -1,5 +1,5 @@
 #pragma once
-// How a node is set up, and the rules that broken variants leave out.
+// Defines Spanner's configuration and the rules that its broken variants disable.
 
 #include <string>
 #include <vector>
@@ -10,25 +10,33 @@
 
 namespace ordeal::protocols::timestamps {
 
-/// All true: the protocol.
+/// The correct protocol has every rule enabled. Each broken variant disables one.
 struct Rules {
-  bool uncertainty_is_waited_out = true;  ///< a commit is told and seen when its stamp is past
-  bool reader_waits_for_prepared = true;  ///< what may still commit below its moment
-  bool reads_bind = true;                 ///< nothing commits below a moment that was read
-  bool reads_bind_over_crashes = true;    ///< nor does a later life
-  bool versions_are_compared = true;      ///< what was read is still the last when it commits
+  /// Commit wait: a commit is neither acknowledged nor visible until its timestamp is in the past.
+  bool uncertainty_is_waited_out = true;
+  /// A snapshot read waits for prepared writes that may still commit at or below its timestamp.
+  bool reader_waits_for_prepared = true;
+  /// A commit timestamp exceeds every timestamp already read at this shard.
+  bool reads_bind = true;
+  bool reads_bind_over_crashes = true;  ///< The previous rule also holds across a restart.
+  /// A transaction commits only if every version that it read is still the latest.
+  bool versions_are_compared = true;
 };
 
 struct Options {
   std::vector<sim::NodeId> nodes;
-  /// Every wall clock is so near to the true time. Zero: nobody knows, and nobody waits.
+  /// TrueTime's epsilon: the assumed bound on the error of every wall clock. Zero selects hybrid
+  /// logical clocks, which assume no bound and skip commit wait.
   sim::Duration uncertainty = std::chrono::milliseconds(7);
-  /// A node that does not answer for so long counts as down. More than a round trip and a sync.
+  /// A node is considered down after this long without a response. Must exceed a round trip plus a
+  /// disk sync.
   sim::Duration answer_timeout = std::chrono::milliseconds(50);
-  /// A participant that hears nothing of a transaction for so long asks what became of it.
+  /// A prepared participant asks the coordinator for the outcome after this long without a
+  /// decision.
   sim::Duration inquiry_interval = std::chrono::milliseconds(100);
   Rules rules;
 
+  /// Returns the shard that stores `key`.
   sim::NodeId owner_of(const std::string& key) const { return owner_among(nodes, key); }
 };
 

@@ -34,7 +34,8 @@ TimestampProperties::TimestampProperties(sim::World& world, const Options& optio
   });
 }
 
-// External consistency (Corbett and others 2012, section 4.1.2). Hybrid clocks do not promise it.
+// Checks external consistency (Corbett et al. 2012, section 4.1.2). Skipped for hybrid logical
+// clocks, which do not guarantee it.
 void TimestampProperties::on_decided(const Decided& fact) {
   if (fact.outcome.fate != Fate::committed) return;
   const Stamp before = told_before_[fact.transaction];
@@ -56,7 +57,7 @@ void TimestampProperties::on_concluded(const Concluded& fact, const sim::Node& n
   if (fact.by == By::asked) held(learned_by_asking_);
   if (fact.outcome.fate != Fate::committed) return;
   if (fact.by != By::itself) held(committed_over_many_);
-  // Who has forgotten it in a crash does it once more.
+  // A node that lost the outcome in a crash applies it again. Check only the first time.
   if (!concluded_.emplace(node.id(), fact.transaction).second) return;
   for (const std::string& key : fact.written) {
     const Stamp moment = read_below_[key];
@@ -68,7 +69,7 @@ void TimestampProperties::on_concluded(const Concluded& fact, const sim::Node& n
   }
 }
 
-// Claimed only of a run that leaves time for it.
+// Checks liveness, but only if the run continued for at least `kCatchUp` after faults were healed.
 void TimestampProperties::finish() {
   if (world_.now() - mended_ < kCatchUp) return;
   for (const sim::NodeId id : options_.nodes) {

@@ -1,5 +1,6 @@
 #pragma once
-// What timestamps promise, watched from outside all nodes, by the true order of events.
+// Checks Spanner's guarantees against the true order of events in the simulation: external
+// consistency, atomic commit, stable snapshot reads, and that no transaction stays in doubt.
 
 #include <map>
 #include <set>
@@ -14,13 +15,14 @@ namespace ordeal::protocols::timestamps {
 
 class TimestampProperties final : public WatchingProperties {
  public:
-  /// Watches the nodes of `world`, from before they start.
+  /// Observes the nodes of `world`.
+  /// REQUIRES: the nodes have not started yet.
   TimestampProperties(sim::World& world, const Options& options);
   void before_mending() override { mended_ = world_.now(); }
   void finish() override;
 
  private:
-  /// After so long without faults nobody is in doubt.
+  /// Liveness bound: no participant may be in doubt this long after faults are healed.
   static constexpr sim::Duration kCatchUp = std::chrono::seconds(1);
 
   void on_decided(const Decided& fact);
@@ -28,11 +30,13 @@ class TimestampProperties final : public WatchingProperties {
 
   const Options options_;
   std::map<TransactionId, Stamp>
-      told_before_;  // the highest stamp that was told when it began to end
+      // The highest commit timestamp already announced when each transaction started two-phase
+      // commit.
+      told_before_;
   Stamp told_ = 0;
   std::map<TransactionId, Fate> fates_;
   std::map<std::string, Stamp> read_below_;
-  std::set<std::pair<sim::NodeId, TransactionId>> concluded_;  // commits
+  std::set<std::pair<sim::NodeId, TransactionId>> concluded_;  // commits applied per node
   sim::Time mended_{};
 
   const std::size_t stamps_follow_the_time_;

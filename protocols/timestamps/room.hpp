@@ -1,14 +1,16 @@
 #pragma once
-// Timestamps as the harness meets them.
+// Describes the Spanner protocol (`timestamps`) to the test harness.
 
 #include "protocols/common/room.hpp"
 #include "protocols/timestamps/options.hpp"
 
 namespace ordeal::protocols::timestamps {
 
-/// The options that a cluster's settings and variant mean.
+/// Returns the options selected by the cluster's settings and variant.
 Options options_of(const Cluster& cluster);
 
+/// Returns the protocol descriptor: settings, variants, and factories for nodes, clients and
+/// properties.
 Room room();
 
 }  // namespace ordeal::protocols::timestamps

@@ -1,4 +1,4 @@
-// Reads, votes and outcomes at one node, and what a new life makes of its log.
+// Implements a shard's reads, its participant role in two-phase commit, and crash recovery.
 #include "protocols/timestamps/shard.hpp"
 
 #include <algorithm>
@@ -13,7 +13,8 @@ Shard::Shard(sim::Node& node, const Options& options)
   ++life_;
   log_.append({});
   log_.sync();
-  // What was decided and not told yet must not be seen before its stamp is past.
+  // The crash may have interrupted a commit wait, so finish it before exposing any recovered
+  // commit.
   wait_until_past(last_stamp_);
 }
 
@@ -46,9 +47,10 @@ void Shard::start() {
   node_.spawn("inquiries", [this] { inquire_for_ever(); });
 }
 
-// --- reads ---------------------------------------------------------------------------------------
+// Reads
 
-// Not while somebody is about to replace it: the transaction would have to be aborted.
+// Waits briefly for any prepared write to the key. Reading the version that is about to be replaced
+// would force the reader to abort later.
 std::optional<Seen> Shard::on(const Read& read, sim::NodeId) {
   changed_.wait(options_.answer_timeout / 2,
                 [&] { return !is_written_below(read.key, last_stamp_); });
@@ -56,8 +58,8 @@ std::optional<Seen> Shard::on(const Read& read, sim::NodeId) {
   return version == nullptr ? Seen{0, {}, life_} : Seen{version->stamp, version->value, life_};
 }
 
-// Trap: a commit gets the stamp of its vote, or a later one. So who reads at the very stamp of a
-// vote waits, too.
+// A commit timestamp can equal the prepare timestamp, so a read at exactly the prepare timestamp
+// must also wait for the outcome.
 std::optional<Seen> Shard::on(const ReadAt& read, sim::NodeId) {
   if (options_.rules.reads_bind) bind(read.moment);
   const bool is_settled = changed_.wait(options_.answer_timeout, [&] {
@@ -82,8 +84,8 @@ bool Shard::is_written_below(const std::string& key, Stamp moment) const {
   });
 }
 
-// Whatever commits from now on does so above the moment that was read. The disk hears of it far
-// ahead, so that few reads wait for it.
+// Ensures that transactions prepared from now on commit above the read timestamp `moment`. The
+// bound is logged well ahead of `moment`, so that few reads have to wait for a disk write.
 void Shard::bind(Stamp moment) {
   constexpr Stamp kAhead = 100'000'000;
   last_stamp_ = std::max(last_stamp_, moment);
@@ -99,11 +101,11 @@ const Version* Shard::last(const std::string& key) const {
   return found == store_.end() ? nullptr : &found->second.back();
 }
 
-// --- the two phases ------------------------------------------------------------------------------
+// Two-phase commit
 
 std::optional<Vote> Shard::on(const Prepare& request, sim::NodeId from) {
   const TransactionId& transaction = request.transaction;
-  if (outcomes_.contains(transaction)) return std::nullopt;  // a late copy
+  if (outcomes_.contains(transaction)) return std::nullopt;  // stale duplicate
   if (!prepared_.contains(transaction)) {
     const Accesses ours = ours_of(request.accesses);
     if (!prepare(transaction, ours, from)) return Vote{false, 0};
@@ -114,8 +116,9 @@ std::optional<Vote> Shard::on(const Prepare& request, sim::NodeId from) {
   return Vote{true, stamp};
 }
 
-// Locks all of it, for as long as the outcome is open, unless somebody else has a lock or a newer
-// version. Nobody waits for locks, so nobody waits in a circle.
+// Locks the transaction's keys until its outcome is known, and assigns a prepare timestamp. Returns
+// false if another transaction holds a conflicting lock or a version that was read has been
+// replaced. Transactions never wait for locks, so deadlock is impossible.
 bool Shard::prepare(const TransactionId& transaction, const Accesses& accesses,
                     sim::NodeId coordinator) {
   for (const auto& [key, access] : accesses) {
@@ -166,7 +169,8 @@ void Shard::note_end(const Decide& decision, By by) {
   node_.note(fact);
 }
 
-// Not synced: who forgets an outcome asks for it again.
+// Applies the outcome and releases the locks. No sync is needed, because a participant that loses
+// the outcome in a crash asks the coordinator again.
 void Shard::conclude(const TransactionId& transaction, const Known& outcome) {
   if (outcome.fate == Fate::committed) {
     for (auto& [key, access] : prepared_[transaction].accesses) {

@@ -1,22 +1,32 @@
 #pragma once
-// Transactions over many nodes, in the order of timestamps that clocks give them. A read of many
-// keys needs no lock: it is of one moment, and everybody has the versions of that moment.
+// Implements one shard of a Spanner-style database, in which distributed transactions are ordered
+// by clock-assigned commit timestamps. Storage is multiversioned (MVCC), so a read-only transaction
+// reads all of its keys at one timestamp without locks.
 //
-// With an uncertainty, clocks are intervals and a commit waits until its stamp is past for
-// everybody (J. Corbett and others, "Spanner: Google's Globally-Distributed Database", 2012,
-// sections 4.1 and 4.2): then the order of stamps is that of the true time. With none, they are
-// hybrid logical clocks (S. Kulkarni and others 2014), which nobody waits for: the order is a
-// serial one, and a reader whose clock is slow misses what others have been told.
+// With a nonzero `uncertainty`, clocks are TrueTime intervals, and commit wait delays each commit
+// until its timestamp is in the past on every node (J. Corbett et al., "Spanner: Google's
+// Globally-Distributed Database", 2012, sections 4.1 and 4.2). Timestamp order then matches
+// real-time order, which is external consistency. With zero uncertainty, timestamps come from
+// hybrid logical clocks (S. Kulkarni et al. 2014) and there is no commit wait. Transactions remain
+// serializable, but a reader with a slow clock can miss commits already acknowledged to other
+// clients.
 //
-// Tolerates: crashes of any number of nodes, with the loss of anything not synced; messages lost,
-// delayed, doubled and out of order; clocks that are wrong by less than `uncertainty`, and so
-// pauses in which they go on. Simpler than Spanner: a node is no Paxos group, so while one is away
-// others may wait for it; what is read is not locked but compared when the transaction commits, as
-// F1 does it above Spanner (J. Shute and others 2013). Not built: bounded staleness, schema
-// changes, splits, old versions that go.
+// The protocol tolerates crashes of any number of nodes, with the loss of unsynced writes; lost,
+// delayed, duplicated and reordered messages; clock errors below `uncertainty`; and pauses during
+// which clocks keep running.
 //
-//   shard.cpp        reads, votes, outcomes, recovery     true_time.hpp   the clock
-//   coordinator.cpp  the two phases, and the wait         properties.hpp  what must hold
+// Simplifications compared with Spanner:
+// - A shard is a single node rather than a Paxos group, so other shards may block while it is down.
+// - Reads take no locks and are instead validated at commit, like the optimistic transactions that
+//   F1 builds on Spanner (J. Shute et al. 2013).
+//
+// Not implemented: bounded-staleness reads, schema changes, shard splits, and garbage collection of
+// old versions.
+//
+//   shard.cpp         reads, the participant role and recovery
+//   coordinator.cpp   two-phase commit and commit wait
+//   true_time.hpp     the TrueTime clock
+//   properties.hpp    safety and liveness properties
 
 #include <cstdint>
 #include <map>
@@ -36,20 +46,21 @@
 namespace ordeal::protocols::timestamps {
 
 enum class RecordKind : std::uint8_t {
-  life,       ///< a new life begins
-  prepared,   ///< we do as its coordinator will say
-  committed,  ///< at the coordinator: the decision
+  life,  ///< marks the start of an incarnation
+  prepared,  ///< this participant voted yes and must follow the coordinator's decision
+  committed,  ///< a commit; at the coordinator, this record is the decision
   aborted,
-  bound,  ///< reads were answered up to that stamp
+  bound,  ///< an upper bound on the read timestamps served
 };
 BOOST_DESCRIBE_ENUM(RecordKind, life, prepared, committed, aborted, bound)
 
+/// A write-ahead log record.
 struct Record {
   RecordKind kind = RecordKind::life;
   TransactionId transaction;
   Stamp stamp = 0;
-  sim::NodeId coordinator;  ///< of prepared
-  Accesses accesses;        ///< of prepared, and of committed at the coordinator
+  sim::NodeId coordinator;  ///< set for `prepared`
+  Accesses accesses;  ///< set for `prepared`, and for the coordinator's `committed`
 };
 BOOST_DESCRIBE_STRUCT(Record, (), (kind, transaction, stamp, coordinator, accesses))
 
@@ -62,20 +73,21 @@ class Shard {
  public:
   using Handles = sim::Handles<Read, ReadAt, Commit, Prepare, Decide, Inquire>;
 
+  /// Recovers from the write-ahead log, then blocks until every recovered timestamp is in the past.
   Shard(sim::Node& node, const Options& options);
   void start();
 
-  // shard.cpp
+  // Participant handlers (shard.cpp)
   std::optional<Seen> on(const Read& read, sim::NodeId from);
   std::optional<Seen> on(const ReadAt& read, sim::NodeId from);
   std::optional<Vote> on(const Prepare& request, sim::NodeId from);
   void on(const Decide& decision, sim::NodeId from);
 
-  // coordinator.cpp
+  // Coordinator handlers (coordinator.cpp)
   Known on(const Commit& request, sim::NodeId from);
   Known on(const Inquire& question, sim::NodeId from);
 
-  // --- for properties and pictures ---------------------------------------------------------------
+  // Accessors for properties and diagrams
   const std::map<std::string, std::vector<Version>>& store() const { return store_; }
   std::size_t prepared_count() const { return prepared_.size(); }
 
@@ -84,10 +96,10 @@ class Shard {
     Stamp stamp = 0;
     Accesses accesses;
     sim::NodeId coordinator;
-    sim::Duration since{};  // when, by the monotonic clock
+    sim::Duration since{};  // prepare time on the monotonic clock
   };
 
-  // shard.cpp
+  // Participant role (shard.cpp)
   void recover(const Record& record);
   const Version* last(const std::string& key) const;
   Stamp next_stamp();
@@ -100,7 +112,7 @@ class Shard {
   void inquire_for_ever();
   bool is_written_below(const std::string& key, Stamp moment) const;
 
-  // coordinator.cpp
+  // Coordinator role (coordinator.cpp)
   Known decide(const TransactionId& transaction, const Accesses& accesses);
   void wait_until_past(Stamp stamp);
 
@@ -109,16 +121,16 @@ class Shard {
   RecordFile<Record> log_;
   std::uint64_t life_ = 0;
 
-  // all recovered, as far as it was promised
-  std::map<std::string, std::vector<Version>> store_;  // oldest first
+  // State rebuilt from the log after a crash. Recovery preserves every promise made to other nodes.
+  std::map<std::string, std::vector<Version>> store_;  // versions per key, oldest first
   std::map<TransactionId, Prepared> prepared_;
-  std::map<TransactionId, Known> outcomes_;  // commits, and what we aborted as coordinator
-  Stamp last_stamp_ = 0;                     // whatever commits from now on is above it
-  Stamp bound_ = 0;                          // as far as the disk says that reads may have come
+  std::map<TransactionId, Known> outcomes_;  // transactions that have ended here
+  Stamp last_stamp_ = 0;  // newly prepared transactions get a higher timestamp
+  Stamp bound_ = 0;  // logged upper bound on the read timestamps served
 
   std::set<TransactionId> deciding_;
-  LockTable<TransactionId> locks_;  // of what is prepared
-  sim::Condition changed_;          // something was concluded
+  LockTable<TransactionId> locks_;  // held by prepared transactions
+  sim::Condition changed_;  // signaled when a transaction commits or aborts
 };
 
 }  // namespace ordeal::protocols::timestamps

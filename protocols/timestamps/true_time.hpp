@@ -1,19 +1,23 @@
 #pragma once
-// A clock that knows how wrong it may be (J. Corbett and others, "Spanner", 2012, section 3): the
-// true time lies in the interval, as long as the wall clock is no further off than `uncertainty`.
-// Spanner asks masters with GPS and atomic clocks, and its uncertainty grows until it asks again;
-// here it is the same all the time, and the scenario says how wrong the clocks are.
+// Models TrueTime, a clock with bounded uncertainty (J. Corbett et al., "Spanner", 2012, section
+// 3). The returned interval contains the true time as long as the wall clock's error is at most
+// `uncertainty`.
+//
+// Spanner polls time masters with GPS receivers and atomic clocks, and its uncertainty grows
+// between polls. Here the uncertainty is constant, and the scenario sets the actual clock errors.
 
 #include "protocols/timestamps/messages.hpp"
 #include "sim/node.hpp"
 
 namespace ordeal::protocols::timestamps {
 
+// The paper's TTinterval.
 struct Interval {
   Stamp earliest = 0;
   Stamp latest = 0;
 };
 
+// Returns TT.now(): the node's wall clock reading, plus and minus `uncertainty`.
 inline Interval true_time(const sim::Node& node, sim::Duration uncertainty) {
   const Stamp wall = node.clock().wall().time_since_epoch().count();
   return {wall - uncertainty.count(), wall + uncertainty.count()};

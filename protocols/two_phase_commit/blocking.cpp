@@ -82,7 +82,8 @@ void BlockingWindows::on_concluded(const Concluded& fact, const sim::Node& node)
   keep(longest_, std::move(window));
 }
 
-// Doubt survives a restart if its record did; locks do not, until they are taken again.
+// A transaction stays in doubt across a restart if its prepare record survived. Its locks are
+// cleared here and recorded again when the node reacquires them.
 void BlockingWindows::on_recovered(const Recovered& fact, const sim::Node& node) {
   std::erase_if(locked_, [&](const auto& entry) { return entry.first.first == node.id(); });
   std::erase_if(open_, [&](const auto& entry) {

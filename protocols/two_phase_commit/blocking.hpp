@@ -1,6 +1,7 @@
 #pragma once
-// The window in which two-phase commit blocks (D. Skeen 1981): from a participant's yes to the
-// outcome. What it wrote stays locked meanwhile, and whoever wants it waits. Told in the report.
+// Measures the periods in which two-phase commit blocks (D. Skeen 1981), for the run's report. A
+// participant is in doubt from its yes vote until it learns the outcome. It holds its write locks
+// throughout, which blocks other transactions.
 
 #include <map>
 #include <optional>
@@ -14,24 +15,27 @@
 
 namespace ordeal::protocols::two_phase_commit {
 
-/// "n1/3": the third that n1 began; "n1/2/3" in its second life.
+/// Returns a display name. "n1/3" is the third transaction begun by n1; "n1/2/3" is the third in
+/// n1's second incarnation.
 std::string transaction_name(const sim::World& world, const TransactionId& transaction);
 
+/// Collects the longest in-doubt periods of a run.
 class BlockingWindows {
  public:
-  /// A shorter wait is the protocol at work, and nothing to tell.
+  /// Shorter periods are normal operation and are not reported.
   static constexpr sim::Duration kShortest = std::chrono::milliseconds(200);
-  static constexpr std::size_t kMost = 5;  ///< windows that are told
+  static constexpr std::size_t kMost = 5;  ///< max periods reported
 
-  /// Watches the nodes of `world`, from before they start.
+  /// Watches the nodes of `world`. REQUIRES: the nodes have not started yet.
   explicit BlockingWindows(sim::World& world);
 
-  /// The longest windows in the order in which they began: who was in doubt, about what, for how
-  /// long, which keys were locked, who waited for them, and how it ended. Empty if there were none.
+  /// Returns report lines for the longest periods, ordered by start time. Each period lists the
+  /// participant, transaction, start and end, locked keys, blocked transactions, and how the
+  /// outcome was reached. Empty if there were none.
   std::vector<std::string> lines() const;
 
  private:
-  using Place = std::pair<sim::NodeId, TransactionId>;  // a participant, and what it has there
+  using Place = std::pair<sim::NodeId, TransactionId>;  // participant and transaction
   struct Waiter {
     TransactionId transaction;
     std::string key;
@@ -41,7 +45,7 @@ class BlockingWindows {
     Place place;
     sim::Time since;
     sim::Time until;
-    std::optional<By> by;  // empty: it lasts
+    std::optional<By> by;  // empty while still in doubt
     std::set<std::string> keys;
     std::vector<Waiter> waiters;
   };
@@ -55,9 +59,9 @@ class BlockingWindows {
   void tell(const Window& window, std::vector<std::string>& lines) const;
 
   sim::World& world_;
-  std::map<Place, std::set<std::string>> locked_;  // for writing
+  std::map<Place, std::set<std::string>> locked_;  // write-locked keys
   std::map<Place, Window> open_;
-  std::vector<Window> longest_;  // of those that are over
+  std::vector<Window> longest_;  // longest periods that have ended
 };
 
 }  // namespace ordeal::protocols::two_phase_commit

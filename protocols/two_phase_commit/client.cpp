@@ -64,7 +64,8 @@ Attempted TransactionClient::attempt(const Operation& operation, sim::Duration d
   return {std::move(outcome)};
 }
 
-// A coordinator that answers, if there is one. Begin promises nothing, so it may be asked again.
+// Returns a new transaction id from the first coordinator that replies, or nullopt on timeout.
+// Begin commits the client to nothing, so it is safe to retry.
 std::optional<TransactionId> TransactionClient::begin(const std::string& through,
                                                       sim::Duration deadline) {
   const sim::Node* named = through.empty() ? nullptr : cluster_.world.find(through);

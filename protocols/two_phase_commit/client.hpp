@@ -1,5 +1,6 @@
 #pragma once
-// A client of the store: begins a transaction at one coordinator, and stays with it to the end.
+// Implements the client of the transactional store. It begins each transaction at one coordinator
+// and uses that coordinator until the transaction ends.
 
 #include <cstdint>
 #include <optional>
@@ -16,16 +17,17 @@ namespace ordeal::protocols::two_phase_commit {
 
 class TransactionClient final : public Client {
  public:
-  /// `process` is unique in its run. A coordinator that has not answered for `patience` is left for
-  /// the next one, as long as nothing was asked of it.
+  /// `process` must be unique within the run. If a coordinator does not reply to Begin within
+  /// `patience`, the client tries the next one. It never switches after sending Execute.
   TransactionClient(const Cluster& cluster, sim::Node& machine, int process,
                     std::vector<sim::NodeId> coordinators, sim::Duration patience,
                     const ClientOptions& options);
 
-  /// Requires a transaction. One that is aborted, but for an account overdrawn, is tried again as
-  /// long as there is time, if `options` lets it. Endings: one that is aborted in the end is
-  /// `fail`, and so is one that no coordinator began, or that only reads; any other without an
-  /// answer is `info`.
+  /// Executes a transaction. If the client options allow retries, an aborted transaction is retried
+  /// until the timeout, unless it would overdraw an account. The result is `fail` if the last
+  /// attempt aborted, if no coordinator began it, or if a read-only transaction timed out. Any
+  /// other timeout is `info`.
+  /// REQUIRES: `operation` is a transaction.
   Outcome perform(const Operation& operation) override;
 
  private:
@@ -38,7 +40,7 @@ class TransactionClient final : public Client {
   const sim::Duration patience_;
   const ClientOptions options_;
   const std::uint64_t process_;
-  std::size_t target_;  // the place of the coordinator to ask
+  std::size_t target_;  // index of the coordinator to contact next
 };
 
 }  // namespace ordeal::protocols::two_phase_commit

@@ -1,5 +1,5 @@
-// What clients ask, and the two phases (Gray 1978, section 5.8.3.3; Mohan, Lindsay and Obermarck
-// 1986, sections 2 and 3).
+// Implements the coordinator: client requests and both phases of the commit protocol (Gray 1978,
+// section 5.8.3.3; Mohan, Lindsay and Obermarck 1986, sections 2 and 3).
 #include <algorithm>
 #include <utility>
 
@@ -7,8 +7,8 @@
 
 namespace ordeal::protocols::two_phase_commit {
 
-// Trap: without a name that the coordinator gives and takes back, a doubled Execute that arrives
-// late, perhaps in another life, would be another transaction with the same effects.
+// Issues a single-use transaction id. Without it, a delayed duplicate of Execute, perhaps arriving
+// after a restart, would run as a second transaction with the same effects.
 TransactionId Site::on(const Begin&, sim::NodeId) {
   const TransactionId transaction{node_.clock().wall().time_since_epoch().count(), node_.id(),
                                   wal_.life(), ++begun_count_};
@@ -39,7 +39,8 @@ std::optional<Executed> Site::on(const Execute& execute, sim::NodeId) {
   return Executed{Finish::committed, attempt.seen};
 }
 
-// Empty when all is done, and all locks are held.
+// Executes all micro-operations. Returns nullopt on success, with all locks held, or else the
+// reason to abort.
 std::optional<Finish> Site::work(Attempt& attempt) {
   std::uint64_t step = 0;
   for (const std::size_t place : order_of(attempt.parts)) {
@@ -48,7 +49,8 @@ std::optional<Finish> Site::work(Attempt& attempt) {
   return std::nullopt;
 }
 
-// One part; waits for its lock for as long as the participant says that it waits.
+// Executes the micro-operation at index `place` on the participant that owns its key. Keeps polling
+// while the participant reports that it is waiting for the lock.
 std::optional<Finish> Site::work(Attempt& attempt, std::size_t place, std::uint64_t step) {
   const MicroOperation& part = attempt.parts[place];
   const sim::NodeId owner = options_.owner_of(part.key);
@@ -65,8 +67,8 @@ std::optional<Finish> Site::work(Attempt& attempt, std::size_t place, std::uint6
     attempt.writers.push_back(owner);
   }
   Work question{attempt.transaction, 0, step, false, part};
-  // Trap: who takes the locks in order has to take them once: a lock for reading that becomes one
-  // for writing would wait for others who want the same.
+  // Pitfall: ordered locking must take each lock in its final mode. Upgrading a read lock could
+  // deadlock with another transaction that is upgrading the same lock.
   question.exclusive = writes && options_.deadlocks == Deadlocks::ordered;
   while (true) {
     question.branch = attempt.branches[owner];
@@ -80,7 +82,7 @@ std::optional<Finish> Site::work(Attempt& attempt, std::size_t place, std::uint6
   }
 }
 
-// The places of the parts in the order in which they are done. Parts of one key keep theirs.
+// Returns the indexes of `parts` in execution order. Operations on the same key keep their order.
 std::vector<std::size_t> Site::order_of(const std::vector<MicroOperation>& parts) const {
   std::vector<std::size_t> order(parts.size());
   for (std::size_t place = 0; place < order.size(); ++place) order[place] = place;
@@ -91,9 +93,10 @@ std::vector<std::size_t> Site::order_of(const std::vector<MicroOperation>& parts
   return order;
 }
 
-// Phase one. Empty when all have voted yes, and a commit has its place on the disk.
+// Runs phase 1. Returns nullopt if all participants voted yes and log space for the commit is
+// reserved, or else the reason to abort.
 std::optional<Finish> Site::gather_votes(Attempt& attempt) {
-  const std::uint64_t places = attempt.writers.empty() ? 0 : 2;  // for the decision and its end
+  const std::uint64_t places = attempt.writers.empty() ? 0 : 2;  // commit and end records
   if (!wal_.reserve(places)) return Finish::refused;
   const std::optional<Finish> trouble = ask_for_votes(attempt);
   if (trouble && options_.rules.places_are_returned) wal_.release(places);
@@ -122,12 +125,14 @@ std::optional<Finish> Site::ask_for_votes(Attempt& attempt) {
   return std::nullopt;
 }
 
-// Phase two. Who wrote nothing has nothing to commit, and nothing has to be remembered of it.
+// Runs phase 2 for a commit. Read-only participants have nothing to commit, so they are neither
+// logged nor notified.
 void Site::decide_commit(const Attempt& attempt) {
   const TransactionId& transaction = attempt.transaction;
   if (!attempt.writers.empty()) {
     wal_.append({RecordKind::decided, transaction, 0, attempt.writers, {}});
-    // Trap: until it is durable it is not decided, and who asks must be told so.
+    // Pitfall: the commit point is the sync. Until then, inquiries must be answered with
+    // `undecided`.
     if (options_.rules.decision_is_synced) wal_.sync();
     if (options_.rules.remembers_until_done) {
       decided_[transaction] = {attempt.writers.begin(), attempt.writers.end()};
@@ -143,7 +148,7 @@ void Site::decide_commit(const Attempt& attempt) {
   }
 }
 
-// Those who do not hear of it will ask.
+// Sends Abort once, without logging it. A participant that misses it will inquire.
 void Site::decide_abort(const Attempt& attempt) {
   active_.erase(attempt.transaction);
   node_.note(

@@ -1,11 +1,12 @@
 #pragma once
-// What coordinators and participants note of themselves, for traces, properties and reports.
+// Defines the trace events that coordinators and participants emit. Properties and reports consume
+// them.
 
 #include "protocols/two_phase_commit/messages.hpp"
 
 namespace ordeal::protocols::two_phase_commit {
 
-/// A participant gave the lock to a transaction; after a restart again, before anything else.
+/// A participant granted a lock. Also emitted during recovery for each lock that it reacquires.
 struct Locked {
   TransactionId transaction;
   std::string key;
@@ -13,7 +14,7 @@ struct Locked {
 };
 BOOST_DESCRIBE_STRUCT(Locked, (), (transaction, key, exclusive))
 
-/// A transaction waits for a lock that these hold.
+/// A transaction is waiting for a lock held by `holders`.
 struct Blocked {
   TransactionId transaction;
   std::string key;
@@ -21,14 +22,15 @@ struct Blocked {
 };
 BOOST_DESCRIBE_STRUCT(Blocked, (), (transaction, key, holders))
 
-/// The locks that a transaction has at this participant are free: all, or those for reading.
+/// A participant released a transaction's locks: all of them, or only the read locks.
 struct Unlocked {
   TransactionId transaction;
   bool only_reads = false;
 };
 BOOST_DESCRIBE_STRUCT(Unlocked, (), (transaction, only_reads))
 
-/// The coordinator: all work is done, so all locks are held. The expanding phase ends.
+/// The transaction reached its lock point: all work is done and all locks are held, which ends the
+/// growing phase of two-phase locking. Emitted by the coordinator.
 struct LockPoint {
   TransactionId transaction;
   std::vector<MicroOperation> parts;
@@ -36,7 +38,7 @@ struct LockPoint {
 };
 BOOST_DESCRIBE_STRUCT(LockPoint, (), (transaction, parts, seen))
 
-/// A participant is about to tell its vote. A writer that votes yes is in doubt from now on.
+/// A participant is about to send its vote. A writer that votes yes is in doubt from now on.
 struct Voted {
   TransactionId transaction;
   bool yes = false;
@@ -44,28 +46,28 @@ struct Voted {
 };
 BOOST_DESCRIBE_STRUCT(Voted, (), (transaction, yes, is_writer))
 
-/// The coordinator is about to tell its decision.
+/// The coordinator is about to announce its decision.
 struct Decided {
   TransactionId transaction;
   bool commit = false;
-  std::vector<sim::NodeId> participants;  ///< whose votes it takes to commit
-  std::vector<sim::NodeId> writers;       ///< those among them who are told
-  std::vector<sim::NodeId> yes;           ///< who voted so, as far as it has heard
+  std::vector<sim::NodeId> participants;  ///< all must vote yes to commit
+  std::vector<sim::NodeId> writers;  ///< the participants that are sent Commit
+  std::vector<sim::NodeId> yes;  ///< the yes votes received
 };
 BOOST_DESCRIBE_STRUCT(Decided, (), (transaction, commit, participants, writers, yes))
 
-/// How a participant came by an outcome.
+/// How a participant reached an outcome.
 enum class By : std::uint8_t {
-  told,     ///< by the coordinator
-  asked,    ///< the coordinator
-  peer,     ///< asked another participant, which knew
-  alone,    ///< by itself, as anybody may who has not voted
-  guess,    ///< from what others do not know
-  command,  ///< the operator's
+  told,  ///< the coordinator sent the decision
+  asked,  ///< the participant asked the coordinator
+  peer,  ///< another participant knew the outcome
+  alone,  ///< unilateral abort, which is allowed before voting
+  guess,  ///< aborted because no peer knew the outcome (broken variant)
+  command,  ///< heuristic decision by the operator
 };
 BOOST_DESCRIBE_ENUM(By, told, asked, peer, alone, guess, command)
 
-/// A participant that had voted yes has reached an outcome; a commit is in its store now.
+/// A prepared participant reached an outcome. If it committed, the writes are now in its store.
 struct Concluded {
   TransactionId transaction;
   bool commit = false;
@@ -73,27 +75,28 @@ struct Concluded {
 };
 BOOST_DESCRIBE_STRUCT(Concluded, (), (transaction, commit, by))
 
-/// A participant is about to tell that a commit is done here, for good.
+/// A participant is about to acknowledge a commit as durable.
 struct Done {
   TransactionId transaction;
 };
 BOOST_DESCRIBE_STRUCT(Done, (), (transaction))
 
-/// A circle of waiting transactions loses this one.
+/// The transaction was aborted to break or prevent a deadlock.
 struct Victim {
   TransactionId transaction;
 };
 BOOST_DESCRIBE_STRUCT(Victim, (), (transaction))
 
-/// A new life has read its log; it holds no locks but those that it notes next.
+/// A new incarnation has replayed its log. It holds no locks except those in the Locked events that
+/// follow.
 struct Recovered {
   std::uint64_t life = 0;
   std::vector<TransactionId> in_doubt;
-  std::vector<TransactionId> unfinished;  ///< commits that it goes on telling
+  std::vector<TransactionId> unfinished;  ///< logged commits that it will resend
 };
 BOOST_DESCRIBE_STRUCT(Recovered, (), (life, in_doubt, unfinished))
 
-/// The decision came to a participant whose operator had decided otherwise.
+/// A participant received a decision that contradicts the operator's heuristic decision.
 struct HeuristicDamage {
   TransactionId transaction;
 };

@@ -1,8 +1,9 @@
 #pragma once
-// What clients, coordinators and participants say to each other: J. Gray, "Notes on Data Base
-// Operating Systems" (1978); C. Mohan, B. Lindsay, R. Obermarck, "Transaction Management in the R*
-// Distributed Database Management System" (1986). Every message may come late, twice or never; a
-// copy is told apart by what it names: the transaction, the branch, the step.
+// Defines the messages between clients, coordinators and participants. Sources: J. Gray, "Notes on
+// Data Base Operating Systems" (1978); C. Mohan, B. Lindsay, R. Obermarck, "Transaction Management
+// in the R* Distributed Database Management System" (1986). Any message may be delayed, duplicated
+// or lost. Receivers detect duplicates by transaction id, branch number and step. A branch is the
+// part of a transaction that runs at one participant.
 
 #include <compare>
 #include <cstdint>
@@ -16,49 +17,51 @@
 
 namespace ordeal::protocols::two_phase_commit {
 
-/// Ordered by age: of two transactions the greater is the younger, by its coordinator's wall clock.
-/// Wrong clocks make the order unfair, never ambiguous.
+/// Identifies a transaction. Ids compare by start time on the coordinator's wall clock, so the
+/// greater id is the younger transaction. Clock errors can make the order unfair, but it is always
+/// total.
 struct TransactionId {
   std::int64_t born_ns = 0;
   sim::NodeId coordinator;
-  std::uint64_t life = 0;    ///< of the coordinator, counted on its disk
-  std::uint64_t number = 0;  ///< in that life, from 1
+  std::uint64_t life = 0;  ///< the coordinator's incarnation number, kept on disk
+  std::uint64_t number = 0;  ///< sequence number in that incarnation, from 1
   auto operator<=>(const TransactionId&) const = default;
 };
 BOOST_DESCRIBE_STRUCT(TransactionId, (), (born_ns, coordinator, life, number))
 
-/// Nothing for a key that has no value; one for a register or an account; any number for a list.
+/// The value of a key: empty if unset, one element for a register or account, any number for a
+/// list.
 using Value = std::vector<std::int64_t>;
-/// What a transaction leaves in the keys that it changes.
+/// A transaction's write set: the new value of each key that it changes.
 using Writes = std::map<std::string, Value>;
-/// The wait-for graph: who waits, and for whom.
+/// The edges of a wait-for graph, as (waiter, holder) pairs.
 using Edges = std::vector<std::pair<TransactionId, TransactionId>>;
 
-// --- what clients ask ----------------------------------------------------------------------------
+// Client requests
 
-/// Asks for the name of a new transaction. By it the coordinator knows a copy of Execute, which
-/// must not be executed twice.
+/// Requests a new transaction id. The coordinator uses the id to ignore duplicates of Execute.
 struct Begin {
   using Reply = TransactionId;
   std::uint64_t process = 0;
 };
 BOOST_DESCRIBE_STRUCT(Begin, (), (process))
 
-/// How a transaction ended, and why if it was aborted.
+/// The outcome of a transaction, with the reason if it aborted.
 enum class Finish : std::uint8_t {
   committed,
-  overdrawn,  ///< an account would have fallen below zero
-  refused,    ///< a participant gave it up: a deadlock, a wound, a crash, a full disk
-  silence,    ///< a participant did not answer in time
+  overdrawn,  ///< an account would have gone below zero
+  refused,  ///< aborted by a deadlock, a wound, a crash or a full disk
+  silence,  ///< a participant did not reply in time
 };
 BOOST_DESCRIBE_ENUM(Finish, committed, overdrawn, refused, silence)
 
 struct Executed {
   Finish finish = Finish::silence;
-  std::vector<Value> seen;  ///< by part: what a read saw; if committed
+  std::vector<Value> seen;  ///< read results by micro-operation; only if committed
 };
 BOOST_DESCRIBE_STRUCT(Executed, (), (finish, seen))
 
+/// Asks the coordinator to execute `parts` and commit. A duplicate request gets no reply.
 struct Execute {
   using Reply = Executed;
   TransactionId transaction;
@@ -66,13 +69,14 @@ struct Execute {
 };
 BOOST_DESCRIBE_STRUCT(Execute, (), (transaction, parts))
 
-// --- the work, which gathers locks ---------------------------------------------------------------
+// Execution and locking
 
+/// The result of a Work request.
 enum class Progress : std::uint8_t {
   done,
-  waiting,    ///< for a lock; ask again
-  overdrawn,  ///< it cannot be done: the branch is gone
-  refused,    ///< the branch is gone, or never was
+  waiting,  ///< blocked on a lock; send the request again
+  overdrawn,  ///< the operation is impossible; the branch was aborted
+  refused,  ///< the branch was aborted or never existed
 };
 BOOST_DESCRIBE_ENUM(Progress, done, waiting, overdrawn, refused)
 
@@ -83,65 +87,69 @@ struct Worked {
 };
 BOOST_DESCRIBE_STRUCT(Worked, (), (progress, branch, seen))
 
-/// One part of a transaction, for the participant that has the key.
+/// Sends one micro-operation to the participant that owns its key.
 struct Work {
   using Reply = Worked;
   TransactionId transaction;
-  std::uint64_t branch = 0;  ///< as the participant numbered it; 0: begin one
-  std::uint64_t step = 0;    ///< the parts of a branch have steps that ascend, from 1
-  bool exclusive = false;    ///< take the lock for writing, whatever the part does
+  std::uint64_t branch = 0;  ///< assigned by the participant; 0 starts a new branch
+  std::uint64_t step = 0;  ///< increases with each micro-operation, from 1
+  bool exclusive = false;  ///< take a write lock even for a read
   MicroOperation part;
 };
 BOOST_DESCRIBE_STRUCT(Work, (), (transaction, branch, step, exclusive, part))
 
-/// The edges of the wait-for graph that the answering node knows.
+/// The receiver's local edges of the wait-for graph.
 struct Waits {
   Edges edges;
 };
 BOOST_DESCRIBE_STRUCT(Waits, (), (edges))
 
+/// Requests a participant's wait-for edges, for deadlock detection.
 struct WhoWaits {
   using Reply = Waits;
   sim::NodeId asker;
 };
 BOOST_DESCRIBE_STRUCT(WhoWaits, (), (asker))
 
-// --- the two phases ------------------------------------------------------------------------------
+// Commit protocol
 
 struct Vote {
   bool yes = false;
 };
 BOOST_DESCRIBE_STRUCT(Vote, (), (yes))
 
+/// Phase 1: asks a participant to prepare `branch` and vote.
 struct Prepare {
   using Reply = Vote;
   TransactionId transaction;
   std::uint64_t branch = 0;
-  std::vector<sim::NodeId> writers;  ///< who takes part in the second phase
+  std::vector<sim::NodeId> writers;  ///< the participants in phase 2
 };
 BOOST_DESCRIBE_STRUCT(Prepare, (), (transaction, branch, writers))
 
-/// "Whatever you decided is done here, and a crash does not undo it."
+/// Confirms that the commit is applied and durable at the participant.
 struct Acknowledged {
   TransactionId transaction;
 };
 BOOST_DESCRIBE_STRUCT(Acknowledged, (), (transaction))
 
+/// Phase 2: announces a commit. The coordinator resends it until it is acknowledged.
 struct Commit {
   using Reply = Acknowledged;
   TransactionId transaction;
 };
 BOOST_DESCRIBE_STRUCT(Commit, (), (transaction))
 
-/// Not acknowledged: who misses it asks, and what is not known was aborted.
+/// Announces an abort. It needs no acknowledgment: a participant that misses it inquires, and the
+/// coordinator presumes that an unknown transaction aborted.
 struct Abort {
   TransactionId transaction;
 };
 BOOST_DESCRIBE_STRUCT(Abort, (), (transaction))
 
-// --- termination ---------------------------------------------------------------------------------
+// Termination protocol
 
-/// What became of a transaction, as far as the answering node knows.
+/// The outcome of a transaction, as far as the replying node knows.
 enum class Fate : std::uint8_t { undecided, committed, aborted };
 BOOST_DESCRIBE_ENUM(Fate, undecided, committed, aborted)
 
@@ -150,7 +158,7 @@ struct Known {
 };
 BOOST_DESCRIBE_STRUCT(Known, (), (fate))
 
-/// A participant asks the coordinator, or another participant, what became of a transaction.
+/// Asks the coordinator, or another participant, for the outcome of a transaction.
 struct Inquire {
   using Reply = Known;
   TransactionId transaction;
@@ -160,7 +168,8 @@ BOOST_DESCRIBE_STRUCT(Inquire, (), (transaction))
 struct Forced {};
 BOOST_DESCRIBE_STRUCT(Forced, (), ())
 
-/// The operator's heuristic decision: end whatever is in doubt here, so.
+/// A heuristic decision by the operator: commit or abort every in-doubt transaction at the
+/// receiver.
 struct Force {
   using Reply = Forced;
   bool commit = false;

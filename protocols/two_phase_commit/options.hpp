@@ -1,5 +1,5 @@
 #pragma once
-// How a node of the store is set up, and the rules that broken variants leave out.
+// Defines the configuration of a two-phase commit node and the rules that broken variants disable.
 
 #include <cstdint>
 #include <string>
@@ -11,52 +11,55 @@
 
 namespace ordeal::protocols::two_phase_commit {
 
-/// All true: the protocol.
+/// Each broken variant sets one rule to false. With all true, the protocol is correct.
 struct Rules {
-  // the coordinator
-  bool executes_once = true;         ///< a copy of a transaction is not another one
-  bool silence_is_no = true;         ///< a vote that does not come counts as no
-  bool decision_is_synced = true;    ///< a commit is told when its record is durable
-  bool remembers_until_done = true;  ///< a commit is forgotten when every writer has it
-  bool forgets_when_done = true;     ///< and then it is forgotten
-  bool unknown_was_aborted = true;   ///< presumed abort
-  bool places_are_returned = true;   ///< who aborts gives a decision's place on the disk back
-  // the participant
-  bool reads_are_locked = true;      ///< a read, too, takes a lock
-  bool branch_is_numbered = true;    ///< a vote is for the work that was done, not for its echo
-  bool vote_is_synced = true;        ///< a yes is told when its record is durable
-  bool commit_is_synced = true;      ///< done is told when the commit's record is durable
-  bool in_doubt_keeps_locks = true;  ///< what is written stays locked from the vote to the outcome
-  bool restart_keeps_locks = true;   ///< over a restart, too
-  bool space_is_reserved = true;     ///< a yes has its outcome's place on the disk
-  bool yes_is_kept = true;           ///< who voted yes does not abort alone
-  bool peers_must_know = true;       ///< that others are in doubt, too, means nothing
-  bool deadlocks_are_broken = true;  ///< a circle of waiting transactions loses one
+  // Coordinator
+  bool executes_once = true;  ///< A duplicate Execute is ignored.
+  bool silence_is_no = true;  ///< A missing vote counts as no.
+  bool decision_is_synced = true;  ///< The commit record is durable before Commit is sent.
+  bool remembers_until_done = true;  ///< A commit is remembered until every writer acknowledges it.
+  bool forgets_when_done = true;  ///< A commit is forgotten once every writer has acknowledged it.
+  bool unknown_was_aborted = true;  ///< An unknown transaction is presumed to have aborted.
+  bool places_are_returned = true;  ///< An abort releases the log space reserved for the commit.
+  // Participant
+  bool reads_are_locked = true;  ///< Reads take locks.
+  /// A participant votes yes only for the branch that did the work, not for a branch created by a
+  /// duplicate message.
+  bool branch_is_numbered = true;
+  bool vote_is_synced = true;  ///< The prepare record is durable before a yes vote is sent.
+  bool commit_is_synced = true;  ///< The commit record is durable before it is acknowledged.
+  bool in_doubt_keeps_locks = true;  ///< Write locks are held from the vote until the outcome.
+  bool restart_keeps_locks = true;  ///< Recovery reacquires the locks of in-doubt transactions.
+  bool space_is_reserved = true;  ///< A yes vote reserves log space for the outcome.
+  bool yes_is_kept = true;  ///< A participant never aborts unilaterally after voting yes.
+  bool peers_must_know = true;  ///< A participant stays in doubt if its peers are also in doubt.
+  bool deadlocks_are_broken = true;  ///< One transaction in each deadlock cycle is aborted.
 };
 
+/// The strategy for handling deadlocks.
 enum class Deadlocks : std::uint8_t {
-  detection,   ///< look for circles in the wait-for graph; the youngest in one is given up
-  wound_wait,  ///< the older wounds the younger, the younger waits for the older
-  ordered,     ///< locks are taken in the order of the keys
+  detection,  ///< find cycles in the wait-for graph and abort the youngest transaction
+  wound_wait,  ///< an older transaction aborts a younger holder; a younger one waits
+  ordered,  ///< acquire locks in key order
 };
 
 struct Options {
   std::vector<sim::NodeId> coordinators;
   std::vector<sim::NodeId> participants;
   Deadlocks deadlocks = Deadlocks::detection;
-  bool asks_peers = true;  ///< cooperative termination: who is in doubt asks the others, too
-  /// Whoever has not answered for so long is silent. More than lock_patience, a round trip and a
-  /// sync.
+  bool asks_peers = true;  ///< cooperative termination: also ask the other participants
+  /// The RPC timeout. Must exceed `lock_patience` plus one round trip and one sync.
   sim::Duration answer_timeout = std::chrono::milliseconds(100);
-  /// A participant says after so long that a transaction still waits for a lock.
+  /// How long a participant waits for a lock before it replies `waiting`.
   sim::Duration lock_patience = std::chrono::milliseconds(20);
-  /// How often a participant looks for circles.
+  /// The interval between deadlock detection rounds.
   sim::Duration deadlock_interval = std::chrono::milliseconds(50);
-  /// A participant that has heard nothing of a transaction for so long asks what became of it.
+  /// A participant inquires about a transaction after hearing nothing about it for this long.
   sim::Duration inquiry_interval = std::chrono::milliseconds(200);
-  std::uint64_t log_max = 1'000'000'000;  ///< records that fit on a node's disk
+  std::uint64_t log_max = 1'000'000'000;  ///< capacity of a node's log, in records
   Rules rules;
 
+  /// Returns the participant that stores `key`.
   sim::NodeId owner_of(const std::string& key) const { return owner_among(participants, key); }
 };
 

@@ -1,5 +1,5 @@
-// Work, votes and outcomes at one participant, and what a new life makes of its log (Mohan, Lindsay
-// and Obermarck 1986, sections 2 and 3).
+// Implements the participant: execution, voting and outcomes, and recovery from the log (Mohan,
+// Lindsay and Obermarck 1986, sections 2 and 3).
 #include <algorithm>
 #include <utility>
 
@@ -66,7 +66,7 @@ void Site::start() {
   }
 }
 
-// --- the work ------------------------------------------------------------------------------------
+// Execution
 
 Worked Site::on(const Work& work, sim::NodeId) {
   const std::uint64_t branch = work.branch != 0 ? work.branch : begin_branch(work.transaction);
@@ -77,7 +77,7 @@ Worked Site::on(const Work& work, sim::NodeId) {
   Branch& mine = branches_.at(work.transaction);
   mine.heard = node_.clock().monotonic();
   if (!is_granted) return {Progress::waiting, branch, {}};
-  if (work.step > mine.last_step) {  // else it is done already, and this is an echo
+  if (work.step > mine.last_step) {  // otherwise a duplicate
     mine.last_step = work.step;
     mine.last_answer = perform(work);
   }
@@ -86,8 +86,11 @@ Worked Site::on(const Work& work, sim::NodeId) {
   return answer;
 }
 
-// Trap: this may be an echo of work that is over. Then the branch is one that nobody knows of; it
-// is never asked for a vote, and given up when the coordinator says so.
+// Returns the number of the transaction's branch, creating the branch if needed.
+//
+// Pitfall: the request may be a delayed duplicate for a branch that has ended. The new branch is
+// then an orphan: it is never asked to vote, and it is discarded once the coordinator reports an
+// outcome.
 std::uint64_t Site::begin_branch(const TransactionId& transaction) {
   Branch& branch = branches_[transaction];
   if (branch.number == 0) {
@@ -102,7 +105,8 @@ bool Site::is_at_work(const TransactionId& transaction, std::uint64_t branch) co
   return found != branches_.end() && found->second.number == branch && !found->second.is_prepared;
 }
 
-// True when it has the lock. Asked again whenever locks were released.
+// Tries to acquire the lock for `work` and returns true on success. Called again whenever locks are
+// released. Under wound-wait, aborts younger holders that have not prepared.
 bool Site::lock(const Work& work) {
   const bool exclusive = work.exclusive || work.part.function != MicroFunction::read;
   if (!exclusive && !options_.rules.reads_are_locked) return true;
@@ -139,7 +143,7 @@ Worked Site::perform(const Work& work) {
   return {can_be_done ? Progress::done : Progress::overdrawn, branch.number, {}};
 }
 
-// --- the two phases ------------------------------------------------------------------------------
+// Commit protocol
 
 Vote Site::on(const Prepare& request, sim::NodeId) {
   const TransactionId& transaction = request.transaction;
@@ -150,20 +154,20 @@ Vote Site::on(const Prepare& request, sim::NodeId) {
   const bool is_writer = is_known && !branch->writes.empty();
   if (yes && is_writer) {
     if (options_.rules.vote_is_synced) wal_.sync();
-    yes = find(transaction) != nullptr;  // not if it was aborted meanwhile
+    yes = find(transaction) != nullptr;  // it may have aborted during the sync
   } else if (is_known) {
-    conclude(transaction, false, By::alone);  // it has read, and that was all; or there is no room
+    conclude(transaction, false, By::alone);  // read-only, or the log is full
   }
   node_.note(Voted{transaction, yes, is_writer});
   if (yes && is_writer) node_.reached("voted_yes");
   return {yes};
 }
 
-// All locks are held everywhere, so those for reading may go. False if there is no room on the
-// disk.
+// Appends the prepare record, without syncing, and releases the read locks, which is safe because
+// the transaction is past its lock point. Returns false if the log is full.
 bool Site::prepare(Branch& branch, const Prepare& request) {
   if (branch.writes.empty()) return true;
-  // A place for the vote, and one for the outcome: whoever says yes must be able to commit.
+  // Reserve space for the outcome too: a participant that votes yes must be able to commit.
   if (!wal_.reserve(options_.rules.space_is_reserved ? 2 : 1)) return false;
   branch.is_prepared = true;
   branch.writers = request.writers;
@@ -181,7 +185,7 @@ bool Site::prepare(Branch& branch, const Prepare& request) {
 
 Acknowledged Site::on(const Commit& commit, sim::NodeId) {
   conclude(commit.transaction, true, By::told);
-  // Also when there is nothing to do: who has done it may still be waiting for the disk.
+  // Sync even for a duplicate, because the handler of the first copy may still be syncing.
   if (options_.rules.commit_is_synced) wal_.sync();
   node_.note(Done{commit.transaction});
   return {commit.transaction};
@@ -198,7 +202,8 @@ void Site::conclude(const TransactionId& transaction, bool commit, By by) {
     }
     return;
   }
-  // Trap: a branch that was not asked for its vote is an echo's where the transaction commits.
+  // Pitfall: in a committed transaction, an unprepared branch is an orphan created by a duplicate
+  // message. Its writes must not be applied.
   const Branch branch = std::move(found->second);
   branches_.erase(found);
   if (branch.is_prepared) {
@@ -232,7 +237,8 @@ std::vector<TransactionId> Site::in_doubt() const {
   return transactions;
 }
 
-// What was promised needs its place: an outcome for each vote, an end for each decision.
+// Each in-doubt transaction needs space for its outcome, and each commit decision for its end
+// record.
 bool Site::has_its_places() const {
   return !active_.empty() || wal_.reserved() == in_doubt().size() + decided_.size();
 }

@@ -100,11 +100,12 @@ std::string CommitProperties::name(const TransactionId& transaction) const {
   return "transaction " + transaction_name(world_, transaction);
 }
 
-// --- atomic commitment ---------------------------------------------------------------------------
+// Atomic commitment
 
 void CommitProperties::on_voted(const Voted& fact, const sim::Node& node) {
   Shadow& its = transactions_[fact.transaction];
-  its.votes.emplace(node.id(), fact.yes);  // an echo of Prepare finds nothing to vote for
+  // Keep the first vote: a duplicate Prepare may find no branch and get a no.
+  its.votes.emplace(node.id(), fact.yes);
   if (fact.yes && fact.is_writer && !its.outcomes.contains(node.id())) {
     its.in_doubt.insert(node.id());
   }
@@ -114,7 +115,7 @@ void CommitProperties::on_decided(const Decided& fact, const sim::Node& node) {
   Shadow& its = transactions_[fact.transaction];
   if (!fact.commit) {
     its.decision = false;
-    // AC4. A vote that did not arrive in time is a failure, so only those count that did.
+    // AC4. A late vote counts as a failure, so only the votes received in time are considered.
     const bool all_said_yes =
         !fact.participants.empty() && fact.yes.size() == fact.participants.size();
     expect(all_yes_commits_, !all_said_yes, [&] {
@@ -146,7 +147,7 @@ void CommitProperties::commit(const TransactionId& transaction) {
   }
 }
 
-// AC1 and AC2, and the decision is one of those that agree.
+// Checks AC1 (agreement, including with the coordinator's decision) and AC2 (no reversal).
 void CommitProperties::on_concluded(const Concluded& fact, const sim::Node& node) {
   Shadow& its = transactions_[fact.transaction];
   its.in_doubt.erase(node.id());
@@ -177,19 +178,19 @@ void CommitProperties::on_concluded(const Concluded& fact, const sim::Node& node
 void CommitProperties::on_recovered(const Recovered& fact, const sim::Node& node) {
   locks_.erase(node.id());
   for (const TransactionId& transaction : fact.in_doubt) {
-    // Its record may have come to the disk though it had not told its vote yet.
+    // The prepare record may have reached the disk before the vote was sent.
     Shadow& its = transactions_[transaction];
     its.in_doubt.insert(node.id());
     held(in_doubt_over_a_restart_);
   }
   for (const TransactionId& transaction : fact.unfinished) {
     held(coordinator_resumed_);
-    // The record was on the disk when the machine crashed, though nobody had been told.
+    // The commit record reached the disk before the crash, but was never announced.
     if (!transactions_[transaction].decision) commit(transaction);
   }
 }
 
-// --- locks and reads -----------------------------------------------------------------------------
+// Locks and reads
 
 void CommitProperties::on_locked(const Locked& fact, const sim::Node& node) {
   std::map<TransactionId, bool>& holders = locks_[node.id()][fact.key];
@@ -210,8 +211,9 @@ void CommitProperties::on_unlocked(const Unlocked& fact, const sim::Node& node) 
   }
 }
 
-// All locks are held now, so what was read must be what is committed now, and nothing that comes
-// between now and the decision can change it. The order of lock points is the serial order.
+// Compares the transaction's reads with the committed state. All locks are held at the lock point,
+// so the two must match, and cannot change before the decision. The order of lock points is the
+// serialization order.
 void CommitProperties::on_lock_point(const LockPoint& fact) {
   Shadow& its = transactions_[fact.transaction];
   its.parts = fact.parts;
@@ -237,9 +239,10 @@ const Value& CommitProperties::now(const std::string& key) const {
   return found == store_.end() ? nothing : found->second;
 }
 
-// --- at the end ----------------------------------------------------------------------------------
+// End-of-run checks
 
-// AC5: after all failures are repaired. What nobody decided is still under way, and may wait.
+// Checks AC5: once all failures are repaired, no participant remains in doubt. Transactions that
+// have not prepared may still be running.
 void CommitProperties::finish() {
   if (mended_ && world_.now() - *mended_ < kSettling) return;
   for (const auto& [transaction, its] : transactions_) {
@@ -262,8 +265,8 @@ void CommitProperties::before_mending() {
   }
 }
 
-// A coordinator that remembered for ever would be right, and full one day; so would a log whose
-// places are set aside and never given back.
+// Checks for leaks. Never forgetting a commit, or never releasing reserved log space, is safe but
+// eventually exhausts memory or the log.
 void CommitProperties::look_at_sites() {
   for (std::uint32_t i = 0; i < world_.node_count(); ++i) {
     const sim::Node& node = world_.node(sim::NodeId{i});

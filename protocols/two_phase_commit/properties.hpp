@@ -1,8 +1,9 @@
 #pragma once
-// What makes an atomic commitment protocol (P. Bernstein, V. Hadzilacos, N. Goodman: "Concurrency
-// Control and Recovery in Database Systems", 1987, section 7.3, AC1 to AC5), and what two-phase
-// locking promises (section 3.3), watched from outside all nodes. It is not consensus: all
-// participants come to the same outcome, those that failed too, and one no is enough.
+// Checks the atomic commitment conditions AC1 to AC5 (P. Bernstein, V. Hadzilacos, N. Goodman,
+// "Concurrency Control and Recovery in Database Systems", 1987, section 7.3) and the guarantees of
+// two-phase locking (section 3.3) from outside the nodes. Atomic commitment differs from consensus:
+// all participants, including failed ones, must reach the same outcome, and a single no vote forces
+// an abort.
 
 #include <cstdint>
 #include <map>
@@ -21,28 +22,28 @@ namespace ordeal::protocols::two_phase_commit {
 
 class CommitProperties final : public WatchingProperties {
  public:
-  /// Watches the nodes of the cluster, from before they start.
+  /// Watches the nodes of `cluster`. REQUIRES: the nodes have not started yet.
   CommitProperties(const Cluster& cluster, const Options& options);
   void before_mending() override;
   void finish() override;
-  /// Who was in doubt for long, with which keys locked, and who waited for them.
+  /// Returns the longest in-doubt periods, with the locked keys and the blocked transactions.
   std::vector<Finding> findings() const override;
 
  private:
-  /// One transaction, as a record that no node can lose.
+  /// The observed state of one transaction, which no crash can affect.
   struct Shadow {
     std::vector<MicroOperation> parts;
-    std::string disagreement;  // what its reads should have seen at its lock point; empty: they did
-    std::map<sim::NodeId, bool> votes;     // what each participant said first
-    std::set<sim::NodeId> in_doubt;        // writers that voted yes, and have no outcome yet
-    std::map<sim::NodeId, bool> outcomes;  // what each came to first
-    std::set<sim::NodeId> forced;          // where the operator ended it
+    std::string disagreement;  // describes a wrong read at the lock point; empty if none
+    std::map<sim::NodeId, bool> votes;  // each participant's first vote
+    std::set<sim::NodeId> in_doubt;  // writers that voted yes and have no outcome
+    std::map<sim::NodeId, bool> outcomes;  // each participant's first outcome
+    std::set<sim::NodeId> forced;  // nodes with a heuristic decision
     std::optional<bool> decision;
   };
-  /// What holds in the end is claimed only of a run that had so long after its faults: for the
-  /// outcome to be told or asked for, a few times over.
+  /// Liveness is checked only if the run continues this long after the faults are healed, which
+  /// allows several rounds of resends and inquiries.
   static constexpr sim::Duration kSettling = std::chrono::seconds(2);
-  /// One node's locks: by key, who holds it, and whether for writing.
+  /// One node's locks: key -> holder -> whether the lock is exclusive.
   using Locks = std::map<std::string, std::map<TransactionId, bool>>;
 
   void watch_commitment();
@@ -87,9 +88,9 @@ class CommitProperties final : public WatchingProperties {
   std::size_t heuristic_damage_;
 
   std::map<TransactionId, Shadow> transactions_;
-  std::map<std::string, Value> store_;  // what was committed, in the order of decisions
+  std::map<std::string, Value> store_;  // committed state, applied in decision order
   std::map<sim::NodeId, Locks> locks_;
-  std::optional<sim::Time> mended_;  // empty: there was no such moment
+  std::optional<sim::Time> mended_;  // when the faults were healed, if ever
   std::set<TransactionId> committed_when_mended_;
 };
 

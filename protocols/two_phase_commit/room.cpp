@@ -107,7 +107,8 @@ std::vector<SettingRow> settings() {
   };
 }
 
-// {operator: decide, at: n2, outcome: abort}
+// Runs an operator command such as `{operator: decide, at: n2, outcome: abort}`. Returns an error
+// message, or an empty string on success.
 std::string operate(const Cluster& cluster, sim::Node& desk, const Command& command) {
   const auto word = [&](const char* name) {
     const auto found = command.words.find(name);
@@ -122,7 +123,7 @@ std::string operate(const Cluster& cluster, sim::Node& desk, const Command& comm
   return forced ? "" : node->name() + " does not answer";
 }
 
-// What it has stored, who holds its locks, and of which transactions it does not know how they end.
+// Returns the node's stored values, in-doubt transactions and lock holders for display.
 std::vector<StateRow> state_of(const sim::World& world, const Site& site) {
   StateRow stored{"stored", {}, site.store().size()};
   for (const auto& [key, value] : site.store()) {
@@ -132,7 +133,7 @@ std::vector<StateRow> state_of(const sim::World& world, const Site& site) {
   for (const TransactionId& transaction : site.in_doubt()) {
     doubt.cells.push_back(transaction_name(world, transaction));
   }
-  StateRow locked{"locked", {}, 0};  // a lock that others may share is open
+  StateRow locked{"locked", {}, 0};  // only exclusive locks are shown as settled
   for (const auto& [key, holders] : site.locks().held()) {
     for (const auto& [holder, is_exclusive] : holders) {
       const std::string cell = key + ':' + transaction_name(world, holder);
@@ -155,7 +156,7 @@ void watch_states(sim::World& world, const TellState& tell) {
   world.watch<Recovered>(look);
 }
 
-// How one transaction ends everywhere.
+// Groups the events that end one transaction on all nodes, for diagrams.
 void watch_cuts(sim::World& world, const TellCut& tell) {
   const auto look = [tell, &world](const auto& fact, const sim::Node&) {
     tell(transaction_name(world, fact.transaction), fact.commit ? "commits" : "aborts");

@@ -1,14 +1,15 @@
 #pragma once
-// Two-phase commit as the harness meets it.
+// Registers two-phase commit with the test harness.
 
 #include "protocols/common/room.hpp"
 #include "protocols/two_phase_commit/options.hpp"
 
 namespace ordeal::protocols::two_phase_commit {
 
-/// The options that a cluster's settings and variant mean.
+/// Returns the node options for the cluster's settings and variant.
 Options options_of(const Cluster& cluster);
 
+/// Returns the protocol descriptor for two-phase commit.
 Room room();
 
 }  // namespace ordeal::protocols::two_phase_commit

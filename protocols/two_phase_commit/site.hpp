@@ -1,26 +1,34 @@
 #pragma once
-// A node of a transactional key-value store whose keys are spread over many: J. Gray, "Notes on
-// Data Base Operating Systems" (1978); C. Mohan, B. Lindsay, R. Obermarck (1986). It may play both
-// roles. As coordinator it executes clients' transactions, part by part at the participants that
-// have the keys, under strict two-phase locking; then it asks for their votes, writes its decision
-// down, and tells it for as long as it takes. As participant it works, waits for locks, votes, and
-// is in doubt from its yes until it hears the outcome: its locks stay, whoever waits for them.
+// Implements one node of a sharded transactional key-value store that uses two-phase commit.
+// Sources: J. Gray, "Notes on Data Base Operating Systems" (1978); C. Mohan, B. Lindsay, R.
+// Obermarck (1986). A node may have both roles:
+// - The coordinator sends each micro-operation to the participant that owns the key, under strict
+//   two-phase locking. It then collects votes, logs a commit decision and resends it until it is
+//   acknowledged.
+// - A participant takes locks, executes operations and votes. From a yes vote until it learns the
+//   outcome it is in doubt and keeps its write locks, even if other transactions are waiting.
 //
-// Presumed abort: nothing is written down of a transaction that is aborted, and what a coordinator
-// does not know was aborted. Forced to disk are a yes, a commit decision and a commit, each before
-// it is told. Who only reads votes and is done.
+// The protocol uses presumed abort: the coordinator logs nothing for an abort, and reports unknown
+// transactions as aborted. Three records are forced to disk before the corresponding message is
+// sent: prepare, the commit decision, and the participant's commit. Read-only participants skip
+// phase 2.
 //
-// Promises: all participants come to the same outcome, commit only if all voted yes; what is
-// committed is strictly serializable; nobody in doubt decides alone. Tolerates: crashes of any
-// number of nodes, with the loss of anything not synced; messages lost, delayed, doubled and out of
-// order; clocks and pauses of any kind. Not promised: an end, while a coordinator is away; that is
-// what two-phase commit cannot do (D. Skeen 1981). Not built: checkpoints of the log, locks on
-// ranges, changes of who has which key.
+// Guarantees: all participants reach the same outcome, and commit only if all voted yes. Committed
+// transactions are strictly serializable. An in-doubt participant never decides unilaterally.
+// Termination is not guaranteed while the coordinator is unreachable, because two-phase commit is a
+// blocking protocol (D. Skeen 1981).
 //
-//   coordinator.cpp  what clients ask, the two phases     wal.hpp  what survives a crash
-//   participant.cpp  work, votes, outcomes, recovery      protocols/common/lock_table.hpp
-//   termination.cpp  who waits for whom, and what becomes of those who hear nothing
-//   properties.hpp   what must hold
+// Fault model: any number of nodes may crash, losing unsynced writes. Messages may be lost,
+// delayed, duplicated or reordered. Clock errors and pauses are tolerated.
+//
+// Not implemented: log checkpoints, range locks and moving keys between nodes.
+//
+//   coordinator.cpp                  client requests and both phases
+//   participant.cpp                  execution, voting, outcomes and recovery
+//   termination.cpp                  termination protocol and deadlock detection
+//   wal.hpp                          write-ahead log
+//   properties.hpp                   safety and liveness properties
+//   protocols/common/lock_table.hpp  lock manager
 
 #include <cstdint>
 #include <map>
@@ -46,61 +54,65 @@ class Site {
   using Handles =
       sim::Handles<Begin, Execute, Work, Prepare, Commit, Abort, Inquire, WhoWaits, Force>;
 
+  /// Replays the log and reacquires the write locks of in-doubt transactions.
   Site(sim::Node& node, const Options& options);
+  /// Resends unacknowledged commits, and starts the inquiry and deadlock detection fibers.
   void start();
 
-  // coordinator.cpp
+  // Coordinator (coordinator.cpp)
   TransactionId on(const Begin& begin, sim::NodeId from);
   std::optional<Executed> on(const Execute& execute, sim::NodeId from);
 
-  // participant.cpp
+  // Participant (participant.cpp)
   Worked on(const Work& work, sim::NodeId from);
   Vote on(const Prepare& request, sim::NodeId from);
   Acknowledged on(const Commit& commit, sim::NodeId from);
   void on(const Abort& abort, sim::NodeId from);
 
-  // termination.cpp
+  // Termination and deadlocks (termination.cpp)
   Known on(const Inquire& inquire, sim::NodeId from);
   Waits on(const WhoWaits& question, sim::NodeId from);
   Forced on(const Force& force, sim::NodeId from);
 
-  // --- for properties and tests ------------------------------------------------------------------
+  // Accessors for properties and tests
   const std::map<std::string, Value>& store() const { return store_; }
+  /// Returns the transactions that are prepared here and have no outcome yet.
   std::vector<TransactionId> in_doubt() const;
   const LockTable<TransactionId>& locks() const { return locks_; }
   Edges waits() const { return locks_.edges(); }
-  /// Is a commit decided here that some writer has not acknowledged?
+  /// Returns true if this node decided to commit `transaction` and some writer has not acknowledged
+  /// it.
   bool is_telling(const TransactionId& transaction) const { return decided_.contains(transaction); }
-  /// Are those places set aside in the log that what is promised needs, and no others? Also true
-  /// while votes are gathered, which may give some back.
+  /// Returns true if the reserved log space is exactly what pending outcome and end records need.
+  /// Always true while this node is coordinating a transaction, whose reservation may be temporary.
   bool has_its_places() const;
 
  private:
-  /// A transaction that this node coordinates, until it is decided.
+  /// The coordinator's state for a transaction, until the decision.
   struct Attempt {
     TransactionId transaction;
     std::vector<MicroOperation> parts;
-    std::vector<Value> seen;                        // by part
-    std::map<sim::NodeId, std::uint64_t> branches;  // as each participant numbered its own
-    std::vector<sim::NodeId> participants;          // whoever was sent work
-    std::vector<sim::NodeId> writers;               // those who have something to commit
+    std::vector<Value> seen;  // read results by micro-operation
+    std::map<sim::NodeId, std::uint64_t> branches;  // branch number at each participant
+    std::vector<sim::NodeId> participants;  // nodes that were sent work
+    std::vector<sim::NodeId> writers;  // participants with writes to commit
     std::vector<sim::NodeId> yes;
   };
 
-  /// What a participant has of a transaction, until its outcome.
+  /// A participant's state for a transaction, until the outcome.
   struct Branch {
     std::uint64_t number = 0;
     std::uint64_t last_step = 0;
     Worked last_answer;
     Writes writes;
-    std::vector<sim::NodeId> writers;  // of the whole transaction; from Prepare
+    std::vector<sim::NodeId> writers;  // all writers of the transaction, from Prepare
     bool is_prepared = false;
     bool is_asking = false;
-    sim::Duration heard{};  // when, by the monotonic clock
+    sim::Duration heard{};  // last contact, by the monotonic clock
     std::vector<TransactionId> blocked_by;
   };
 
-  // coordinator.cpp
+  // Coordinator (coordinator.cpp)
   std::optional<Finish> work(Attempt& attempt);
   std::optional<Finish> work(Attempt& attempt, std::size_t place, std::uint64_t step);
   std::vector<std::size_t> order_of(const std::vector<MicroOperation>& parts) const;
@@ -111,17 +123,18 @@ class Site {
   void tell_for_ever(const TransactionId& transaction, std::vector<sim::NodeId> writers);
   void forget(const TransactionId& transaction, sim::NodeId writer);
 
-  // participant.cpp
+  // Participant (participant.cpp)
   void recover(const Record& record);
   std::uint64_t begin_branch(const TransactionId& transaction);
   bool is_at_work(const TransactionId& transaction, std::uint64_t branch) const;
   bool lock(const Work& work);
   Worked perform(const Work& work);
   bool prepare(Branch& branch, const Prepare& request);
-  /// Ends the branch, if there is one and nothing forbids it. Does not wait for the disk.
+  /// Ends the transaction's branch, if any, and releases its locks. Only a prepared branch can
+  /// commit. Logs the outcome of a prepared branch but does not sync.
   void conclude(const TransactionId& transaction, bool commit, By by);
 
-  // termination.cpp
+  // Termination and deadlocks (termination.cpp)
   void watch_for_ever();
   void break_circles_for_ever();
   void inquire(const TransactionId& transaction);
@@ -134,20 +147,21 @@ class Site {
   const Options options_;
   Wal wal_;
 
-  // the coordinator's; decided_ is recovered
+  // Coordinator state. Only `decided_` is recovered from the log.
   std::uint64_t begun_count_ = 0;
-  std::set<TransactionId> begun_;                           // named, and not executed yet
-  std::set<TransactionId> active_;                          // executed, and not decided yet
-  std::map<TransactionId, std::set<sim::NodeId>> decided_;  // commits; who does not have them yet
+  std::set<TransactionId> begun_;  // id issued, not yet executed
+  std::set<TransactionId> active_;  // executing, not yet decided
+  // For each commit, the writers that have not acknowledged it.
+  std::map<TransactionId, std::set<sim::NodeId>> decided_;
 
-  // the participant's, recovered as far as they were promised
+  // Participant state. Only committed data, prepared branches and their outcomes are recovered.
   std::map<std::string, Value> store_;
   std::map<TransactionId, Branch> branches_;
-  std::map<TransactionId, bool> outcomes_;  // of all that was ever prepared here: committed?
+  std::map<TransactionId, bool> outcomes_;  // true if committed; prepared branches only
   LockTable<TransactionId> locks_;
 
   std::uint64_t branch_count_ = 0;
-  sim::Condition released_;  // locks were released, or a branch has ended
+  sim::Condition released_;  // signaled when locks are released or a branch ends
 };
 
 }  // namespace ordeal::protocols::two_phase_commit

@@ -1,5 +1,5 @@
-// Who waits for whom, and what becomes of those who hear nothing (Bernstein, Hadzilacos and Goodman
-// 1987, sections 3.11 and 7.4).
+// Implements distributed deadlock detection and the termination protocol, by which a participant
+// learns an outcome that it missed (Bernstein, Hadzilacos and Goodman 1987, sections 3.11 and 7.4).
 #include <algorithm>
 #include <utility>
 
@@ -7,7 +7,7 @@
 
 namespace ordeal::protocols::two_phase_commit {
 
-// --- outcomes ------------------------------------------------------------------------------------
+// Termination protocol
 
 void Site::watch_for_ever() {
   while (true) {
@@ -24,7 +24,8 @@ void Site::watch_for_ever() {
   }
 }
 
-// What became of it? Who has not voted may give it up without an answer; who has voted yes may not.
+// Asks the coordinator for the outcome. If there is no reply, a participant that has not voted
+// aborts unilaterally; one that voted yes must stay in doubt.
 void Site::inquire(const TransactionId& transaction) {
   const auto answer =
       node_.call(transaction.coordinator, Inquire{transaction}, options_.answer_timeout);
@@ -41,27 +42,29 @@ void Site::inquire(const TransactionId& transaction) {
   }
 }
 
-// Cooperative termination: somebody may have heard the outcome, or may not have voted.
+// Runs the cooperative termination protocol: another writer may know the outcome, or may not have
+// voted yet and can therefore abort.
 void Site::ask_peers(const TransactionId& transaction) {
   std::vector<sim::NodeId> peers = branches_.at(transaction).writers;
   std::erase(peers, node_.id());
   const auto round = ask_all(node_, peers, Inquire{transaction}, options_.answer_timeout);
   round->wait_for_all();
-  // Trap: the outcome may have come meanwhile; then the coordinator has forgotten it by now, and a
-  // late answer that says "aborted" means nothing to who is no longer in doubt.
+  // Pitfall: the outcome may have arrived during the wait. The coordinator may then have forgotten
+  // the commit, so a late reply of `aborted` must be ignored.
   if (find(transaction) == nullptr) return;
   for (const auto& answer : round->answers()) {
     if (answer.reply.fate == Fate::undecided) continue;
     return conclude(transaction, answer.reply.fate == Fate::committed, By::peer);
   }
-  // Trap: all who answer are in doubt, too; but one who is silent may have heard the outcome, and
-  // the coordinator has written it down.
+  // Pitfall: every peer that replied is also in doubt, but aborting is unsafe. The coordinator may
+  // have logged a commit, and a silent peer may have received it.
   if (!options_.rules.peers_must_know && !round->answers().empty()) {
     conclude(transaction, false, By::guess);
   }
 }
 
-// The coordinator's word is the outcome; a participant knows at most what it has heard.
+// Answers an inquiry. The coordinator's reply is authoritative; a participant reports only its
+// local state.
 Known Site::on(const Inquire& inquire, sim::NodeId) {
   const TransactionId& transaction = inquire.transaction;
   return {transaction.coordinator == node_.id() ? known_as_coordinator(transaction)
@@ -74,7 +77,8 @@ Fate Site::known_as_coordinator(const TransactionId& transaction) const {
   return options_.rules.unknown_was_aborted ? Fate::aborted : Fate::committed;
 }
 
-// Asked as a writer of the transaction. If it has not voted it never will, and says so.
+// Answers a peer's inquiry. If this writer has not voted, it aborts its branch so that it can never
+// vote yes, and reports `aborted`.
 Fate Site::known_as_participant(const TransactionId& transaction) {
   const Branch* branch = find(transaction);
   if (branch != nullptr && branch->is_prepared) return Fate::undecided;
@@ -92,13 +96,13 @@ Forced Site::on(const Force& force, sim::NodeId) {
   return {};
 }
 
-// --- deadlocks -----------------------------------------------------------------------------------
+// Deadlock detection
 
 Waits Site::on(const WhoWaits&, sim::NodeId) { return {locks_.edges()}; }
 
-// Everybody in a circle waits, so whoever has to be given up waits somewhere, and it is there that
-// it is found out. Edges of different moments may show a circle that never was: then a transaction
-// is given up for nothing, which does no harm.
+// Periodically builds the global wait-for graph and aborts each local waiter that is the youngest
+// in a cycle. Every transaction in a cycle waits at some node, so that node finds the victim. Edges
+// collected at different times may show a phantom deadlock, which only causes an unnecessary abort.
 void Site::break_circles_for_ever() {
   std::vector<sim::NodeId> others = options_.participants;
   std::erase(others, node_.id());

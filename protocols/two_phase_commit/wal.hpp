@@ -1,6 +1,6 @@
 #pragma once
-// The write-ahead log of a node, one for both its roles (Gray 1978, section 5.8; Mohan, Lindsay and
-// Obermarck 1986, section 3): what the node has promised, in the order in which it did.
+// Implements a node's write-ahead log, which its coordinator and participant roles share (Gray
+// 1978, section 5.8; Mohan, Lindsay and Obermarck 1986, section 3).
 
 #include <cstdint>
 #include <vector>
@@ -10,32 +10,37 @@
 
 namespace ordeal::protocols::two_phase_commit {
 
+/// The log record types. A forced record is synced before the node acts on it.
 enum class RecordKind : std::uint8_t {
-  life,       ///< a new life begins. Forced
-  prepared,   ///< participant: can commit and can abort, and will do as it is told. Forced
-  committed,  ///< participant: has committed. Forced, before it is acknowledged
-  aborted,    ///< participant: has aborted. Not forced: it would ask, and hear it again
-  decided,    ///< coordinator: commits. Forced, before it is told. There is no record of an abort
-  ended,      ///< coordinator: all writers have it. Not forced: they would say so again
+  life,  ///< A new incarnation starts. Forced.
+  prepared,  ///< The participant can commit or abort, and will follow the decision. Forced.
+  committed,  ///< The participant committed. Forced before the acknowledgment.
+  aborted,  ///< The participant aborted. Not forced: if it is lost, the participant inquires again.
+  /// The coordinator decided to commit. Forced before Commit is sent. Abort decisions are not
+  /// logged.
+  decided,
+  ended,  ///< All writers acknowledged the commit. Not forced: if it is lost, Commit is resent.
 };
 BOOST_DESCRIBE_ENUM(RecordKind, life, prepared, committed, aborted, decided, ended)
 
 struct Record {
   RecordKind kind = RecordKind::life;
   TransactionId transaction;
-  std::uint64_t branch = 0;          ///< of prepared
-  std::vector<sim::NodeId> writers;  ///< of prepared and decided
-  Writes writes;                     ///< of prepared
+  std::uint64_t branch = 0;  ///< for `prepared`
+  std::vector<sim::NodeId> writers;  ///< for `prepared` and `decided`
+  Writes writes;  ///< for `prepared`
 };
 BOOST_DESCRIBE_STRUCT(Record, (), (kind, transaction, branch, writers, writes))
 
+/// An append-only log of bounded size, in which space must be reserved before it is used.
 class Wal {
  public:
-  /// `records_max` records fit on the disk, those that begin a life not counted. Promises that no
-  /// more are there or set aside, over all lives, but for what claim() says there have to be.
+  /// `records_max` is the capacity in records, excluding `life` records. Written plus reserved
+  /// records never exceed it, across all incarnations, except through claim().
   Wal(sim::Node& node, std::uint64_t records_max) : file_(node, "wal"), records_max_(records_max) {}
 
-  /// Gives what earlier lives left, in their order, and begins a life. Once, before all else.
+  /// Calls `take` for each record of earlier incarnations, in order, then starts a new incarnation.
+  /// REQUIRES: called once, before any other method.
   template <class Take>
   void recover(Take take) {
     file_.recover([&](Record record) {
@@ -51,29 +56,29 @@ class Wal {
     file_.sync();
   }
 
-  /// Counts the lives of this node, from 1.
+  /// Returns the node's incarnation number, starting at 1.
   std::uint64_t life() const { return life_; }
 
-  /// Sets places aside for records that will have to be written; false if there are none left.
+  /// Reserves space for `records` records. Returns false, and reserves nothing, if they do not fit.
   bool reserve(std::uint64_t records) {
     if (count_ + reserved_ + records > records_max_) return false;
     reserved_ += records;
     return true;
   }
-  /// Sets places aside that there have to be.
+  /// Reserves space without checking the capacity. Used to restore reservations after recovery.
   void claim(std::uint64_t records) { reserved_ += records; }
-  /// Gives back what was set aside and is not needed.
+  /// Releases reserved space that is no longer needed.
   void release(std::uint64_t records) { reserved_ -= records; }
 
   std::uint64_t reserved() const { return reserved_; }
 
-  /// Takes a place that was set aside. Not durable before sync().
+  /// Appends `record`, consuming one reservation. The record is not durable until sync().
   void append(const Record& record) {
     --reserved_;
     file_.append(record);
     ++count_;
   }
-  /// Returns when everything appended before the call is durable. Blocks.
+  /// Blocks until all records appended before the call are durable.
   void sync() { file_.sync(); }
 
  private:

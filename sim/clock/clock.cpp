@@ -10,7 +10,7 @@ namespace {
 
 constexpr std::int64_t kMillion = 1'000'000;
 
-// Half of all time: from any instant of a run, that far ahead is still an instant.
+// Half the range of Duration, so that adding it to any time in a run cannot overflow.
 constexpr std::int64_t kLongest = std::numeric_limits<std::int64_t>::max() / 2;
 
 std::int64_t clamped(int128 wide) {

@@ -1,7 +1,7 @@
 #pragma once
-// Wire and disk bytes of described values: little-endian base-128 integers, lengths before
-// contents. The inverse pair: decode(encode(x)) == x, and decode of anything else fails without
-// harm.
+// Serializes described values (see described.hpp) for the network and the disk. Integers are
+// little-endian base-128 varints, and strings and containers are length-prefixed. decode() is the
+// inverse of encode() and fails safely on malformed input.
 
 #include <cstdint>
 #include <string>
@@ -11,17 +11,19 @@
 
 namespace ordeal::sim {
 
-/// Each appends one unsigned integer, 1 to 10 bytes. Most are below 128 and cost no call.
+/// Both functions append `value` as a varint of 1 to 10 bytes. encode_integer() handles the common
+/// case, values below 128, inline.
 void encode_large_integer(std::string& out, std::uint64_t value);
 inline void encode_integer(std::string& out, std::uint64_t value) {
   if (value >= 0x80) return encode_large_integer(out, value);
   out.push_back(static_cast<char>(value));
 }
 
-/// Takes one integer off the front. False, with `in` unspecified, if there is none.
+/// Consumes one varint from the front of `in`. Returns false, leaving `in` unspecified, if the
+/// varint is truncated or overflows 64 bits.
 bool decode_integer(std::string_view& in, std::uint64_t& value);
 
-/// Appends the value's bytes.
+/// Appends the encoding of `value` to `out`.
 template <class T>
 void encode(std::string& out, const T& value) {
   using namespace described_detail;
@@ -48,8 +50,9 @@ void encode(std::string& out, const T& value) {
   }
 }
 
-/// Takes a value off the front of `in`. False, with `value` unspecified, when the bytes are not
-/// one: bytes that a crash tore or a disk lost are the usual reason, so callers must look.
+/// Consumes one encoded value from the front of `in`. Returns false, leaving `value` unspecified,
+/// if the bytes are not a valid encoding. Callers must check the result, because a crash can tear
+/// or lose disk writes.
 template <class T>
 [[nodiscard]] bool decode(std::string_view& in, T& value) {
   using namespace described_detail;
@@ -76,7 +79,8 @@ template <class T>
   } else if constexpr (IsPair<T>::value) {
     return decode(in, value.first) && decode(in, value.second);
   } else if constexpr (IsVector<T>::value) {
-    if (!decode_integer(in, word) || word > in.size()) return false;  // an element has a byte
+    // Each element takes at least one byte.
+    if (!decode_integer(in, word) || word > in.size()) return false;
     value.clear();
     for (; word > 0; --word) {
       if (!decode(in, value.emplace_back())) return false;

@@ -30,7 +30,8 @@ void Decisions::listen() {
   note_plainness();
 }
 
-// The highest eight of the bits are the byte. Requires one.
+// Consumes one input byte and returns it as the top 8 of 64 random bits.
+// REQUIRES: answers_ is not empty.
 std::uint64_t Decisions::next_answer(Name name) {
   const std::uint64_t answer = answers_.front();
   answers_ = answers_.subspan(1);
@@ -85,7 +86,8 @@ Duration Decisions::duration_slowly(Name name, const Distribution& distribution,
   const std::string* override_text = given(name);
   if (override_text != nullptr) {
     Duration read{};
-    constexpr Duration longest{std::int64_t{1} << 61};  // still an instant when added to now
+    // Cannot overflow when added to the current time.
+    constexpr Duration longest{std::int64_t{1} << 61};
     if (parse_duration(*override_text, read) && read >= Duration::zero() && read <= longest) {
       value = read;
     } else {

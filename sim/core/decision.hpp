@@ -1,13 +1,14 @@
 #pragma once
-// The one idea. Every piece of luck is a decision with a name made of stable things (who, on what,
-// for what purpose, the how-many-eth), and its value is a keyed hash of (seed, name) unless an
-// override gives it. There is no stream: asking one decision never moves another. Replay,
-// shrinking, blame, forking and systematic search all stand on that.
+// Provides all randomness in a simulation as named decisions. A decision is one random choice. Its
+// name is built from stable parts (node, object, purpose, sequence number), and its value is a
+// keyed hash of (seed, name) unless an override specifies it. There is no shared PRNG stream, so
+// making one decision never changes the value of another. Replay, shrinking, root-cause analysis
+// (`blame`), forking and systematic search all depend on this.
 //
-// A name reads like a path, net/n1>n3/AppendEntries/17/delay, and is used as its 64-bit hash; the
-// text is made only while somebody lists decisions. Two names of one world share a hash with
-// probability below n^2 / 2^65: for the 10^7 decisions of a long run, 1 in 10^5 runs has one such
-// pair, and all it does is to give two decisions one value.
+// A name is a path such as `net/n1>n3/AppendEntries/17/delay`. It is represented by its 64-bit
+// hash, and the text is built only when needed, e.g. to list decisions. Among n names, the
+// probability of a hash collision is below n^2 / 2^65: about 1 in 10^5 for a long run of 10^7
+// decisions. A collision only gives two decisions the same value.
 
 #include <cstdint>
 #include <map>
@@ -21,14 +22,15 @@
 
 namespace ordeal::sim {
 
-/// A part of a name, hashed while compiling: for the parts that recur with every message.
+/// A component of a decision name, hashed at compile time. Use it for components that recur with
+/// every message.
 struct NamePart {
   std::string_view text;
   std::uint64_t hash;
   consteval NamePart(const char* part) : text(part), hash(hash_bytes(part)) {}  // NOLINT: a literal
 };
 
-/// A decision's name, hashed part by part.
+/// The name of a decision, stored as a hash that is computed one path component at a time.
 class Name {
  public:
   constexpr Name() = default;
@@ -39,8 +41,8 @@ class Name {
     return name;
   }
 
-  /// Appends a part. A part of digits alone is the same as that number, so that text can be read
-  /// back.
+  /// Returns this name extended by one component. A component of decimal digits hashes like the
+  /// corresponding integer, so that parse() reproduces the name from its text.
   constexpr Name operator/(std::string_view part) const {
     if (is_number(part)) {
       std::uint64_t number = 0;
@@ -55,7 +57,7 @@ class Name {
     return from_key(fold(key_, number ^ 0xa5a5a5a5a5a5a5a5ULL));
   }
 
-  /// The name that a text such as "n2/random/election_timeout/5" spells.
+  /// Returns the name for a path such as "n2/random/election_timeout/5".
   static constexpr Name parse(std::string_view text) {
     Name name;
     while (true) {
@@ -82,48 +84,57 @@ class Name {
   std::uint64_t key_ = 0;
 };
 
-/// Values given instead of hashed, as texts: {"faults/2/happens", "false"}.
+/// Maps decision names to values that replace the hashed ones. Both are text, e.g.
+/// {"faults/2/happens", "false"}.
 using Overrides = std::map<std::string, std::string>;
 
-/// How a decision falls that no override names.
+/// Selects how decisions without an override get their values.
 enum class Luck : std::uint8_t {
-  drawn,  ///< by the seed
-  none,   ///< the same for every seed: what is unlikely does not happen, a span is the middle of
-          ///< what it may be, and of several the first is chosen
+  drawn,  ///< Derived from the seed.
+  /// Fixed, regardless of the seed: an event happens only if it is more likely than not, a duration
+  /// is the middle of its distribution, and a choice takes the first option.
+  none,
 };
 
-/// One decision that was asked, as `sim run --decisions` lists it.
+/// A decision made during a run, as listed by `sim run --decisions`.
 struct AskedDecision {
   std::string name;
   std::string value;
-  bool overridden = false;  ///< or answered by a byte, and otherwise than by the seed
+  /// True if the value came from an override, or if an answer_by() byte made it differ from the
+  /// seed's value.
+  bool overridden = false;
 };
 
-/// An override that cannot be used: its value is not of the kind its decision needs.
+/// An override whose value is invalid for its decision.
 struct BadOverride {
   std::string name;
   std::string value;
-  std::string expected;  ///< "a duration such as 5ms", "true or false", ...
+  std::string expected;  ///< E.g. "a duration such as 5ms" or "true or false".
 };
 
-/// Answers decisions for one run. Owns its overrides; knows no clock and keeps no position.
+/// Computes the decisions of one run. Owns its overrides. Values do not depend on time or, except
+/// after answer_by(), on the order of the calls.
 class Decisions {
  public:
   explicit Decisions(std::uint64_t seed, const Overrides& overrides = {}, Luck luck = Luck::drawn);
 
   std::uint64_t seed() const { return seed_; }
-  /// From now on answers as that seed does, also where there was no luck. Overrides stay.
+  /// Uses `seed` and `luck` for all later decisions, even if the mode was Luck::none until now.
+  /// Overrides remain in effect.
   void reseed(std::uint64_t seed, Luck luck = Luck::drawn);
-  /// The next questions that have several answers are answered by these bytes, one each, in the
-  /// order asked: 0 is the least span, the first choice, and what is unlikely does not happen. The
-  /// seed decides what a byte leaves open, and all that is asked later. The bytes must outlive
-  /// that.
+  /// Supplies input bytes for the next decisions that have more than one possible value, one byte
+  /// per decision in call order. A byte of 0 selects the shortest duration, the first choice, or
+  /// that an unlikely event does not happen. The seed provides the low-order bits of these
+  /// decisions, and all decisions after the bytes run out.
+  /// REQUIRES: `bytes` stays valid until it has been consumed.
   void answer_by(std::span<const std::uint8_t> bytes);
 
-  /// The 64 uniform bits behind a name. The typed questions below mind overrides and Luck::none.
+  /// Returns the 64 uniformly distributed bits for `name`. Unlike the typed methods below, ignores
+  /// overrides and Luck::none.
   std::uint64_t bits(Name name) const { return mix(seed_key_ ^ name.key()); }
 
-  /// Each question takes the name and a callable that spells it (called only when needed).
+  /// Returns true with the given probability. Here and below, `text` is a callable that returns the
+  /// name as a string; it is called only when the string is needed.
   template <class Text>
   bool chance(Name name, Probability probability, const Text& text) {
     if (plain_) [[likely]]
@@ -131,6 +142,7 @@ class Decisions {
     if (is_quiet(name)) return by_luck(name, probability);
     return chance_slowly(name, probability, text());
   }
+  /// Returns a sample from `distribution`.
   template <class Text>
   Duration duration(Name name, const Distribution& distribution, const Text& text) {
     if (plain_) [[likely]]
@@ -138,7 +150,8 @@ class Decisions {
     if (is_quiet(name)) return by_luck(name, distribution);
     return duration_slowly(name, distribution, text());
   }
-  /// Uniform in [0, count). Requires count > 0. An override must lie in the range too.
+  /// Returns a uniform integer in [0, count). An override outside that range is reported by bad().
+  /// REQUIRES: count > 0.
   template <class Text>
   std::uint64_t index(Name name, std::uint64_t count, const Text& text) {
     if (plain_) [[likely]]
@@ -146,21 +159,25 @@ class Decisions {
     if (is_quiet(name)) return by_luck(name, count);
     return index_slowly(name, count, text());
   }
-  /// One of `choices`, listed and overridden by its text. Requires choices not empty.
+  /// Returns the index of one of `choices`. Listings and overrides use the text of the choice, not
+  /// its index.
+  /// REQUIRES: `choices` is not empty.
   std::size_t choice(Name name, const std::vector<std::string>& choices, const std::string& text);
 
-  /// True if somebody gave values: then also chances that are nil must be asked for.
+  /// Returns true if there are any overrides. Callers must then evaluate even zero-probability
+  /// decisions, because an override may force them.
   bool has_overrides() const { return !overrides_.empty(); }
-  /// True while every question can be answered by hashing alone.
+  /// Returns true if every decision can currently be computed by hashing alone (the fast path).
   bool plain() const { return plain_; }
 
-  /// From now on remembers each decision asked, in the order asked.
+  /// Starts recording decisions. asked() returns them in the order they were made.
   void listen();
   const std::vector<AskedDecision>& asked() const { return asked_; }
 
-  /// Overrides that no question has used so far, by name: probably misspelt, or out of reach now.
+  /// Returns the sorted names of the overrides that no decision has used so far. They are probably
+  /// misspelled, or the run no longer reaches them.
   std::vector<std::string> unused() const;
-  /// Overrides that were asked for but could not be read; the hashed value was used instead.
+  /// Returns the overrides whose values were invalid. The hashed value was used instead.
   const std::vector<BadOverride>& bad() const { return bad_; }
 
  private:
@@ -170,12 +187,13 @@ class Decisions {
     bool used = false;
   };
 
-  /// Nobody gives its value or listens.
+  /// Returns true if the decision is neither overridden nor being recorded.
   bool is_quiet(Name name) const { return !listening_ && !overrides_.contains(name.key()); }
   void note_plainness() {
     plain_ = overrides_.empty() && luck_ == Luck::drawn && !listening_ && answers_.empty();
   }
-  // How a decision falls that nobody gives: by the next byte, or else by the seed.
+  // Computes a decision that has no override: from the next input byte if one is left, otherwise
+  // from the seed.
   bool by_luck(Name name, Probability probability) {
     if (answers_.empty() || !probability.is_open()) return by_seed(name, probability);
     return probability.holds(~next_answer(name));
@@ -211,7 +229,7 @@ class Decisions {
   Luck luck_ = Luck::drawn;
   bool plain_ = true;
   bool listening_ = false;
-  std::span<const std::uint8_t> answers_;  // not used yet
+  std::span<const std::uint8_t> answers_;  // Input bytes not yet consumed.
   std::map<std::uint64_t, Given> overrides_;
   std::vector<AskedDecision> asked_;
   std::vector<BadOverride> bad_;

@@ -1,6 +1,7 @@
 #pragma once
-// One description, four uses: a plain struct described once with BOOST_DESCRIBE_STRUCT gets its
-// trace text, wire bytes, digest hash and size from that description.
+// Provides compile-time reflection for messages and trace events. A plain struct that lists its
+// fields with BOOST_DESCRIBE_STRUCT (a "described" struct) gets its text form in traces, its
+// serialization, its digest hash and its size from that one declaration.
 //
 //   struct RequestVote {
 //     using Reply = Vote;
@@ -9,9 +10,9 @@
 //   };
 //   BOOST_DESCRIBE_STRUCT(RequestVote, (), (term, candidate))
 //
-// Leaving a field out of the description does not compile. Fields may be bool, integers, enums,
+// Omitting a field from the description is a compile error. Fields may be bool, integers, enums,
 // std::string, NodeId, chrono durations, described structs, and vector, optional, map and pair of
-// these. Floating point is refused: it would let libm into a digest.
+// these. Floating-point fields are rejected because they would make digests depend on libm.
 
 #include <boost/describe.hpp>
 #include <boost/mp11.hpp>
@@ -35,12 +36,13 @@ namespace ordeal::sim {
 template <class T>
 using Members = boost::describe::describe_members<T, boost::describe::mod_any_access>;
 
-/// A struct whose every field is described.
+/// A struct whose fields are listed with BOOST_DESCRIBE_STRUCT.
 template <class T>
 concept Described = std::is_class_v<T> && boost::describe::has_describe_members<T>::value;
 
-/// The bare name of a type: "RequestVote" for ordeal::protocols::raft::RequestVote. The same on gcc
-/// and clang; part of decision names, so renaming a message renames its decisions.
+/// Returns the unqualified name of T, e.g. "RequestVote" for ordeal::protocols::raft::RequestVote.
+/// The result is the same on gcc and clang. It is part of decision names, so renaming a message
+/// type renames its decisions.
 template <class T>
 constexpr std::string_view type_name() {
   std::string_view name = __PRETTY_FUNCTION__;
@@ -74,7 +76,8 @@ struct IsDuration<std::chrono::duration<R, P>> : std::true_type {};
 
 }  // namespace described_detail
 
-/// What a message and a note have to be, said in one line where they are not.
+/// Fails compilation with a one-line explanation unless T is a described struct, as every message
+/// and trace event must be.
 template <class T>
 constexpr bool require_described() {
   static_assert(Described<T>,
@@ -83,12 +86,12 @@ constexpr bool require_described() {
   return Described<T>;
 }
 
-/// Does the description of T name every field that T has?
+/// True if the description of T lists every field of T.
 template <class T>
 inline constexpr bool is_wholly_described =
     boost::mp11::mp_size<Members<T>>::value == boost::pfr::tuple_size_v<T>;
 
-/// Calls visit(name, field) for each field of a described value, in the order of description.
+/// Calls visit(name, field) for each field of a described struct, in the order of the description.
 template <class T, class Visit>
 requires Described<std::remove_const_t<T>>
 constexpr void for_each_member(T& value, Visit&& visit) {
@@ -99,7 +102,7 @@ constexpr void for_each_member(T& value, Visit&& visit) {
       [&](auto member) { visit(std::string_view(member.name), value.*member.pointer); });
 }
 
-/// Adds the value to a digest.
+/// Feeds `value` into `hasher`, recursing into containers and described structs.
 template <class T>
 void add_to_hash(Hasher& hasher, const T& value) {
   using namespace described_detail;
@@ -129,7 +132,7 @@ void add_to_hash(Hasher& hasher, const T& value) {
   }
 }
 
-/// The digest hash of one value.
+/// Returns the hash of `value` as used in trace digests.
 template <class T>
 std::uint64_t hash_of(const T& value) {
   Hasher hasher;
@@ -137,21 +140,21 @@ std::uint64_t hash_of(const T& value) {
   return hasher.finish();
 }
 
-/// How values are spelled in text: node ids as names[id], or "#id" where names has no such entry;
-/// and all as people read it, or as JSON.
+/// Options for formatting values. A node id prints as names[id], or as "#id" if there is no such
+/// entry. `is_json` selects JSON instead of the human-readable form.
 struct NodeNames {
   const std::vector<std::string>* names = nullptr;
   bool is_json = false;
   std::string of(NodeId node) const;
 };
 
-/// Appends a bare word, which JSON has in quotation marks.
+/// Appends an identifier, which is quoted only in JSON.
 void add_word(std::string& out, std::string_view word, NodeNames names);
-/// Appends a text of the user's, in quotation marks.
+/// Appends a string in quotation marks. Special characters are escaped only in JSON.
 void add_quoted(std::string& out, std::string_view text, NodeNames names);
 
-/// Appends the value as people read it: `RequestVote{term: 4, candidate: n3}`. As JSON:
-/// `{"type": "RequestVote", "term": 4, "candidate": "n3"}`, with durations in nanoseconds, and maps
+/// Appends the text form of `value`, e.g. `RequestVote{term: 4, candidate: n3}`. The JSON form is
+/// `{"type": "RequestVote", "term": 4, "candidate": "n3"}`, with durations in nanoseconds and maps
 /// as lists of pairs.
 template <class T>
 void add_to_text(std::string& out, const T& value, NodeNames names = {}) {

@@ -20,7 +20,8 @@ constexpr std::int64_t multiply_q60(std::int64_t a, std::int64_t b) {
   return static_cast<std::int64_t>((static_cast<int128>(a) * b) >> 60);
 }
 
-// ln m for m in [1, 2), both in Q63, one bit of the binary logarithm per squaring.
+// Returns ln(m) for m in [1, 2). Argument and result are Q63 fixed point (63 fractional bits). Each
+// squaring yields one bit of the binary logarithm.
 constexpr std::uint64_t ln_by_squaring_q63(std::uint64_t m) {
   std::uint64_t log2_q63 = 0;
   for (int bit = 62; bit >= 0; --bit) {
@@ -49,7 +50,8 @@ constexpr LnTable make_ln_table() {
 
 constexpr LnTable kLn = make_ln_table();
 
-// ln m for m in [1, 2), Q63: the table at the next lower 1/128, then five terms of ln(1 + r).
+// Returns ln(m) for m in [1, 2), in Q63. Looks up the next lower multiple of 1/128 in the table and
+// adds five terms of the series for ln(1 + r).
 std::uint64_t ln_q63(std::uint64_t m) {
   const std::size_t step = static_cast<std::size_t>((m >> 56) & 127);
   const std::uint64_t edge = kOneQ63 + (static_cast<std::uint64_t>(step) << 56);
@@ -70,7 +72,8 @@ std::uint64_t square_root(uint128 x) {
   return root;
 }
 
-// sin or cos of an angle in [0, pi/2), Q60, by Taylor's series; first = 1 for sin, 0 for cos.
+// Returns the sine (first = 1) or cosine (first = 0) of an angle in [0, pi/2), in Q60, using the
+// Taylor series.
 std::int64_t taylor_q60(std::int64_t angle, int first) {
   const std::int64_t square = multiply_q60(angle, angle);
   std::int64_t term = first == 1 ? angle : std::int64_t{1} << 60;
@@ -94,7 +97,7 @@ std::uint64_t minus_ln_q32(std::uint64_t x) {
   const int zeros = std::countl_zero(x);
   const std::uint64_t ln_mantissa = ln_q63(x << zeros);
   const uint128 whole = static_cast<uint128>(static_cast<unsigned>(zeros) + 1) * kLn2Q63;
-  if (ln_mantissa >= whole) return 0;  // x so near to 2^64 that rounding decides
+  if (ln_mantissa >= whole) return 0;  // Rounding error when x is close to 2^64.
   return static_cast<std::uint64_t>((whole - ln_mantissa) >> 31);
 }
 
@@ -108,7 +111,8 @@ std::uint64_t exp_q32(std::int64_t x) {
   }
   if (powers >= 30) return std::uint64_t{1} << 62;
   if (powers < -33) return 0;
-  // Horner's form of the first 16 terms, in Q61 because e^ln2 = 2 does not fit Q62 with a sign.
+  // Evaluates 16 terms of the Taylor series by Horner's method. Uses Q61 because e^ln2 = 2 does not
+  // fit in signed Q62.
   const auto t = static_cast<std::int64_t>(rest >> 2);
   constexpr std::int64_t one = std::int64_t{1} << 61;
   std::int64_t sum = one;
@@ -125,7 +129,7 @@ std::int64_t normal_q32(std::uint64_t bits) {
   const std::uint64_t angle_bits = mix(bits + 0xbb67ae8584caa73bULL);
   const std::uint64_t radius =
       square_root(static_cast<uint128>(2 * minus_ln_q32(radius_bits)) << 32);  // Q32
-  const std::uint64_t turn = angle_bits << 2;  // the part of a quarter turn, Q64
+  const std::uint64_t turn = angle_bits << 2;  // Fraction of a quarter turn, Q64.
   const auto angle = static_cast<std::int64_t>((static_cast<uint128>(turn) * kHalfPiQ60) >> 64);
   const unsigned quarter = static_cast<unsigned>(angle_bits >> 62);
   const std::int64_t wave = taylor_q60(angle, quarter % 2 == 0 ? 0 : 1);

@@ -1,7 +1,8 @@
 #pragma once
-// Distributions in integers. The std ones differ between libraries and libm differs between CPUs
-// (measured: log, exp, pow and sin change bits with FMA), so a latency drawn through either would
-// not replay everywhere. These use 64- and 128-bit integers only.
+// Implements probability distributions using only 64- and 128-bit integer arithmetic. The <random>
+// distributions differ between standard libraries, and libm results differ between CPUs (measured:
+// log, exp, pow and sin return different bits with FMA). A latency sampled through either would not
+// replay identically on every machine.
 
 #include <cstdint>
 
@@ -10,32 +11,37 @@
 
 namespace ordeal::sim {
 
-/// A probability in units of 2^-32. kNever = 0 draws nothing and costs nothing.
+/// A probability in units of 2^-32. The default is zero, for which callers can skip the random draw
+/// (see is_never()).
 struct Probability {
-  std::uint64_t per_2_32 = 0;  ///< 0 .. 2^32 inclusive
+  std::uint64_t per_2_32 = 0;  ///< In [0, 2^32].
 
-  /// Requires 0 <= parts <= per_million's million.
+  /// Returns the probability parts / 1,000,000.
+  /// REQUIRES: parts <= 1,000,000.
   static constexpr Probability per_million(std::uint32_t parts) {
     return {((static_cast<std::uint64_t>(parts) << 32) + 500'000) / 1'000'000};
   }
-  /// True for that share of all `bits`.
+  /// Returns true with this probability if `bits` is uniformly distributed.
   constexpr bool holds(std::uint64_t bits) const { return (bits >> 32) < per_2_32; }
   constexpr bool is_never() const { return per_2_32 == 0; }
-  /// Can it fall either way?
+  /// Returns true if the probability is strictly between 0 and 1.
   constexpr bool is_open() const { return !is_never() && per_2_32 >> 32 == 0; }
   bool operator==(const Probability&) const = default;
-  /// More often than not.
+  /// Returns true if the probability is greater than 1/2.
   constexpr bool is_likely() const { return per_2_32 > std::uint64_t{1} << 31; }
 };
 
-/// How long something takes. A value type: copy it, compare it, print it.
+/// A probability distribution over durations. It is a copyable, comparable value type.
 struct Distribution {
   enum class Kind : std::uint8_t { constant, uniform, exponential, lognormal };
 
   Kind kind = Kind::constant;
-  Duration low{};   ///< constant: the value; uniform: the least; others: added to each draw
-  Duration high{};  ///< uniform: the greatest, inclusive; exponential: mean; lognormal: median
-  std::uint32_t sigma_per_mille = 0;  ///< lognormal: standard deviation of the logarithm, 0..4000
+  /// constant: the value; uniform: the minimum; otherwise an offset added to each sample.
+  Duration low{};
+  /// uniform: the inclusive maximum; exponential: the mean; lognormal: the median.
+  Duration high{};
+  /// lognormal only: standard deviation of the logarithm in thousandths, in [0, 4000].
+  std::uint32_t sigma_per_mille = 0;
 
   static constexpr Distribution constant(Duration value) { return {Kind::constant, value, {}, 0}; }
   static constexpr Distribution uniform(Duration least, Duration greatest) {
@@ -48,15 +54,16 @@ struct Distribution {
     return {Kind::lognormal, {}, median, sigma_per_mille};
   }
 
-  /// The draw that 64 uniform bits stand for. Promises: the same value on every machine, never
-  /// negative while low and high are not, and below 2^62 ns. Exponential draws end at 44 means.
+  /// Maps 64 uniform random bits to a sample. The result is the same on every machine, is below
+  /// 2^62 ns, and is non-negative if `low` and `high` are. Exponential samples are truncated at 44
+  /// times the mean.
   Duration sample(std::uint64_t bits) const {
-    if (kind == Kind::uniform) return uniform_sample(bits);  // the usual one, kept inline
+    if (kind == Kind::uniform) return uniform_sample(bits);  // The common case is inline.
     return sample_slowly(bits);
   }
 
-  /// What stands for all draws where there is no luck: half way between the least and the greatest,
-  /// the mean, the median.
+  /// Returns the value used when randomness is disabled (Luck::none): the midpoint of a uniform
+  /// distribution, the mean of an exponential one, or the median of a lognormal one.
   constexpr Duration middle() const {
     return kind == Kind::constant  ? low
            : kind == Kind::uniform ? low + (high - low) / 2
@@ -74,19 +81,23 @@ struct Distribution {
   Duration sample_slowly(std::uint64_t bits) const;
 };
 
-/// A uniform integer in [0, count). Requires count > 0. Bias below count / 2^64.
+/// Maps 64 uniform random bits to an integer in [0, count), with a bias below count / 2^64.
+/// REQUIRES: count > 0.
 constexpr std::uint64_t below(std::uint64_t bits, std::uint64_t count) {
   return static_cast<std::uint64_t>((static_cast<uint128>(bits) * count) >> 64);
 }
 
-/// -ln(x / 2^64) in units of 2^-32, for x >= 1; error below 2^-30. The base of exponential draws.
+/// Returns -ln(x / 2^64) in units of 2^-32, with an error below 2^-30. Used for exponential
+/// sampling.
+/// REQUIRES: x >= 1.
 std::uint64_t minus_ln_q32(std::uint64_t x);
 
-/// exp(x / 2^32) in units of 2^-32, saturating at 2^62; error below 2^-28 of the value plus one
-/// unit.
+/// Returns exp(x / 2^32) in units of 2^-32, saturating at 2^62. The error is below 2^-28 of the
+/// result plus one unit.
 std::uint64_t exp_q32(std::int64_t x);
 
-/// A standard normal draw in units of 2^-32 (Box and Muller 1958, on integers), within 9.5 sigmas.
+/// Maps 64 uniform random bits to a standard normal sample in units of 2^-32, within 9.5 standard
+/// deviations. Uses the Box-Muller transform (Box and Muller 1958) in integer arithmetic.
 std::int64_t normal_q32(std::uint64_t bits);
 
 }  // namespace ordeal::sim

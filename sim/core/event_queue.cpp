@@ -35,14 +35,14 @@ void EventQueue::insert_radix(const Entry& entry) {
 void EventQueue::insert_near(const Entry& entry) {
   std::size_t place = near_.size();
   if (place >= kNearWorthIt && near_.front().when < entry.when) {
-    // Later than all: what is near ends before it. Else the deadlines of calls, nearly all of which
-    // are cancelled, would move everything that is near.
+    // The entry is later than everything in near_, so end the near range before it. Otherwise RPC
+    // deadlines, nearly all of which get cancelled, would each shift the whole vector.
     near_end_ = static_cast<std::uint64_t>(entry.when);
     return insert_radix(entry);
   }
   if (place != 0 && near_.back().when <= entry.when) {
-    // Behind its equals: a crowd at one instant then costs no moves. Halved without branches: where
-    // luck has put an event no processor can guess.
+    // Insert after entries with the same time, so that many simultaneous events need no moves. The
+    // binary search is branchless because random event times defeat branch prediction.
     place = 0;
     for (std::size_t left = near_.size(); left > 0;) {
       const std::size_t half = (left + 1) / 2;
@@ -52,7 +52,8 @@ void EventQueue::insert_near(const Entry& entry) {
   }
   near_.insert(near_.begin() + static_cast<std::ptrdiff_t>(place), entry);
   if (near_.size() <= kNearMax) return;
-  // Too many to keep sorted: the later ones go to buckets, which are relative to base_ still.
+  // near_ is too large to keep sorted. Move its later entries to the buckets, which are still
+  // relative to base_.
   const std::int64_t end = near_[near_.size() - kNearFill].when;
   if (end == near_.back().when) return;
   const auto kept = std::partition_point(near_.begin(), near_.end(),
@@ -72,7 +73,8 @@ bool EventQueue::cancel(EventHandle handle) {
   if (find(handle) == nullptr) return false;
   Event cancelled = event(handle.slot);
   release(handle.slot);
-  cancelled.type->discard(cancelled);  // last: what the event owned may cancel or push as it goes
+  // Must come last: releasing the event's resources may cancel or push other events.
+  cancelled.type->discard(cancelled);
   if (entries_ > 2 * live_ + 256) sweep();
   return true;
 }
@@ -92,7 +94,7 @@ inline void EventQueue::release(std::uint32_t slot) {
 
 EventHandle EventQueue::set_aside(const Event& popped) {
   const std::uint32_t slot = take_free_slot();
-  event(slot) = popped;  // its generation too: the handle of old is good again
+  event(slot) = popped;  // Also restores the generation, so the old handle is valid again.
   ++live_;
   return {slot, popped.generation};
 }
@@ -144,7 +146,7 @@ bool EventQueue::pop(Time& when, Event& taken) {
   }
 }
 
-// The earliest instant has several events: their ranks decide.
+// Moves the events that share the earliest time into instant_, where they are ordered by rank.
 void EventQueue::rank_nearest_instant() {
   last_ = near_.back().when;
   while (!near_.empty() && near_.back().when == last_) {
@@ -158,7 +160,8 @@ void EventQueue::rank_nearest_instant() {
   }
 }
 
-// Empties the earliest bucket: sorted into near_ if it is small, else to lower levels.
+// Empties the earliest bucket: sorts it into near_ if it is small, and otherwise redistributes it
+// to lower levels.
 void EventQueue::advance_to_next_bucket() {
   const auto level = static_cast<std::size_t>(std::countr_zero(levels_used_));
   const auto digit = static_cast<std::size_t>(std::countr_zero(used_[level]));
@@ -173,16 +176,17 @@ void EventQueue::advance_to_next_bucket() {
   if (level == 0 || bucket.size() <= kNearFill) {
     near_end_ = start + (std::uint64_t{1} << shift);
     near_.assign(bucket.begin(), bucket.end());
-    for (const Entry& entry : near_) __builtin_prefetch(&event(entry.slot));  // they are next
+    // These events fire next.
+    for (const Entry& entry : near_) __builtin_prefetch(&event(entry.slot));
     if (level > 0) {
       std::sort(near_.begin(), near_.end(),
                 [](const Entry& a, const Entry& b) { return a.when > b.when; });
     }
   } else {
     near_end_ = start;
-    for (const Entry& entry : bucket) insert_radix(entry);  // to lower levels only
+    for (const Entry& entry : bucket) insert_radix(entry);  // Always to a lower level.
   }
-  bucket.clear();  // it keeps its memory: it will be filled again
+  bucket.clear();  // Keeps its capacity for reuse.
 }
 
 void EventQueue::drop_dead(std::vector<Entry>& entries) {

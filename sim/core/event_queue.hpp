@@ -1,14 +1,15 @@
 #pragma once
-// What will happen, ordered by when. A radix heap (Ahuja, Mehlhorn, Orlin, Tarjan 1990) over
-// base-64 digits of the time, in contiguous buckets: measured against heaps, wheels, ladders and
-// calendars it is at or near the best from 100 pending events to a million, and alone stays flat.
-// Its condition, that nothing is pushed before the last pop, is what virtual time promises anyway.
-// A bucket that is small when its time comes is sorted instead of being dealt to lower levels: that
-// saves a sparse queue two or three moves an event.
+// Implements the priority queue of pending events, ordered by time. It is a radix heap (Ahuja,
+// Mehlhorn, Orlin, Tarjan 1990) over base-64 digits of the time, with contiguous buckets. In
+// benchmarks against heaps, timing wheels, ladder queues and calendar queues it was at or near the
+// best from 100 to a million pending events, and the only one whose cost stayed flat. A radix heap
+// requires that no event is pushed earlier than the last one popped, which virtual time guarantees
+// anyway. A bucket that is small when it comes due is sorted instead of being redistributed to
+// lower levels, which saves two or three moves per event in a sparse queue.
 //
-// Events of one instant are ordered by their rank, a named decision, not by who came first: else an
-// interleaving would be an accident of the code. Ranks are asked for only when two events do share
-// an instant.
+// Simultaneous events are ordered by rank, which is a named decision (see decision.hpp), rather
+// than by insertion order. Otherwise their interleaving would be an accident of the code. Ranks are
+// computed only when two events are due at the same time.
 
 #include <array>
 #include <cstddef>
@@ -24,42 +25,56 @@ namespace ordeal::sim {
 class Kernel;
 struct Event;
 
-/// What an event does and what it is called. One constant per kind of event.
+/// The callbacks that define one kind of event. Each kind has one constant instance.
 struct EventType {
-  /// Happens. The event has left the queue; what its words own is now the callee's.
+  /// Executes the event, which has already left the queue. The callee takes ownership of any
+  /// resources that Event::words refers to.
   void (*fire)(Kernel& kernel, Event& event);
-  /// Will never happen: gives back what its words own.
+  /// Releases the resources of an event that will never fire.
   void (*discard)(Event& event);
-  /// The rank among events of one instant: a named decision. Lower goes first.
+  /// Returns the event's rank among simultaneous events, normally a named decision. Lower ranks
+  /// fire first.
   std::uint64_t (*rank)(Kernel& kernel, const Event& event);
-  /// Is it due by its node's clock, so that it moves when that clock's rate changes?
+  /// True if the due time is measured on the node's clock, so that the event must be rescheduled
+  /// when the clock's rate changes.
   bool by_clock = false;
-  /// Asked when it comes due at a paused node: does it get there, to be held until the node
-  /// resumes? If false it is gone, and the callee has given back what its words own. Null: yes.
+  /// Called when the event comes due at a paused or slow node. Returns true if the event reaches
+  /// the node and should be held there. Returns false if the event is lost, in which case the
+  /// callee has released its resources. A null pointer means always true.
   bool (*reaches)(Kernel& kernel, Event& event) = nullptr;
 };
 
-/// One pending event: one cache line, trivially copyable.
+/// A pending event. It is trivially copyable and occupies one cache line.
 struct alignas(64) Event {
   const EventType* type = nullptr;
-  std::uint64_t number = 0;  ///< of its kind (type's business); goes into its decision's name
-  std::uint64_t cause = 0;   ///< the trace event during which it was scheduled
-  std::uint32_t node = 0;  ///< whose it is: a paused node's events wait, a dead life's are dropped
-  std::uint32_t life = 0;  ///< 0 for events that any life may receive
-  std::uint32_t generation = 0;  ///< the queue's own: tells a reused slot from its former tenant
+  /// Sequence number defined by the event type; part of the name of the rank decision.
+  std::uint64_t number = 0;
+  std::uint64_t cause = 0;  ///< Index of the trace event during which this event was scheduled.
+  /// The owning node. Its events are held while it is paused and dropped when their incarnation
+  /// ends.
+  std::uint32_t node = 0;
+  /// The owning incarnation, or 0 if any incarnation may receive the event.
+  std::uint32_t life = 0;
+  /// Maintained by the queue to distinguish successive uses of a slot.
+  std::uint32_t generation = 0;
+  /// Nonzero if the event was held at a paused or slow node and then released; gives its position
+  /// in the release order.
   std::uint32_t extra = 0;
+  /// Data whose meaning is defined by the event type.
   std::array<std::uint64_t, 3> words{};
 };
 static_assert(sizeof(Event) == 64);
 
-/// Names a pending event for cancel(). Harmless after the event is gone.
+/// Identifies a pending event for cancel(). Remains safe to use after the event has fired or been
+/// cancelled.
 struct EventHandle {
   std::uint32_t slot = 0;
-  std::uint32_t generation = 0;  ///< 0 names no event
+  std::uint32_t generation = 0;  ///< 0 means no event.
 };
 
-/// A monotone priority queue with cancel. Memory: 64 bytes a pending event plus 16 to 32 a queue
-/// entry; entries of cancelled events are swept when they outnumber the live ones.
+/// A monotone priority queue that supports cancellation. Uses 64 bytes per pending event plus 16 to
+/// 32 bytes per queue entry. Entries of cancelled events are removed once they outnumber the live
+/// ones.
 class EventQueue {
  public:
   explicit EventQueue(Kernel& kernel) : kernel_(kernel) {}
@@ -67,8 +82,9 @@ class EventQueue {
   EventQueue& operator=(const EventQueue&) = delete;
   ~EventQueue();
 
-  /// Requires when >= the time of the last pop. Inline, and field by field: an event that the
-  /// caller has just made then never lies anywhere but in its slot.
+  /// Schedules a copy of `pushed` at `when` and returns its handle. The function is inline and
+  /// copies field by field so that the compiler can build a new event directly in its slot.
+  /// REQUIRES: `when` is not earlier than the last popped event.
   EventHandle push(Time when, const Event& pushed) {
     const std::uint32_t slot = free_slot_ == kNoSlot ? slots_.add() : take_free_slot();
     Event& stored = event(slot);
@@ -85,29 +101,35 @@ class EventQueue {
     return {slot, stored.generation};
   }
 
-  /// Takes the event out and discards it. False if it is gone already. What it owned may call here.
+  /// Removes the event and calls its discard callback. Returns false if the event is no longer
+  /// pending. The callback may re-enter the queue.
   bool cancel(EventHandle handle);
 
-  /// The event, for reading, while it is pending; else null. Valid until the next push.
+  /// Returns the pending event, or null if it is no longer pending. The pointer is valid until the
+  /// next push().
   const Event* find(EventHandle handle) const;
-  /// Takes the next event out into `taken` and sets `when`. False when nothing is pending.
+  /// Moves the next event into `taken` and its due time into `when`. Returns false if the queue is
+  /// empty.
   bool pop(Time& when, Event& taken);
 
-  /// Keeps the event that pop() has just given: neither due nor gone, for a machine that is paused.
-  /// Its handle goes on naming it, so cancel() still reaches it. Requires that nothing was pushed
-  /// since.
+  /// Retains the event just returned by pop() without scheduling it, e.g. because its node is
+  /// paused. The event's original handle becomes valid again, so it can still be cancelled.
+  /// REQUIRES: no push() since that pop().
   EventHandle set_aside(const Event& popped);
-  /// Takes an event that was set aside out for good. False if it is gone already.
+  /// Removes an event that was set aside and copies it to `taken`. Returns false if the event no
+  /// longer exists.
   bool take_out(EventHandle handle, Event& taken);
-  /// Makes an event that was set aside due at `when`, with that `extra`. No effect once it is gone.
+  /// Schedules an event that was set aside at `when` and sets its `extra` field. Does nothing if
+  /// the event no longer exists.
   void put_back(EventHandle handle, Time when, std::uint32_t extra);
 
-  /// The handles of all due events that are chosen(event), in no order that means anything. Linear.
+  /// Returns the handles of all scheduled events for which chosen(event) is true, in unspecified
+  /// order. Takes linear time.
   template <class Chosen>
   std::vector<EventHandle> pending(const Chosen& chosen) const;
 
-  /// Calls change(event, when) for every pending event; where it returns a time other than `when`,
-  /// the event is moved there. For clock steps and thaws: linear in what is pending.
+  /// Reschedules every scheduled event at the time returned by change(event, when). Used when a
+  /// node's clock changes rate or resumes. Takes linear time.
   template <class Change>
   void retime(const Change& change);
 
@@ -125,7 +147,7 @@ class EventQueue {
   };
   struct Ranked {
     std::uint64_t rank;
-    std::uint64_t arrival;  // equal ranks are possible, if only just: then the first come
+    std::uint64_t arrival;  // Breaks the rare ties between equal ranks.
     Entry entry;
   };
   static bool later(const Ranked& a, const Ranked& b) {
@@ -133,9 +155,10 @@ class EventQueue {
   }
 
   static constexpr std::uint32_t kNoSlot = ~std::uint32_t{0};
-  static constexpr std::size_t kNearFill = 96;     // a bucket of at most this many is sorted
-  static constexpr std::size_t kNearWorthIt = 16;  // fewer are near whatever the time between them
-  static constexpr std::size_t kNearMax = 384;     // more than this near is dealt out again
+  static constexpr std::size_t kNearFill = 96;  // Buckets up to this size are sorted into near_.
+  // Below this size, near_ also accepts an entry later than all of its others.
+  static constexpr std::size_t kNearWorthIt = 16;
+  static constexpr std::size_t kNearMax = 384;  // Above this size, near_ spills into the buckets.
 
   Event& event(std::uint32_t slot) { return slots_.events()[slot]; }
   const Event& event(std::uint32_t slot) const { return slots_.events()[slot]; }
@@ -157,18 +180,20 @@ class EventQueue {
   void sweep();
 
   Kernel& kernel_;
-  std::int64_t last_ = 0;       // the time of the last pop
-  std::int64_t base_ = 0;       // what buckets are relative to: no entry in them is earlier
-  std::uint64_t near_end_ = 0;  // entries before this are near_, from here on in buckets
+  std::int64_t last_ = 0;  // Time of the last pop.
+  std::int64_t base_ = 0;  // Origin of the buckets; no entry in them is earlier.
+  std::uint64_t near_end_ = 0;  // Earlier entries are in near_, all others in the buckets.
   std::size_t live_ = 0;
   std::size_t entries_ = 0;
   std::uint64_t arrivals_ = 0;
   EventSlots slots_;
-  std::uint32_t free_slot_ = kNoSlot;  // the slot freed last; its event's number is the next one
-  std::vector<Ranked> instant_;    // a heap: the events of the instant last_, once there were two
-  std::vector<Entry> near_;        // the next ones, the earliest last
-  std::uint32_t levels_used_ = 0;  // bit l: used_[l] is not 0
-  std::array<std::uint64_t, kLevels> used_{};  // bit d of used_[l]: bucket (l, d) was filled
+  std::uint32_t free_slot_ = kNoSlot;  // Head of the free list, linked through Event::number.
+  // Heap by rank of the events due at last_; used once there are two or more.
+  std::vector<Ranked> instant_;
+  std::vector<Entry> near_;  // The next events, sorted with the earliest last.
+  std::uint32_t levels_used_ = 0;  // Bit l is set if used_[l] != 0.
+  // Bit d of used_[l] is set if bucket (l, d) may be non-empty.
+  std::array<std::uint64_t, kLevels> used_{};
   std::array<std::array<std::vector<Entry>, kDigits>, kLevels> buckets_;
 };
 

@@ -9,8 +9,8 @@
 namespace ordeal::sim {
 namespace {
 
-constexpr std::uint32_t kRoomAtFirst = 1024;                  // untouched pages take no memory
-constexpr std::size_t kHugePagesFrom = std::size_t{4} << 20;  // bytes
+constexpr std::uint32_t kRoomAtFirst = 1024;  // Untouched pages use no memory.
+constexpr std::size_t kHugePagesFrom = std::size_t{4} << 20;  // In bytes.
 
 }  // namespace
 

@@ -1,9 +1,8 @@
 #pragma once
-// Where pending events lie: an array of mapped pages that the system moves when it grows, instead
-// of copying it. Once it is large it asks for huge pages: events are met in the order they come
-// due, not the order they were made, and a million of them are more small pages than a processor's
-// table of translations holds (measured: a million timers, set, cancelled and fired, take three
-// quarters of the time).
+// Stores pending events in a memory-mapped array that grows by mremap() instead of copying. A large
+// array requests huge pages, because events are accessed in order of due time rather than creation,
+// and a million events span more small pages than the TLB can hold. (Measured: setting, cancelling
+// and firing a million timers takes three quarters of the time with huge pages.)
 
 #include <cstddef>
 #include <cstdint>
@@ -12,6 +11,7 @@ namespace ordeal::sim {
 
 struct Event;
 
+/// A growable array of Event objects, indexed by slot number.
 class EventSlots {
  public:
   EventSlots() = default;
@@ -20,7 +20,7 @@ class EventSlots {
   ~EventSlots();
 
   std::uint32_t size() const { return size_; }
-  /// One slot more, whose event is all zeros yet: its number. References to events end here.
+  /// Appends a zero-initialized slot and returns its index. Invalidates all references to events.
   std::uint32_t add() {
     if (size_ == room_) grow();
     return size_++;

@@ -38,7 +38,7 @@ std::string Failure::text() const {
 }
 
 void contract_failed(const char* what, const char* file, int line) {
-  // Only the file's last name: a build path has no place in a trace or a report.
+  // Keep only the base name, so that traces and reports do not contain build paths.
   std::string_view path(file);
   path.remove_prefix(path.rfind('/') + 1);
   throw ContractFailed(std::string(what) + " [" + std::string(path) + ":" + std::to_string(line) +

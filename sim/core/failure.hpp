@@ -1,6 +1,7 @@
 #pragma once
-// How a run breaks. A broken run is not a violation: it says that the code under test, or the
-// harness, could not go on, and names the place so that one replay shows it.
+// Describes failures that abort a run. An aborted ("broken") run is not a property violation: it
+// means that the code under test or the harness could not continue. A Failure records where that
+// happened, so that one replay reproduces it.
 
 #include <cstdint>
 #include <stdexcept>
@@ -11,48 +12,50 @@
 
 namespace ordeal::sim {
 
+/// The reason a run was aborted.
 enum class FailureKind : std::uint8_t {
-  never_ends,      ///< more events than the limit before the end of virtual time
-  livelock,        ///< more events than the limit at one instant
-  stack_overflow,  ///< a fiber ran out of stack
-  contract,        ///< require() was false
-  exception,       ///< protocol code let an exception out
-  script,          ///< the harness had a script, and things went otherwise
-  signal,          ///< protocol code did what makes the system kill a process
-  exit,            ///< protocol code called exit()
-  program,         ///< a node runs a program from outside, and that went wrong
+  never_ends,  ///< The run exceeded its total event limit.
+  livelock,  ///< Too many events fired without time advancing.
+  stack_overflow,  ///< A fiber overflowed its stack.
+  contract,  ///< A require() check failed.
+  exception,  ///< Protocol code threw an uncaught exception.
+  script,  ///< The run diverged from the scenario's script.
+  signal,  ///< Protocol code caused a fatal signal.
+  exit,  ///< Protocol code called exit().
+  program,  ///< An external program run by a node failed.
 };
 
-/// "livelock", "contract failed", ...
+/// Returns a description of `kind`, e.g. "livelock" or "contract failed".
 const char* failure_kind_text(FailureKind kind);
 
-/// Everything one needs to find the place again.
+/// A failure, with the context needed to reproduce it.
 struct Failure {
   FailureKind kind = FailureKind::contract;
   std::string message;
-  std::string node;   ///< "n3", or "the world" when no node was running
-  std::string fiber;  ///< "append_entries #17", or "-"
+  std::string node;  ///< E.g. "n3", or "the world" if no node was running.
+  std::string fiber;  ///< E.g. "append_entries #17", or "-" if no fiber was running.
   std::uint64_t event = 0;
   std::uint64_t seed = 0;
   Time time{};
 
-  /// What broke, wherever and in whichever run: "contract failed: ..."
+  /// Returns the kind and message without the location or seed, e.g. "contract failed: ...".
   std::string reason() const;
-  /// One line: "contract failed: ... (node n3, fiber append_entries #17, event 4411, 12.019 s, seed
-  /// 7)"
+  /// Returns a one-line description, e.g.
+  ///   contract failed: ... (node n3, fiber append_entries #17, event 4411, 12.019 s, seed 7)
   std::string text() const;
 };
 
-/// A contract that did not hold.
+/// The exception thrown when a require() check fails.
 class ContractFailed : public std::logic_error {
  public:
   using std::logic_error::logic_error;
 };
 
+/// Throws ContractFailed with the message `what` and the source location.
 [[noreturn]] void contract_failed(const char* what, const char* file, int line);
 
-/// States what must be true. On a fiber, or in the hub, a false one ends the run as broken, by
-/// name.
+/// Checks a precondition or invariant, described by `what`, and throws ContractFailed if `holds` is
+/// false. On a fiber or in the kernel's event loop, this aborts the run with FailureKind::contract.
 inline void require(bool holds, const char* what, const char* file = __builtin_FILE(),
                     int line = __builtin_LINE()) {
   if (!holds) [[unlikely]]

@@ -20,12 +20,12 @@ constexpr std::size_t kStackSize = 64 * 1024;
 thread_local const Kernel* current_kernel = nullptr;
 thread_local LastWords::Farewell current_farewell = nullptr;
 
-// Whom we came before.
+// The handlers that were installed before ours.
 struct sigaction segv_before {};
 struct sigaction bus_before {};
 std::terminate_handler terminate_before = nullptr;
 
-// A line put together without the heap, which the fault may have left locked.
+// Builds a line of output without allocating, because the fault may have left the heap locked.
 class Line {
  public:
   Line& operator<<(std::string_view text) {
@@ -73,7 +73,7 @@ void on_fault(int signal, siginfo_t* info, void* context) {
   } else if (before.sa_handler != SIG_DFL && before.sa_handler != SIG_IGN) {
     before.sa_handler(signal);
   } else {
-    // The instruction faults again on return, and then nobody is in the way of the core dump.
+    // Restore the default action. The instruction faults again on return and dumps core.
     struct sigaction plain {};
     plain.sa_handler = SIG_DFL;
     sigaction(signal, &plain, nullptr);
@@ -91,7 +91,8 @@ void on_fault(int signal, siginfo_t* info, void* context) {
   std::abort();
 }
 
-// Puts on_fault in front of whoever handles the signal now, unless it is there.
+// Installs on_fault for `signal`, unless it is already installed, and saves the previous handler in
+// `before`.
 void take_over(int signal, struct sigaction& before) {
   struct sigaction now {};
   sigaction(signal, nullptr, &now);

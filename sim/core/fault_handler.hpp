@@ -1,7 +1,8 @@
 #pragma once
-// The last words of a run whose fiber ran into its stack's guard page, or whose code threw where it
-// may not (out of a destructor, out of noexcept): a process cannot go on from either, but it can
-// say where it was. Installed by whoever owns the process, a command or a test, never by a library.
+// Provides a crash handler for errors from which the process cannot recover: a fiber overflowing
+// into its stack's guard page, or an exception escaping a destructor or noexcept function. The
+// handler reports the position in the run and exits. Only the owner of the process (a command or a
+// test) should install it, never a library.
 
 #include <csignal>
 
@@ -11,30 +12,34 @@ namespace ordeal::sim {
 
 class Kernel;
 
-/// While it stands, on the thread that made it: a fault in the guard page of the fiber that
-/// `kernel` runs writes the line of Failure::text() to stderr and ends the process with kExitCode;
-/// so does std::terminate. Any other fault goes to the handler that was there before. One at a time
-/// for each thread. The signal handlers are the process's and stay; where no LastWords stands
-/// they pass on.
+/// Installs the crash handler on the constructing thread for the lifetime of this object. If the
+/// fiber that `kernel` is running touches its guard page or calls std::terminate, the handler
+/// writes a line in the format of Failure::text() to stderr and exits with kExitCode. Other memory
+/// faults go to the previously installed handler.
+///
+/// Each thread may have one instance at a time. The signal handlers are process-wide and stay
+/// installed; on a thread without an instance they forward to the previous handlers.
 class LastWords {
  public:
   static constexpr int kExitCode = 3;
-  /// What else there is to say before the end; called in the signal handler, after the line.
+  /// An optional callback that reports more before the process exits. It runs inside the signal
+  /// handler, after the failure line has been written.
   using Farewell = void (*)(const Kernel& kernel, FailureKind kind, const char* message);
 
-  /// Requires that `kernel` outlives it and that this thread has no other.
+  /// REQUIRES: `kernel` outlives this object, and this thread has no other instance.
   explicit LastWords(const Kernel& kernel, Farewell farewell = nullptr);
   LastWords(const LastWords&) = delete;
   LastWords& operator=(const LastWords&) = delete;
-  /// Requires the thread that made it.
+  /// REQUIRES: called on the constructing thread.
   ~LastWords();
 
-  /// Writes the place to stderr, in the words of Failure::text(). Async-signal-safe.
+  /// Writes the failure and the current position in the run to stderr, in the format of
+  /// Failure::text(). Async-signal-safe.
   static void write_place(const Kernel& kernel, FailureKind kind, const char* message);
 
  private:
   stack_t stack_before_{};
-  void* stack_ = nullptr;  // to run the handler on: the faulting one is full
+  void* stack_ = nullptr;  // Alternate signal stack, since the faulting stack is full.
 };
 
 }  // namespace ordeal::sim

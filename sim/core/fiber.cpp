@@ -16,7 +16,7 @@ namespace {
 
 constexpr std::uint64_t kCanary = 0x0fda1ca9a2ef1be5ULL;
 
-// boost::context wants an allocator even for a stack it did not allocate; this one frees nothing.
+// A no-op stack allocator. boost::context requires an allocator even for a preallocated stack.
 struct BorrowedStack {
   boost::context::stack_context allocate() { return {}; }
   void deallocate(boost::context::stack_context&) {}
@@ -63,7 +63,7 @@ void FiberPool::add_idle() {
   idle_.push_back(fiber);
 }
 
-// The life of a fiber: one task after another, parked in between.
+// The main loop of a fiber: runs one task after another and parks between them.
 void FiberPool::loop(Fiber& fiber, boost::context::fiber&& hub) {
   has_switched(nullptr, &hub_stack_bottom_, &hub_stack_size_);
   hub_ = std::move(hub);
@@ -71,12 +71,14 @@ void FiberPool::loop(Fiber& fiber, boost::context::fiber&& hub) {
     try {
       if (!fiber.killed_) fiber.task_();
     } catch (const FiberKilled&) {
-      // Its life is over; the stack is empty now, which is all that was wanted.
+      // The fiber was killed and its stack is now unwound. Nothing else needs doing.
     } catch (...) {
       failure_ = std::current_exception();
     }
     if (!fiber.killed_)
-      fiber.task_.reset();  // else kill() does: captures may not wait here any more
+      // Otherwise kill() resets the task, because destructors of its captures may no longer block
+      // on this fiber.
+      fiber.task_.reset();
     fiber.exceptions_ = {};
     ended_ = true;
     about_to_switch(&fiber.fake_stack_, hub_stack_bottom_, hub_stack_size_);
@@ -91,7 +93,7 @@ void FiberPool::kill(Fiber& fiber) {
   ended_ = false;
   switch_to(fiber);
   fiber.task_.reset();
-  failure_ = nullptr;  // a destructor that throws while its life ends has nobody to tell
+  failure_ = nullptr;  // Ignore exceptions thrown while the fiber was being killed.
   idle_.push_back(&fiber);
 }
 

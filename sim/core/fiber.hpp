@@ -1,12 +1,13 @@
 #pragma once
-// Fibers: protocol code blocks, the world does not. One hub (the kernel's loop) and many fibers;
-// only the hub resumes, only a running fiber parks. Between the two nothing else runs, so shared
-// state needs no locks, yet two handlers of one node interleave at their waits as threads would.
+// Implements fibers (stackful coroutines), which let protocol code block without blocking the
+// simulation. The kernel's event loop, called the hub, is the only context that resumes fibers, and
+// a fiber suspends only by parking itself. Just one context runs at a time, so shared state needs
+// no locks. Two handlers on one node can still interleave at blocking calls, as threads would.
 //
-// Speed: after a switch the processor's return predictor holds the other side's frames, so each
-// function that returns on the way out of a switch costs a misprediction, more than the switch
-// itself. Hence park() and resume() are inline, and the kernel switches from its outermost loop
-// only.
+// Performance: after a context switch, the CPU's return address predictor holds the other context's
+// frames. Each function return that follows is mispredicted, which costs more than the switch
+// itself. For this reason park() and resume() are inline, and the kernel switches only from its
+// outermost loop.
 
 #include <boost/context/fiber.hpp>
 #include <cstdint>
@@ -21,34 +22,38 @@
 
 namespace ordeal::sim {
 
-/// Thrown inside a fiber whose life has ended, to unwind its stack where it stands. Protocol code
-/// must let it pass: a catch (...) has to rethrow. While it unwinds, the world ignores what
-/// destructors ask.
+/// Thrown inside a fiber to unwind its stack when its node's incarnation ends. Protocol code must
+/// let it propagate: a catch (...) must rethrow. Calls that destructors make into the simulator
+/// during the unwinding are ignored.
 struct FiberKilled {};
 
-/// A fiber ran out of a stack that has no guard page: noticed when it parks, after the damage.
+/// Reports that a fiber overflowed a stack without a guard page. This is detected only when the
+/// fiber parks, after memory has been overwritten.
 struct StackOverflowed {};
 
-/// What the C++ runtime keeps per thread and we need per fiber: else two fibers that wait inside
-/// catch blocks would rethrow each other's exceptions. The layout is the Itanium C++ ABI's.
+/// The C++ runtime's per-thread exception state, in the Itanium C++ ABI layout. It is saved per
+/// fiber; otherwise two fibers that block inside catch blocks would rethrow each other's
+/// exceptions.
 struct ExceptionState {
   void* caught = nullptr;
   unsigned uncaught = 0;
 };
 
-/// One stack of control. Belongs to a FiberPool, which uses it for one task after another.
+/// An execution context with its own stack. It is owned by a FiberPool, which reuses it for
+/// successive tasks.
 class Fiber {
  public:
-  /// What this fiber does, for messages about it: "append_entries", "election timer".
+  /// Names the current task in diagnostics, e.g. "append_entries" or "election timer".
   std::string_view label;
   std::uint32_t node = 0;
-  std::uint32_t number = 0;  ///< how-many-eth task of its node: stable across replays
-  std::uint32_t waits = 0;   ///< counts parks: a wake-up for an earlier wait finds another number
-  std::uint64_t wake_word = 0;  ///< what the waker left for the woken
-  Fiber* previous = nullptr;    ///< the fibers of one life, in the order they began
+  std::uint32_t number = 0;  ///< Sequence number of the task on its node; stable across replays.
+  std::uint32_t waits = 0;  ///< Wait counter, used to ignore wake-ups for an earlier wait.
+  std::uint64_t wake_word = 0;  ///< Value passed to the fiber when it is woken.
+  Fiber* previous = nullptr;  ///< Links the fibers of one incarnation in start order.
   Fiber* next = nullptr;
 
-  /// Its life has ended and its stack is being unwound: it may neither wait nor act.
+  /// Returns true if the fiber was killed and its stack is being unwound. It may then neither block
+  /// nor affect the simulation.
   bool is_ending() const { return killed_; }
 
  private:
@@ -58,10 +63,10 @@ class Fiber {
   Task task_;
   bool killed_ = false;
   ExceptionState exceptions_;
-  void* fake_stack_ = nullptr;  // AddressSanitizer's
+  void* fake_stack_ = nullptr;  // Used by AddressSanitizer.
 };
 
-/// Tells AddressSanitizer of a switch to a stack, and that it is done; nothing in other builds.
+/// Notify AddressSanitizer before and after a stack switch. Both are no-ops in other builds.
 void about_to_switch(void** save, const void* bottom, std::size_t size);
 void has_switched(void* saved, const void** old_bottom, std::size_t* old_size);
 #ifndef ORDEAL_ASAN
@@ -69,16 +74,16 @@ inline void about_to_switch(void**, const void*, std::size_t) {}
 inline void has_switched(void*, const void**, std::size_t*) {}
 #endif
 
-/// Runs tasks on fibers and keeps finished fibers for the next task. Lives on one thread.
+/// Runs tasks on fibers and reuses finished fibers. Must be used from a single thread.
 class FiberPool {
  public:
   explicit FiberPool(StackPool& stacks);
   FiberPool(const FiberPool&) = delete;
   FiberPool& operator=(const FiberPool&) = delete;
-  /// Requires that no task is under way: finish or kill them first.
+  /// REQUIRES: every task has finished or been killed.
   ~FiberPool();
 
-  /// Takes an idle fiber and gives it the task, which begins at the next resume().
+  /// Assigns `task` to an idle fiber and returns that fiber. The task starts at the next resume().
   template <class F>
   Fiber& begin(F&& task) {
     if (idle_.empty()) [[unlikely]]
@@ -90,10 +95,11 @@ class FiberPool {
     return fiber;
   }
 
-  /// From the hub: runs the fiber until it parks or its task ends. Returns true when the task
-  /// ended; the fiber is idle then and must not be touched again. An exception that left the task
-  /// is in `failure` after that (never FiberKilled); StackOverflowed may be there while the task
-  /// goes on.
+  /// Runs `fiber` until it parks or its task ends. Returns true if the task ended; the fiber is
+  /// then idle and the caller must not use it again. An exception that escaped the task (never
+  /// FiberKilled) is stored in `failure`. StackOverflowed may be stored there even if the task has
+  /// not ended.
+  /// REQUIRES: called from the hub.
   bool resume(Fiber& fiber, std::exception_ptr& failure) {
     ended_ = false;
     switch_to(fiber);
@@ -106,13 +112,15 @@ class FiberPool {
     return true;
   }
 
-  /// From the hub: unwinds a parked fiber. Returns when its stack is empty.
+  /// Unwinds the stack of a parked fiber and returns when the unwinding is complete.
+  /// REQUIRES: called from the hub.
   void kill(Fiber& fiber);
 
-  /// From a fiber: back to the hub until resumed. Throws FiberKilled if resumed by kill(), and at
-  /// once in a fiber that is ending: one that swallowed FiberKilled cannot live on. It returns
-  /// instead where a destructor waits while an exception unwinds: to throw there would end the
-  /// program.
+  /// Suspends the calling fiber until the hub resumes it. Throws FiberKilled if resumed by kill().
+  /// Throws immediately if the fiber was already killed, so that swallowing FiberKilled cannot keep
+  /// it alive. If a destructor blocks during stack unwinding, returns instead of throwing, which
+  /// would terminate the process.
+  /// REQUIRES: called from a fiber.
   void park() {
     Fiber& fiber = *running_;
     if (fiber.killed_) [[unlikely]]
@@ -125,16 +133,16 @@ class FiberPool {
       leave();
   }
 
-  /// From a fiber that is ending and means to wait: throws FiberKilled, unless an exception
-  /// unwinds.
+  /// Throws FiberKilled unless an exception is already unwinding the stack. Called when a killed
+  /// fiber tries to block.
   void leave() const {
     if (exceptions_->uncaught == 0) throw FiberKilled{};
   }
 
-  /// The fiber that runs, or null in the hub.
+  /// Returns the running fiber, or null in the hub.
   Fiber* running() const { return running_; }
 
-  /// Is `address` in the guard page of the fiber that runs? For a fault handler: async-signal-safe.
+  /// Returns true if `address` is in the guard page of the running fiber. Async-signal-safe.
   bool in_running_guard(const void* address) const;
 
  private:
@@ -153,7 +161,7 @@ class FiberPool {
   static void check_canary(const Fiber& fiber, std::exception_ptr& failure);
 
   StackPool& stacks_;
-  ExceptionState* exceptions_;  // of this thread
+  ExceptionState* exceptions_;  // This thread's exception state.
   std::vector<Fiber*> idle_;
   std::vector<Fiber*> all_;
   Fiber* running_ = nullptr;

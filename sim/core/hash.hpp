@@ -1,6 +1,7 @@
 #pragma once
-// The integer mixing under every decision and every digest. Our own, because its values are part of
-// what a seed means: they may never change with a library, a compiler or a machine.
+// Defines the hash functions behind all decisions and trace digests. They are implemented here
+// because their values determine the run that a seed produces, and so must never vary with the
+// library, compiler or machine.
 
 #include <bit>
 #include <cstddef>
@@ -14,8 +15,8 @@ namespace ordeal::sim {
 __extension__ using uint128 = unsigned __int128;
 __extension__ using int128 = __int128;
 
-/// A bijective 64-bit finaliser (splitmix64's, Steele et al. 2014): every input bit moves every
-/// output bit with probability close to one half; the tests measure it.
+/// The bijective 64-bit finalizer of splitmix64 (Steele et al. 2014). Flipping any input bit flips
+/// each output bit with probability close to 1/2, which the tests measure.
 constexpr std::uint64_t mix(std::uint64_t x) {
   x ^= x >> 30;
   x *= 0xbf58476d1ce4e5b9ULL;
@@ -24,12 +25,13 @@ constexpr std::uint64_t mix(std::uint64_t x) {
   return x ^ (x >> 31);
 }
 
-/// Order-sensitive combination: fold(fold(h, a), b) differs from fold(fold(h, b), a).
+/// Combines `value` into the hash `h`. The order matters: fold(fold(h, a), b) differs from
+/// fold(fold(h, b), a).
 constexpr std::uint64_t fold(std::uint64_t h, std::uint64_t value) {
   return mix(h * 0x9e3779b97f4a7c15ULL + value + 0x632be59bd9b4e019ULL);
 }
 
-/// Up to eight bytes as one word, the first the lowest, on every machine.
+/// Loads `count` bytes, at most eight, as a little-endian integer on any platform.
 constexpr std::uint64_t word_of_bytes(const char* bytes, std::size_t count) {
   std::uint64_t word = 0;
   if (count == 8 && !std::is_constant_evaluated() && std::endian::native == std::endian::little) {
@@ -42,7 +44,7 @@ constexpr std::uint64_t word_of_bytes(const char* bytes, std::size_t count) {
   return word;
 }
 
-/// Hash of bytes. Promises the same value on every platform whatever its byte order.
+/// Returns a hash of `bytes` that is the same on every platform, regardless of byte order.
 constexpr std::uint64_t hash_bytes(std::string_view bytes) {
   std::uint64_t h = 0x51afd7ed558ccd00ULL ^ bytes.size();
   std::size_t at = 0;

@@ -1,5 +1,6 @@
 #pragma once
-// A running hash for contents: messages, notes, the digest's inputs.
+// Provides an incremental hash for the contents of messages and trace events, which feed the trace
+// digest.
 
 #include <cstdint>
 #include <string_view>
@@ -8,8 +9,9 @@
 
 namespace ordeal::sim {
 
-/// Accumulates words into 64 bits, about a nanosecond each. Each step is a bijection of the state,
-/// so a word is never forgotten; it is no defence against somebody who chooses words to collide.
+/// Accumulates 64-bit words into a 64-bit hash, at about a nanosecond per word. Each step is a
+/// bijection of the state, so changing any single word changes the result. The hash does not resist
+/// deliberately constructed collisions.
 class Hasher {
  public:
   void add(std::uint64_t word) {

@@ -11,7 +11,7 @@
 namespace ordeal::sim {
 namespace {
 
-// Events whose words[0] is a heap-held Task.
+// Helpers for events whose words[0] points to a heap-allocated Task.
 Task* task_of(const Event& event) {
   return reinterpret_cast<Task*>(static_cast<std::uintptr_t>(event.words[0]));
 }
@@ -21,7 +21,8 @@ std::uint64_t word_of(Task&& task) {
 void discard_task(Event& event) { delete task_of(event); }
 void discard_nothing(Event&) {}
 
-// The rank of an event named by its machine's counter: n2/timer/17/order.
+// Returns the rank of an event numbered by a per-node counter, using a decision such as
+// `n2/timer/17/order`.
 std::uint64_t rank_by_number(Kernel& kernel, const Event& event, NamePart what) {
   if (event.extra != 0) return Kernel::kHeldRanks + event.extra;
   const Machine& machine = kernel.machine(NodeId{event.node});
@@ -30,14 +31,14 @@ std::uint64_t rank_by_number(Kernel& kernel, const Event& event, NamePart what) 
   });
 }
 
-// --- tasks of the harness ------------------------------------------------------------------------
+// Harness tasks
 const EventType kHubTask = {[](Kernel& kernel, Event& event) {
                               const std::unique_ptr<Task> task(task_of(event));
                               kernel.in_hub(std::move(*task));
                             },
                             discard_task, [](Kernel&, const Event& event) { return event.number; }};
 
-// --- spawned fibers ------------------------------------------------------------------------------
+// Spawned fibers
 struct Spawned : InSmallBlocks {
   Spawned(Task begun, std::string_view called) : task(std::move(begun)), label(called) {}
   Task task;
@@ -55,7 +56,7 @@ const EventType kSpawn = {
     [](Event& event) { delete spawned_of(event); },
     [](Kernel& kernel, const Event& event) { return rank_by_number(kernel, event, "wake"); }};
 
-// --- waits that end ------------------------------------------------------------------------------
+// Wake-ups and timeouts
 Waiter waiter_of(const Event& event) {
   return {reinterpret_cast<Fiber*>(static_cast<std::uintptr_t>(event.words[0])),
           static_cast<std::uint32_t>(event.words[1])};
@@ -76,13 +77,13 @@ const EventType kWaitEnd = {
     [](Kernel& kernel, const Event& event) { return rank_by_number(kernel, event, "timer"); },
     true};
 
-// --- the end of run_until ------------------------------------------------------------------------
+// End of run_until
 const EventType kHorizon = {[](Kernel& kernel, Event&) { kernel.reach_horizon(); }, discard_nothing,
                             [](Kernel&, const Event&) { return ~std::uint64_t{0}; }};
 
-// jump_fcontext restores MXCSR, and where two fibers differ in it, if only in the sticky exception
-// flags that one division sets, a switch costs 15 times as much. With all flags set they never
-// differ.
+// Sets all sticky floating-point exception flags in MXCSR for its lifetime. jump_fcontext restores
+// MXCSR, and a switch costs 15 times as much if the two contexts differ in it, even in a flag set
+// by a single division. With all flags set they never differ.
 class StickyFlagsSet {
  public:
   StickyFlagsSet() : before_(_mm_getcsr()) { _mm_setcsr(before_ | 0x3f); }
@@ -144,9 +145,9 @@ void Kernel::enter(NodeId node, std::string_view label, Fiber& fiber) {
   ready_.push_back({&fiber, ++fiber.waits, here_});
 }
 
-// The only place that switches to fibers. By index: a fiber's end may make another one ready.
-// Part of the loop of run_until, as take_event is: a function that returned behind a switch would
-// cost the processor a wrong guess.
+// Resumes all ready fibers. This is the only place that does so. It iterates by index because a
+// fiber that finishes may make another one ready. Like take_event(), it is inlined into the loop of
+// run_until(), because a function return after a context switch would be mispredicted.
 [[gnu::always_inline]] inline void Kernel::run_ready() {
   for (std::size_t i = 0; i < ready_.size(); ++i) {
     const Ready ready = ready_[i];
@@ -171,7 +172,7 @@ void Kernel::finish_fiber(Fiber& fiber, std::exception_ptr failure) {
   if (failure) fail_with(failure, &fiber);
 }
 
-// A fiber has asked for something that only the hub can do, such as ending that very fiber.
+// Runs an action that a fiber passed to in_hub(), such as killing that same fiber.
 void Kernel::run_hub_action() {
   Task action = std::move(hub_action_);
   hub_action_ = Task();
@@ -226,9 +227,9 @@ void Kernel::in_hub(Task action) {
   const Waiter self = waiter();
   hub_action_ = [this, self, inner = std::move(action)]() mutable {
     inner();
-    if (self.fiber->waits != self.wait) return;  // the action ended this fiber
+    if (self.fiber->waits != self.wait) return;  // The action killed this fiber.
     if (machines_[self.fiber->node].paused) {
-      wake_soon(self);  // that is: when its node resumes
+      wake_soon(self);  // The wake-up is held until the node resumes.
     } else {
       wake_now(self, Woken::called);
     }
@@ -276,7 +277,7 @@ void Kernel::in_hub(Task action) {
   return !failure_.has_value();
 }
 
-// What was begun outside of any event.
+// Runs fibers that became ready outside of any event.
 void Kernel::run_what_is_ready() {
   if (!ready_.empty() && !stopped_ && !failure_) run_ready();
 }
@@ -323,7 +324,8 @@ Failure Kernel::place(FailureKind kind, std::string message) const {
   return failure;
 }
 
-// Nobody runs when the kernel notices that a run does not end: the fiber that ran last is named.
+// Builds the Failure for an exceeded event limit. No fiber is running at that point, so it names
+// the last one that ran.
 Failure Kernel::endless(FailureKind kind, std::string message) const {
   Failure failure = place(kind, std::move(message));
   if (last_fiber_ != nullptr) {
@@ -355,7 +357,8 @@ void Kernel::fail_with(std::exception_ptr failure, const Fiber* fiber) {
   record_failure();
 }
 
-// The words stay out of the digest: they may hold a source line or a library's own text.
+// The message is excluded from the digest because it may contain a source line number or
+// library-specific text.
 void Kernel::record_failure() {
   record(EventKind::failure, kNoNode, kNoNode, static_cast<std::uint64_t>(failure_->kind));
   trace_.label_last(failure_->message);

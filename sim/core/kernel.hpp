@@ -1,7 +1,11 @@
 #pragma once
-// One event at a time. The kernel owns time, the queue, the fibers, the decisions and the trace,
-// and knows of machines only what ordering needs: which life they are in, whether they are up or
-// paused. Networks, disks and faults are built on top of it; protocol code never sees it.
+// Defines the discrete-event kernel, which executes one event at a time. It owns virtual time, the
+// event queue, the fibers, the decisions and the trace. For each node it tracks only the state
+// needed to order events: the current incarnation, and whether the node is up or paused. The
+// network, disks and faults are built on top of it; protocol code does not use it directly.
+//
+// "The hub" means the kernel's event loop, as opposed to a fiber. A "step" is the execution of one
+// event, including the fibers that it makes runnable.
 
 #include <cstdint>
 #include <exception>
@@ -22,63 +26,69 @@
 
 namespace ordeal::sim {
 
-/// What ends a run that would not end by itself.
+/// Limits that abort a run that would otherwise not terminate.
 struct Limits {
   std::uint64_t events_max = 1'000'000'000;
   std::uint64_t events_per_instant_max = 1'000'000;
 };
 
-/// What a machine does first of all that came due while it was paused.
+/// The order in which a resumed node processes the events that came due during its pause.
 enum class Waking : std::uint8_t { in_order, timers_first, messages_first };
 
-/// What the kernel knows of a node.
+/// The kernel's state for one node.
 struct Machine {
   std::string name;
-  Name root;               ///< Name(name): the root of its decisions
-  std::uint32_t life = 0;  ///< counts starts; an event of an earlier life is dropped
+  Name root;  ///< Name(name), the prefix of the node's decision names.
+  /// Incarnation number, incremented at each start. Events of earlier incarnations are dropped.
+  std::uint32_t life = 0;
   bool up = false;
   bool paused = false;
-  bool refuses_calls = false;  ///< only while it is down: callers hear of that at once
-  std::uint64_t timers = 0;    ///< counters that name its decisions; they go on across lives
+  /// If true, calls are refused while the node is down instead of timing out.
+  bool refuses_calls = false;
+  /// This and the next two counters number the node's timers, wake-ups and tasks, e.g. in decision
+  /// names. They continue across restarts.
+  std::uint64_t timers = 0;
   std::uint64_t wakes = 0;
   std::uint32_t tasks = 0;
   Fiber* first_fiber = nullptr;
   Fiber* last_fiber = nullptr;
   struct Held {
     Time due;
-    EventHandle event;  ///< set aside in the queue, so that it can still be cancelled
+    EventHandle event;  ///< Set aside in the queue, so it can still be cancelled.
   };
-  std::vector<Held> held;  ///< what came due while it was paused or busy, in that order
+  /// Events that came due while the node was paused or busy, oldest first.
+  std::vector<Held> held;
   struct Slowness {
-    Distribution each;  ///< how long an event takes
-    std::string name;   ///< the k-th span is the decision <name>/k
+    Distribution each;  ///< Processing time per event.
+    std::string name;  ///< The k-th processing time is the decision `<name>/k`.
     std::uint64_t turns = 0;
     EventHandle next_turn = {};
   };
-  std::unique_ptr<Slowness> slowness;  ///< null: its events take no time
+  std::unique_ptr<Slowness> slowness;  ///< Null if events take no time to process.
 };
 
-/// A parked fiber, as its waker knows it. Waking a fiber that has gone on since does nothing.
+/// Identifies one wait of a parked fiber. Waking it has no effect once that wait has ended.
 struct Waiter {
   Fiber* fiber = nullptr;
   std::uint32_t wait = 0;
 };
 
-/// What block() returned for.
+/// The reason block() returned.
 enum class Woken : std::uint64_t { called = 0, timed_out = 1 };
 
 class World;
 
+/// The scheduler of one simulation. Must be used from a single thread.
 class Kernel {
  public:
   Kernel(Decisions decisions, bool keep_events, Limits limits, StackPool& stacks);
   Kernel(const Kernel&) = delete;
   Kernel& operator=(const Kernel&) = delete;
-  /// Ends every life.
+  /// Ends the incarnations of all nodes.
   ~Kernel();
 
   Time now() const { return now_; }
-  /// Where the time stands, for clocks.
+  /// Returns a reference to the current time that stays valid as time advances. Used by Clock.
   const Time& now_address() const { return now_; }
   Decisions& decisions() { return decisions_; }
   std::uint64_t seed() const { return decisions_.seed(); }
@@ -86,10 +96,10 @@ class Kernel {
   const Trace& trace() const { return trace_; }
   EventQueue& queue() { return queue_; }
 
-  /// The world this kernel drives, for the events of its nodes. Set once, by that world.
+  /// The World that this kernel drives, for use by event callbacks. Set once, by that World.
   World* world = nullptr;
 
-  // --- machines -------------------------------------------------------------------------------
+  // Nodes
   NodeId add_machine(std::string name);
   Machine& machine(NodeId node) { return machines_[node.value]; }
   const Machine& machine(NodeId node) const { return machines_[node.value]; }
@@ -97,95 +107,103 @@ class Kernel {
   NodeNames names() const { return {&names_}; }
   const std::string& name_of(NodeId node) const { return names_[node.value]; }
 
-  /// From the hub. Ends the node's life: unwinds its fibers in the order they began, drops the
-  /// timers and spawns that were still to come with all they hold, then calls `forget`, which
-  /// destroys the program. Until it returns is_ending() is true and whatever destructors ask has no
-  /// effect.
+  /// Ends the node's current incarnation. Unwinds its fibers in start order, discards its pending
+  /// timers and spawned tasks with their captures, and then calls `forget`, which destroys the
+  /// program. Until this returns, is_ending() is true and calls that destructors make into the
+  /// simulator have no effect.
+  /// REQUIRES: called from the hub.
   void end_life(NodeId node, Task forget = {});
   bool is_ending() const { return ending_; }
-  /// From the hub. Ends every life and drops every event; is_ending() stays true.
+  /// Ends the incarnations of all nodes and discards all events. is_ending() remains true
+  /// afterwards.
+  /// REQUIRES: called from the hub.
   void end();
-  /// What a wait does in a life that is ending: nothing where a destructor waits; a fiber that has
-  /// swallowed FiberKilled and waits again gets it again.
+  /// Called in place of blocking while an incarnation is ending. Does nothing in a destructor
+  /// during unwinding. Throws FiberKilled again if the fiber has swallowed it.
   void refuse_wait() const {
     if (fibers_.running() != nullptr) fibers_.leave();
   }
 
-  /// Drops what was held for a node that has gone down.
+  /// Discards the events held for a node that has crashed.
   void drop_held(NodeId node);
-  /// Puts back what was held while the node was paused; it comes due now.
-  /// What is due by the node's clock comes later by `frozen`, for which that clock stood still.
+  /// Reschedules the events held while the node was paused to fire now, in the order given by
+  /// `waking`. `frozen` is how long the node's clock was stopped; events timed by that clock are
+  /// postponed by this amount.
   void release_held(NodeId node, Duration frozen = {}, Waking waking = Waking::in_order);
-  /// From now on each event of the node takes so long, and those behind it wait. Requires that it
-  /// is not slow already.
+  /// Makes each event of the node take a processing time sampled from `each`, while later events
+  /// queue behind it. `name` is the prefix of these decisions.
+  /// REQUIRES: the node is not already slow.
   void slow_down(NodeId node, const Distribution& each, std::string name);
-  /// Ends that, and what has piled up comes due now. Requires that it is slow.
+  /// Undoes slow_down(). The backlog of events fires now, unless the node is paused.
+  /// REQUIRES: the node is slow.
   void speed_up(NodeId node);
 
-  // --- events ---------------------------------------------------------------------------------
-  /// Adds to the trace, caused by the event that is happening now.
+  // Events
+  /// Appends a trace event caused by the current event, and returns its index.
   std::uint64_t record(EventKind kind, NodeId node, NodeId peer = kNoNode,
                        std::uint64_t detail = 0) {
     return trace_.add(kind, now_, here_, node, peer, detail);
   }
-  /// As record(), with words: hashed into the digest and kept with the event.
+  /// Like record() above, with a label that is hashed into the digest and stored with the event.
   std::uint64_t record(EventKind kind, NodeId node, NodeId peer, std::uint64_t detail,
                        std::string_view label) {
     return record_labelled(kind, node, peer, detail, label, hash_bytes(label));
   }
-  /// The same, for words that are always the same.
+  /// Like record() above, with a constant label hashed at compile time.
   std::uint64_t record(EventKind kind, NodeId node, NodeId peer, std::uint64_t detail,
                        NamePart label) {
     return record_labelled(kind, node, peer, detail, label.text, label.hash);
   }
-  /// Begins a step: the event that is happening now, and the cause of what follows. For
-  /// EventType::fire.
+  /// Appends `event` to the trace and makes it the current event, and thus the cause of subsequent
+  /// ones. Called from EventType::fire.
   void begin_step(EventKind kind, const Event& event, NodeId peer, std::uint64_t detail) {
     here_ = trace_.add(kind, now_, event.cause, NodeId{event.node}, peer, detail);
   }
-  /// The index of the event that is happening now.
+  /// Returns the trace index of the current event.
   std::uint64_t here() const { return here_; }
 
-  /// Schedules `event`; its cause becomes here(). A time before now means now.
+  /// Schedules `event` at `when`, with here() as its cause. A time in the past is treated as now.
   EventHandle schedule(Time when, Event event) {
     event.cause = here_;
     return queue_.push(when < now_ ? now_ : when, event);
   }
   bool cancel(EventHandle handle) { return queue_.cancel(handle); }
 
-  /// Runs `task` in the hub at `when`: for faults and harnesses, never for protocol code. Tasks of
-  /// one instant run before the nodes' events of it, in the order they were given.
+  /// Runs `task` in the hub at `when`. Intended for faults and test harnesses, not for protocol
+  /// code. Tasks due at the same time run in submission order, before any node events due then.
   EventHandle at(Time when, Task task);
 
-  /// The order of events that share an instant: 32 bits of a decision called `name`/order.
+  /// Returns a rank for ordering simultaneous events, based on the 32-bit decision `<name>/order`.
   template <class Text>
   std::uint64_t rank(Name name, const Text& text) {
     return kDecidedRanks + decisions_.index(name / NamePart("order"), std::uint64_t{1} << 32,
                                             [&] { return text() + "/order"; });
   }
-  /// Ranks lie in bands: tasks of the harness by number from 0, then what a pause held, in the
-  /// order it arrived (that is what Event::extra counts), then the ranks that are decisions.
+  /// Ranks fall into three bands, from first to last: harness tasks, by sequence number; events
+  /// held during a pause, in arrival order (Event::extra); and ranks chosen by decisions.
   static constexpr std::uint64_t kHeldRanks = std::uint64_t{1} << 32;
   static constexpr std::uint64_t kDecidedRanks = std::uint64_t{1} << 33;
 
-  // --- fibers ---------------------------------------------------------------------------------
-  /// Runs `task` on a fiber of the node as part of the step that is under way: as soon as the hub
-  /// has done what it is doing. For the hub only; label is kept as it is and must outlive the
-  /// fiber.
+  // Fibers
+  /// Runs `task` on a fiber of `node` within the current step, as soon as the hub finishes its
+  /// current work.
+  /// REQUIRES: called from the hub; `label`, which is not copied, outlives the fiber.
   template <class F>
   void run_fiber(NodeId node, std::string_view label, F&& task) {
     enter(node, label, fibers_.begin(std::forward<F>(task)));
   }
-  /// Begins `task` on a fiber of the node in an event of its own, at this instant.
+  /// Starts `task` on a fiber of `node` in a separate event at the current time. Does nothing if
+  /// the node is down.
   void spawn(NodeId node, std::string_view label, Task task);
 
-  /// The token by which somebody may wake the fiber that runs, once it blocks. Requires a fiber.
+  /// Returns a token with which the running fiber can be woken from its next block().
+  /// REQUIRES: called from a fiber.
   Waiter waiter() const {
     require(fibers_.running() != nullptr, "only a fiber can wait");
     return {fibers_.running(), fibers_.running()->waits};
   }
-  /// Parks the fiber until woken. In a fiber whose life is ending it returns at once (timed_out),
-  /// so that a destructor which waits does no harm.
+  /// Parks the calling fiber until it is woken, and returns the reason. If a killed fiber is being
+  /// unwound, returns Woken::timed_out immediately, so that a destructor may block safely.
   Woken block() {
     Fiber& fiber = *fibers_.running();
     if (fiber.is_ending() && std::uncaught_exceptions() > 0) [[unlikely]]
@@ -195,48 +213,53 @@ class Kernel {
       return Woken::timed_out;
     return static_cast<Woken>(fiber.wake_word);
   }
-  /// From the hub: goes on with the fiber as part of the step that is under way, as soon as the hub
-  /// has done what it is doing. No effect if it waits no longer.
+  /// Resumes the fiber within the current step, as soon as the hub finishes its current work. Does
+  /// nothing if that wait has already ended.
+  /// REQUIRES: called from the hub.
   void wake_now(Waiter waiter, Woken why) {
     if (waiter.fiber->waits != waiter.wait) return;
     waiter.fiber->wake_word = static_cast<std::uint64_t>(why);
     ready_.push_back({waiter.fiber, ++waiter.fiber->waits, here_});
   }
-  /// From anywhere: the fiber goes on in an event of its own at this instant.
+  /// Resumes the fiber in a separate event at the current time. May be called from the hub or a
+  /// fiber.
   void wake_soon(Waiter waiter);
-  /// Schedules the end of a wait: the fiber goes on at `when` with Woken::timed_out.
+  /// Schedules a timeout that resumes the fiber at `when` with Woken::timed_out.
   EventHandle wake_at(Time when, Waiter waiter);
-  /// Runs `action` in the hub, from anywhere. If the action ends the calling fiber's life, does not
-  /// return.
+  /// Runs `action` in the hub. May be called from the hub or a fiber. Does not return if the action
+  /// ends the calling fiber's incarnation.
   void in_hub(Task action);
-  /// The fiber that runs, or null in the hub.
+  /// Returns the running fiber, or null in the hub.
   Fiber* running_fiber() const { return fibers_.running(); }
   const FiberPool& fibers() const { return fibers_; }
 
-  // --- running --------------------------------------------------------------------------------
-  /// Takes one event. False when nothing is pending, the run was stopped, or it is broken.
+  // Running
+  /// Processes one event. Returns false if no event is pending or the run has stopped or failed.
   bool step();
-  /// Takes events up to and including `until`, which becomes now. False if the run broke or
-  /// stopped.
+  /// Processes all events up to and including `until`, and advances the time to `until`. Returns
+  /// false if the run stopped or failed.
   bool run_until(Time until);
-  /// For the event that ends run_until(). It is none of the run's: in how many stretches somebody
-  /// runs it does not matter to its limits.
+  /// Called by the internal event that ends run_until(). That event is not counted towards
+  /// Limits::events_max, so that splitting a run into several calls does not affect the limit.
   void reach_horizon() {
     at_horizon_ = true;
     --taken_;
   }
-  /// Ends the run after this event.
+  /// Stops the run after the current event.
   void stop() { stopped_ = true; }
   bool stopped() const { return stopped_; }
 
-  /// Breaks the run. On a fiber it does not return.
+  /// Aborts the run with a failure. Only the first failure is kept. Does not return when called
+  /// from a fiber.
   void fail(FailureKind kind, std::string message);
   const std::optional<Failure>& failure() const { return failure_; }
-  /// The place as it is now, for a message made outside (a watchdog, a fault handler).
+  /// Returns a Failure that describes the current position in the run, without aborting it.
+  /// Intended for external reporters such as a watchdog or crash handler.
   Failure place(FailureKind kind, std::string message) const;
 
  private:
-  /// A fiber that goes on within the present step. Stale once `wait` has moved on.
+  /// A fiber to be resumed within the current step. The entry is stale if `wait` no longer equals
+  /// Fiber::waits.
   struct Ready {
     Fiber* fiber;
     std::uint32_t wait;
@@ -275,7 +298,7 @@ class Kernel {
   std::optional<Failure> failure_;
   Task hub_action_;
   std::vector<Ready> ready_;
-  const Fiber* last_fiber_ = nullptr;  // that ran, for the message of a livelock
+  const Fiber* last_fiber_ = nullptr;  // The last fiber that ran, for livelock reports.
   std::vector<Machine> machines_;
   std::vector<std::string> names_;
   FiberPool fibers_;

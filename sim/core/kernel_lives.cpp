@@ -1,4 +1,5 @@
-// Machines and their lives: what ends with one, and what waits while one is paused or slow.
+// Implements the node lifecycle in the kernel: ending an incarnation, and holding events while a
+// node is paused or slow.
 
 #include <algorithm>
 #include <utility>
@@ -33,7 +34,7 @@ void Kernel::end_life(NodeId node, Task forget) {
 void Kernel::end_fibers(Machine& machine) {
   while (Fiber* fiber = machine.first_fiber) {
     unlink(*fiber);
-    ++fiber->waits;  // whoever still means to wake it finds it gone
+    ++fiber->waits;  // Invalidates pending wake-ups.
     fibers_.kill(*fiber);
   }
 }
@@ -51,7 +52,7 @@ void Kernel::end() {
   }
 }
 
-// What has come due at a paused or slow node waits there, if it gets there.
+// Holds an event that came due at a paused or slow node, unless EventType::reaches drops it.
 void Kernel::hold(Time when, Event& event) {
   if (event.extra == 0 && event.type->reaches != nullptr && !event.type->reaches(*this, event)) {
     return;
@@ -70,7 +71,7 @@ void Kernel::speed_up(NodeId node) {
   if (!machine(node).paused) release_held(node);
 }
 
-// At each turn a slow machine has got through the oldest event that it holds.
+// Schedules the slow node's next turn, at which it processes its oldest held event.
 void Kernel::await_turn(NodeId node) {
   Machine::Slowness& slow = *machine(node).slowness;
   if (machine(node).held.empty() || queue_.find(slow.next_turn) != nullptr) return;
@@ -109,7 +110,8 @@ void Kernel::release_held(NodeId node, Duration frozen, Waking waking) {
     });
   }
   std::uint32_t position = 0;
-  for (const Machine::Held& late : held) {  // causes stay: what scheduled it, not the resume
+  // Each event keeps its original cause rather than taking the resume as its cause.
+  for (const Machine::Held& late : held) {
     if (frozen > Duration::zero() && is_timer(late)) {
       queue_.put_back(late.event, std::max(now_, late.due + frozen), 0);
     } else if (machine(node).slowness) {

@@ -1,6 +1,7 @@
 #pragma once
-// A described value in a box: what a message carries and what a note says. Immutable once boxed, so
-// a duplicate delivery, a recorded trace and a slow handler may all hold the same box.
+// Defines Payload, a type-erased, reference-counted box that holds a described struct: the contents
+// of a message or trace event. A boxed value is immutable, so a duplicated message, the trace and a
+// slow handler can all share it.
 
 #include <cstddef>
 #include <cstdint>
@@ -16,16 +17,18 @@ namespace ordeal::sim {
 
 class Payload;
 
-/// What the world knows of a boxed type. One per type and compared by address: two rooms may each
-/// have a message of one name. The address goes nowhere else; digests and decisions use the name.
+/// Runtime type information for a payload. Each type has one instance, which is compared by address
+/// because two protocols may have messages with the same name. The address is used for nothing
+/// else: digests and decisions use the name.
 struct PayloadType {
-  std::string_view name;    ///< "RequestVote"
+  std::string_view name;  ///< E.g. "RequestVote".
   std::uint64_t name_hash;  ///< hash_bytes(name)
   void (*destroy)(void* box);
   void (*add_text)(std::string& out, const void* box, NodeNames names);
   Payload (*passed_over)(Wire& wire, const Payload& message);
-  /// What handlers and inboxes know it as: itself, or the type of the value in the box, where a
-  /// harness gives messages names that no C++ type has.
+  /// The type used for dispatch to handlers and inboxes. It is normally this type itself. If a
+  /// harness names messages at run time (payload_type_named()), it is the type of the boxed C++
+  /// value.
   const PayloadType* known_as;
 };
 
@@ -50,7 +53,7 @@ template <class T>
 
 }  // namespace payload_detail
 
-/// The one PayloadType of T.
+/// The unique PayloadType of T.
 template <class T>
 inline constexpr PayloadType payload_type{
     type_name<T>(),
@@ -62,7 +65,8 @@ inline constexpr PayloadType payload_type{
     &payload_detail::passed_over<T>,
     &payload_type<T>};
 
-/// A type of that name for boxed Ts: to decisions, faults and traces one by itself.
+/// Returns a PayloadType that boxes values of T under a custom name. Decisions, faults and traces
+/// treat it as a distinct message type.
 template <class T>
 constexpr PayloadType payload_type_named(std::string_view name,
                                          void (*add_text)(std::string&, const void*, NodeNames),
@@ -70,15 +74,17 @@ constexpr PayloadType payload_type_named(std::string_view name,
   return {name, hash_bytes(name), payload_type<T>.destroy, add_text, passed_over, &payload_type<T>};
 }
 
-/// A counted reference to a box; null by default. Not for more than one thread.
+/// A reference-counted pointer to an immutable boxed value; null by default. Not thread-safe.
 class Payload {
  public:
   Payload() = default;
+  /// Returns a payload that holds `value`.
   template <Described T>
   static Payload of(T value) {
     return Payload(new payload_detail::BoxOf<T>(&payload_type<T>, std::move(value)));
   }
-  /// The same under another name. Requires payload_type_named<T>(), which has to outlive the box.
+  /// Returns a payload that holds `value` under a custom type name.
+  /// REQUIRES: `type` was created by payload_type_named<T>() and outlives the box.
   template <Described T>
   static Payload of(T value, const PayloadType& type) {
     return Payload(new payload_detail::BoxOf<T>(&type, std::move(value)));
@@ -98,25 +104,32 @@ class Payload {
   explicit operator bool() const { return box_ != nullptr; }
   const PayloadType& type() const { return *box_->type; }
   std::uint64_t content_hash() const { return box_->content_hash; }
+  /// Returns true if the boxed value is a T.
+  /// REQUIRES: the payload is not null.
   template <class T>
   bool holds() const {
     return box_->type->known_as == &payload_type<T>;
   }
-  /// Requires holds<T>().
+  /// Returns the boxed value.
+  /// REQUIRES: holds<T>().
   template <class T>
   const T& get() const {
     return static_cast<const payload_detail::BoxOf<T>*>(box_)->value;
   }
-  /// "RequestVote{term: 4, candidate: n3}"
+  /// Returns the value as text, e.g. "RequestVote{term: 4, candidate: n3}". Empty if the payload is
+  /// null.
   std::string text(NodeNames names) const {
     std::string out;
     if (box_ != nullptr) box_->type->add_text(out, box_, names);
     return out;
   }
-  /// A copy, as it comes out of the wire. Requires a box.
+  /// Passes a copy of the value through `wire`, which measures it and may flip a bit, and returns
+  /// the copy.
+  /// REQUIRES: the payload is not null.
   Payload passed_over(Wire& wire) const { return box_->type->passed_over(wire, *this); }
 
-  /// Gives the reference up as a word that an event can carry; adopt() takes it back. Exactly once.
+  /// Gives up ownership of the reference and returns it as an integer that an Event can carry. The
+  /// integer must be passed to adopt() exactly once.
   std::uint64_t release() { return reinterpret_cast<std::uintptr_t>(std::exchange(box_, nullptr)); }
   static Payload adopt(std::uint64_t word) {
     return Payload(reinterpret_cast<payload_detail::Box*>(static_cast<std::uintptr_t>(word)));

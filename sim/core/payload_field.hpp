@@ -1,7 +1,8 @@
 #pragma once
-// A Payload as a field of a described struct: a value whose type only its users know, inside a
-// message or a note that others pass on. It has hash and text; not bytes, so it goes to no disk.
-// Wherever such a struct is sent or noted, this header has to be included.
+// Allows a Payload to be a field of a described struct, so that a message or trace event can carry
+// a value whose type is opaque to the code that forwards it. Such a field can be hashed and printed
+// but not serialized, so it cannot be written to disk. Include this header wherever such a struct
+// is sent or emitted.
 
 #include <string>
 
@@ -9,7 +10,7 @@
 
 namespace ordeal::sim {
 
-// Found beside the templates of described.hpp, for any field of this type.
+// Overloads of the templates in described.hpp and wire.hpp, selected for Payload fields.
 inline void add_to_hash(Hasher& hasher, const Payload& value) {
   hasher.add(value ? value.type().name_hash : 0);
   hasher.add(value ? value.content_hash() : 0);

@@ -1,5 +1,5 @@
 #pragma once
-// Is this AddressSanitizer's build? gcc and clang say so in different words.
+// Detects AddressSanitizer builds, which gcc and clang indicate in different ways.
 
 #if defined(__SANITIZE_ADDRESS__)
 #define ORDEAL_ASAN 1
@@ -10,7 +10,8 @@
 #endif
 
 namespace ordeal::sim {
-/// True where freed memory must not serve again at once, lest its misuse stay unseen.
+/// True in AddressSanitizer builds, where reusing freed memory immediately would hide
+/// use-after-free bugs.
 #ifdef ORDEAL_ASAN
 inline constexpr bool kAddressSanitized = true;
 #else

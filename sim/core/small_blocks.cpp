@@ -17,8 +17,8 @@ struct InSmallBlocks::FreesAtThreadEnd {
 };
 
 void* InSmallBlocks::fresh_block(std::size_t size) {
-  // Here, where it is rarely passed: a list with a destructor of its own would be asked at every
-  // use whether it is made yet.
+  // Register the cleanup on this slow path. If the lists had their own destructor, every access
+  // would need a thread_local initialization check.
   static thread_local const FreesAtThreadEnd at_thread_end;
   static_cast<void>(at_thread_end);
   return ::operator new((list_of(size) + 1) * kStep);

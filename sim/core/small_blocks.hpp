@@ -1,7 +1,8 @@
 #pragma once
-// Memory for what is made and dropped with every event: messages' boxes, tasks on their way to a
-// fiber. A freed block waits in a list for the next thing of its size, which then finds it warm; a
-// general allocator takes a tenth of an event's instructions.
+// Provides a free-list allocator for small objects that are created and destroyed with every event,
+// such as message payloads and spawned tasks. A freed block is reused, still in cache, by the next
+// object of its size class. A general-purpose allocator accounts for a tenth of the instructions
+// per event.
 
 #include <cstddef>
 #include <cstdint>
@@ -11,10 +12,11 @@
 
 namespace ordeal::sim {
 
-/// A base: objects of what derives from it lie in small blocks, those above kSizeMax bytes in the
-/// system's. Each thread keeps its own lists until it ends; an object may be deleted by another
-/// thread than made it. AddressSanitizer's builds ask the system each time, so that it sees what
-/// is used after its end. Requires alignments of at most 16.
+/// A base class that allocates derived objects from per-thread free lists, which are released at
+/// thread exit. Objects larger than kSizeMax bytes use the global allocator, as do all objects in
+/// AddressSanitizer builds so that use-after-free is detected. An object may be deleted by a
+/// different thread than the one that created it.
+/// REQUIRES: the derived type's alignment is at most 16.
 class InSmallBlocks {
  public:
   static constexpr std::size_t kSizeMax = 256;

@@ -23,7 +23,8 @@ StackPool::StackPool(std::size_t stack_size)
 StackPool::~StackPool() {
   for (const Slab& slab : slabs_) {
 #ifdef ORDEAL_ASAN
-    // What a fiber left poisoned would be so for whoever is given these addresses next.
+    // Clear any poisoning left by fibers, which would otherwise affect the next mapping at these
+    // addresses.
     __asan_unpoison_memory_region(slab.begin, slab.size);
 #endif
     munmap(slab.begin, slab.size);
@@ -38,7 +39,7 @@ Stack StackPool::take() {
 }
 
 void StackPool::grow() {
-  // A few stacks at first, more at a time as a world turns out to be large.
+  // Start with a few stacks, and allocate larger slabs as the simulation grows.
   const std::size_t count = std::clamp<std::size_t>(made_, 8, 1024);
   const bool guarded = made_ + count <= kGuardedMax;
   const std::size_t stride = stack_size_ + (guarded ? page_size_ : 0);
@@ -48,7 +49,7 @@ void StackPool::grow() {
   if (memory == MAP_FAILED) throw std::bad_alloc();
   auto* begin = static_cast<std::byte*>(memory);
   slabs_.push_back({begin, size});
-  // A huge page would make every parked fiber resident in full.
+  // With huge pages, the entire stack of every parked fiber would be resident.
   madvise(memory, size, MADV_NOHUGEPAGE);
   for (std::size_t i = count; i > 0; --i) {
     std::byte* lowest = begin + (i - 1) * stride;

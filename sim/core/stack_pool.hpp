@@ -1,8 +1,9 @@
 #pragma once
-// Stacks for fibers: cut from large mappings, reused for ever, each above a guard page so that an
-// overflow faults instead of eating its neighbour. A stack made per fiber by mmap costs 180 times
-// as much (measured), and the kernel's limit on mappings ends guard pages near 32,000 stacks, so
-// beyond kGuardedMax stacks the pool hands out unguarded ones and the fibers check a canary.
+// Allocates fiber stacks from large memory mappings and reuses them. One mmap per fiber was
+// measured to cost 180 times as much. Each stack has a guard page below it, so that an overflow
+// faults instead of corrupting its neighbor. The operating system's limit on mappings allows only
+// about 32,000 guarded stacks, so beyond kGuardedMax the pool hands out unguarded stacks and fibers
+// check a canary instead.
 
 #include <cstddef>
 #include <cstdint>
@@ -10,28 +11,30 @@
 
 namespace ordeal::sim {
 
-/// One stack: `size` usable bytes from `bottom` up.
+/// A stack of `size` usable bytes whose lowest address is `bottom`.
 struct Stack {
   std::byte* bottom = nullptr;
   std::size_t size = 0;
   bool guarded = false;
 };
 
-/// Owns stacks of one size. May serve several worlds one after another or in turn on one thread:
-/// what a world leaves on a stack is never read by the next.
+/// Owns stacks of a single size. Several worlds on one thread may share a pool, sequentially or
+/// interleaved; data that one world leaves on a stack is never read by the next.
 class StackPool {
  public:
   static constexpr std::size_t kDefaultSize = 64 * 1024;
   static constexpr std::size_t kGuardedMax = 16'000;
 
-  /// Requires stack_size >= 16 KiB; rounded up to whole pages.
+  /// Creates a pool of stacks of `stack_size` bytes, rounded up to whole pages and to at least 16
+  /// KiB.
   explicit StackPool(std::size_t stack_size = kDefaultSize);
   StackPool(const StackPool&) = delete;
   StackPool& operator=(const StackPool&) = delete;
-  /// Requires that every stack was given back.
+  /// REQUIRES: every stack has been returned with give_back().
   ~StackPool();
 
-  /// Throws std::bad_alloc when the address space is used up.
+  /// Returns a free stack, mapping more memory if needed. Throws std::bad_alloc if the address
+  /// space is exhausted.
   Stack take();
   void give_back(const Stack& stack) { free_.push_back(stack); }
 

@@ -1,6 +1,6 @@
 #pragma once
-// A callable to run once, without the heap when its captures are small: std::function costs three
-// to five times as much per event, and this is made for every timer and every spawn.
+// Defines Task, a one-shot callable that avoids heap allocation for small captures. A Task is
+// created for every timer and spawn, and std::function costs three to five times as much per event.
 
 #include <cstddef>
 #include <cstring>
@@ -10,8 +10,8 @@
 
 namespace ordeal::sim {
 
-/// A move-only `void()` callable. Captures up to kInlineSize bytes live inside; larger ones on the
-/// heap.
+/// A move-only `void()` callable. Captures of up to kInlineSize bytes are stored inline, larger
+/// ones on the heap.
 class Task {
  public:
   static constexpr std::size_t kInlineSize = 40;
@@ -33,13 +33,14 @@ class Task {
   ~Task() { reset(); }
 
   explicit operator bool() const { return ways_ != nullptr; }
-  /// Requires that the task is not empty.
+  /// REQUIRES: the task is not empty.
   void operator()() { ways_->call(storage_); }
   void reset() {
     const Ways* ways = std::exchange(ways_, nullptr);
     if (ways != nullptr && ways->destroy != nullptr) ways->destroy(storage_);
   }
-  /// Becomes `callable`, made where it will lie: a task that is passed on moves at every hand.
+  /// Replaces the stored callable by constructing `callable` in place, which avoids the moves of
+  /// passing a Task by value.
   template <class F>
   void set(F&& callable) {
     reset();
@@ -51,7 +52,8 @@ class Task {
   }
 
  private:
-  /// What is done with a callable of one type. Null: its bytes are copied, nothing is destroyed.
+  /// The operations for one callable type. A null `move` means copy the bytes; a null `destroy`
+  /// means there is nothing to destroy.
   struct Ways {
     void (*call)(void* storage);
     void (*move)(void* to, void* from);
@@ -113,7 +115,8 @@ class Task {
     }
   }
 
-  alignas(std::max_align_t) std::byte storage_[kInlineSize]{};  // all of it may be copied
+  // Zeroed because take() may copy all of it.
+  alignas(std::max_align_t) std::byte storage_[kInlineSize]{};
   const Ways* ways_ = nullptr;
 };
 

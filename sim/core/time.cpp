@@ -33,7 +33,7 @@ std::string seconds_text(Duration span) {
 
 std::string duration_text(Duration span) {
   for (const Unit& unit : kUnits) {
-    if (unit.ns > 1'000'000'000) continue;  // "90s" reads better than "1m" and a half
+    if (unit.ns > 1'000'000'000) continue;  // Never print minutes or hours: "90s" is clearer.
     if (span.count() % unit.ns == 0 && (span.count() != 0 || unit.name == "s")) {
       return std::to_string(span.count() / unit.ns) + std::string(unit.name);
     }

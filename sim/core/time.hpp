@@ -1,6 +1,7 @@
 #pragma once
-// Virtual time. One clock rules a world; it counts int64 nanoseconds from the world's start and
-// moves only when the kernel takes the next event. Nothing happens between events.
+// Defines virtual time. Each World has one simulation clock, which counts int64 nanoseconds from
+// the start of the run. It advances only when the kernel takes the next event; nothing happens
+// between events.
 
 #include <chrono>
 #include <cstdint>
@@ -8,11 +9,11 @@
 
 namespace ordeal::sim {
 
-/// A span of time. Unit: nanoseconds, signed.
+/// A signed duration in nanoseconds.
 using Duration = std::chrono::nanoseconds;
 
-/// The world's own time line. Only the kernel and the harness may read it; protocol code reads its
-/// node's clocks, which may be wrong (sim/clock/clock.hpp).
+/// The std::chrono clock type of true simulation time. Only the kernel and the harness may read it.
+/// Protocol code reads its node's clocks, which may be wrong (see sim/clock/clock.hpp).
 struct WorldClock {
   using rep = Duration::rep;
   using period = Duration::period;
@@ -20,21 +21,23 @@ struct WorldClock {
   static constexpr bool is_steady = true;
 };
 
-/// An instant of world time. `Time{}` is the start of the run.
+/// A point in simulation time. `Time{}` is the start of the run.
 using Time = std::chrono::time_point<WorldClock, Duration>;
 
-/// The latest instant there is: an event at kEndOfTime never happens.
+/// The maximum time. An event scheduled at kEndOfTime never happens.
 inline constexpr Time kEndOfTime = Time::max();
 
-/// "12.019 s": seconds with three decimals, rounded towards the start. For people.
+/// Formats `span` for display as seconds with three decimals, truncated towards zero, e.g. "12.019
+/// s".
 std::string seconds_text(Duration span);
 
-/// "150ms", "1500us", "7ns": the shortest exact spelling with one unit. Read back by
-/// parse_duration.
+/// Formats `span` exactly, in the largest unit up to seconds that gives an integer, e.g. "150ms",
+/// "1500us" or "7ns". parse_duration() accepts the result.
 std::string duration_text(Duration span);
 
-/// Reads what duration_text writes, and decimals such as "1.5ms"; units ns, us, ms, s, m, h.
-/// Promises: false, and `out` untouched, when the text is anything else or does not fit.
+/// Parses a duration such as "150ms" or "1.5ms". The units are ns, us, ms, s, m and h. Returns
+/// false and leaves `out` unchanged if the text is malformed, overflows, or is not a whole number
+/// of nanoseconds.
 bool parse_duration(const std::string& text, Duration& out);
 
 }  // namespace ordeal::sim

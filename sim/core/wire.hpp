@@ -1,7 +1,8 @@
 #pragma once
-// A message as a link sees it: so many bytes, of which one bit may flip. Both follow from the
-// message's description. Only the lowest byte of a number, and flags, ever flip. A length, a text,
-// an enumerator, a node's id and the key of a map stay, so that what arrives can still be parsed.
+// Models a message on the wire: computes its encoded size and optionally flips one bit, both based
+// on the message's description (see described.hpp). Only booleans and the lowest byte of an integer
+// can be corrupted. Lengths, strings, enumerators, node ids and map keys never change, so a
+// corrupted message can still be parsed.
 
 #include <cstdint>
 #include <optional>
@@ -13,23 +14,27 @@
 
 namespace ordeal::sim {
 
-/// Takes the fields of one message, in order.
+/// Visits the fields of one message in order, accumulating its size and applying at most one bit
+/// flip.
 class Wire {
  public:
-  /// Only bits of fields called `field` can flip, or of all if it is empty; it has to outlive the
-  /// wire. `flip` says which of those bits does, from 0.
+  /// Only bits in fields named `field` can flip, or in any field if `field` is empty. `flip` is the
+  /// zero-based index, among those bits, of the bit to flip.
+  /// REQUIRES: the string behind `field` outlives this object.
   explicit Wire(std::string_view field = {}, std::optional<std::uint64_t> flip = {})
       : field_(field), flip_(flip) {}
 
-  /// Returns the number as it arrives. Its lowest `bits` bits can flip.
+  /// Adds the encoded size of `value` and returns the value as received. Only its lowest `bits`
+  /// bits can flip.
   std::uint64_t pass_number(std::string_view field, std::uint64_t value, unsigned bits = 8);
+  /// Adds `count` bytes that cannot be corrupted.
   void pass_bytes(std::uint64_t count) { size_ += count; }
 
-  /// The bytes so far, as encode() would write them.
+  /// Returns the number of bytes that encode() would have written so far.
   std::uint64_t size() const { return size_; }
-  /// How many bits could have flipped so far.
+  /// Returns the number of flippable bits seen so far.
   std::uint64_t bit_count() const { return bit_count_; }
-  /// "value 5 arrives as 7"; empty while no bit has flipped.
+  /// Returns a description of the flip, e.g. "value 5 arrives as 7". Empty if no bit has flipped.
   const std::string& damage() const { return damage_; }
 
  private:
@@ -40,7 +45,8 @@ class Wire {
   std::string damage_;
 };
 
-/// Leaves `value` as it arrives. What is const only counts for the size.
+/// Passes `value` through `wire` and updates it in place to the value as received. Const values
+/// only contribute to the size.
 template <class Field>
 [[gnu::cold]] void pass_over(Wire& wire, std::string_view name, Field& value) {
   using namespace described_detail;

@@ -130,7 +130,8 @@ bool Disk::try_sync(const std::string& name) {
   const auto newest = std::find_if(renames_.rbegin(), renames_.rend(), [&](const Rename& rename) {
     return rename.number <= covered && (rename.to == name || rename.from == name);
   });
-  renames_.erase(renames_.begin(), newest.base());  // it, and with it all before it
+  // That rename and all earlier ones are now durable.
+  renames_.erase(renames_.begin(), newest.base());
   return true;
 }
 
@@ -184,7 +185,8 @@ bool Disk::keeps(std::uint64_t number, UnsyncedWrites rule) {
   });
 }
 
-// What is kept of a write is kept by sectors: n1/disk/17/sector/2/kept.
+// Applies a torn write: each sector is kept or lost by its own decision, e.g.
+// `n1/disk/17/sector/2/kept`.
 void Disk::tear(std::string& content, const Change& change) {
   std::uint64_t sector = 0;
   for (std::uint64_t at = change.offset; at < change.end(); ++sector) {
@@ -206,7 +208,7 @@ void Disk::crash(UnsyncedWrites rule) {
     files_.clear();
     renames_.clear();
   }
-  // Names first. A journal keeps them in order: what follows a lost rename is lost too.
+  // Resolve renames first. They are journaled in order, so losing one also loses all later ones.
   std::size_t kept = 0;
   while (kept < renames_.size() && keeps(renames_[kept].number, rule)) ++kept;
   while (renames_.size() > kept) {

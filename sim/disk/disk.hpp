@@ -1,7 +1,8 @@
 #pragma once
-// A node's disk. What is written is seen at once; what was not synced may be lost when the machine
-// crashes, each write by a decision of its own: n1/disk/17/kept. So writes may survive out of
-// order, as they do on real disks, and a later one without an earlier one leaves zeros in the gap.
+// Simulates a node's disk. Writes are visible immediately but are durable only after a sync. At a
+// crash, each unsynced write is kept or lost according to its own decision, e.g. `n1/disk/17/kept`.
+// Writes can therefore persist out of order, as on real disks; if a later append survives and an
+// earlier one does not, the gap reads as zeros.
 
 #include <cstdint>
 #include <map>
@@ -17,27 +18,28 @@
 
 namespace ordeal::sim {
 
-/// What becomes of unsynced writes at a crash.
+/// Specifies what happens to unsynced writes at a crash.
 enum class UnsyncedWrites : std::uint8_t {
-  random,  ///< each is kept or lost
+  random,  ///< Each write is randomly kept or lost.
   lose,
   keep,
-  tear,  ///< each sector of each is kept or lost
-  wipe,  ///< they are lost, and all that was synced with them: the machine gets an empty disk
+  tear,  ///< Each sector of each write is randomly kept or lost.
+  wipe,  ///< All data is lost, even if synced: the node restarts with an empty disk.
 };
 
-/// What a disk does to syncs, for as long as a fault lasts.
+/// A disk fault that affects syncs while it is active.
 struct DiskTrouble {
   enum class Kind : std::uint8_t {
-    stalls,  ///< none ends
-    fails,   ///< none succeeds, and what it was for does not get to the disk
+    stalls,  ///< Syncs block until the fault ends.
+    fails,  ///< Syncs fail, and their data does not reach the disk.
   };
   Kind kind = Kind::stalls;
-  std::string file;  ///< of that name; empty: of all
+  std::string file;  ///< The affected file, or empty for all files.
 
   bool operator==(const DiskTrouble&) const = default;
 };
 
+/// Disk parameters, shared by all nodes of a World.
 struct DiskOptions {
   Distribution sync_latency =
       Distribution::uniform(std::chrono::microseconds(200), std::chrono::milliseconds(2));
@@ -45,53 +47,62 @@ struct DiskOptions {
   bool operator==(const DiskOptions&) const = default;
 };
 
-/// Named files of bytes. Owned by the machine, not by a life: a new life finds what survived.
-/// Only sync() blocks; reads and writes go through a page cache that takes no time.
+/// A set of named files. The disk belongs to the node rather than to an incarnation, so a restarted
+/// node sees the data that survived the crash. Only syncs block; reads and writes go through a page
+/// cache and take no time.
 class Disk {
  public:
   Disk(Kernel& kernel, NodeId node, const DiskOptions& options);
 
   bool exists(const std::string& file) const { return files_.contains(file); }
-  /// Bytes in the file; 0 if there is none.
+  /// Returns the file's size in bytes, or 0 if it does not exist.
   std::uint64_t size(const std::string& file) const;
-  /// The whole content, as this life sees it; empty if there is no such file.
+  /// Returns the file's contents, including unsynced writes. Empty if the file does not exist.
   std::string read(const std::string& file) const;
 
-  /// These create the file when it is missing (creation itself survives a crash).
+  /// append() and write() create the file if it does not exist. The creation survives a crash even
+  /// without a sync.
   void append(const std::string& name, std::string_view bytes);
   void write(const std::string& name, std::uint64_t offset, std::string_view bytes);
-  /// Cuts or extends (with zeros) to `size`.
+  /// Sets the file's size to `size` bytes, extending it with zeros if necessary.
   void truncate(const std::string& name, std::uint64_t size);
 
-  /// Renames over whatever had that name, atomically: after a crash the old state or the new, never
-  /// both or neither. Renames become durable in the order they were done, as a journal keeps them:
-  /// once a file that has or had one of the two names is synced. Requires that `from` exists.
+  /// Atomically renames `from` to `to`, replacing any existing file. After a crash the disk shows
+  /// either the old state or the new one. As in a journaling file system, renames become durable in
+  /// order; syncing a file under either of the two names makes the rename durable.
+  /// REQUIRES: `from` exists.
   void rename(const std::string& from, const std::string& to);
 
-  /// Blocks until everything done to the file before the call is durable, though it be renamed
-  /// meanwhile. A file that does not exist is made. Does not return if that fails: the node's life
-  /// ends there, since nobody can tell what a file holds of which a write has failed.
+  /// Blocks until all changes made to the file before the call are durable, even if the file is
+  /// renamed meanwhile. Creates the file if it does not exist. If the sync fails, the node crashes
+  /// and the call does not return, because a file's contents are unknown after a failed write.
   void sync(const std::string& name);
-  /// The same for who goes on all the same: false if it failed. Then what was done to the file
-  /// since it was last synced is undone.
+  /// Like sync(), but returns false on failure instead of crashing the node. All unsynced changes
+  /// to the file are then rolled back.
   bool try_sync(const std::string& name);
 
-  /// For the world: the machine crashed. Unsynced changes are kept or lost, then forgotten.
+  /// Simulates a crash: each unsynced change is either made durable or discarded, according to
+  /// `rule`. Called by the World.
   void crash(UnsyncedWrites rule);
 
-  // --- for faults --------------------------------------------------------------------------------
-  static constexpr std::uint64_t kSector = 512;  ///< bytes; what a disk writes whole or not at all
+  // For fault injection
+  static constexpr std::uint64_t kSector = 512;  ///< The unit of atomic writes, in bytes.
+  /// Activates a disk fault until the matching call to end().
   void begin(const DiskTrouble& trouble) { troubles_.push_back(trouble); }
-  /// Requires that it has begun. Syncs that it held up go on.
+  /// Deactivates a disk fault and resumes the syncs that it stalled.
+  /// REQUIRES: begin() was called with an equal `trouble`.
   void end(const DiskTrouble& trouble);
-  /// Has a sync that failed ended the machine's latest life?
+  /// Returns true if the node is down because a failed sync crashed it.
   bool has_ended_life() const;
-  /// The files with something durable in them, and how much of one is, in bytes.
+  /// Returns the names of the files that contain durable data.
   std::vector<std::string> files() const;
+  /// Returns the size in bytes of the file's durable contents.
+  /// REQUIRES: the file exists.
   std::uint64_t durable_size(const std::string& name) const {
     return files_.at(name)->durable.size();
   }
-  /// Changes one bit of what is durable. Requires a bit within the file.
+  /// Flips one bit of the file's durable contents.
+  /// REQUIRES: bit < 8 * durable_size(name).
   void flip(const std::string& name, std::uint64_t bit);
   /// Returns how many times a sync of the file (of any file, if `name` is empty) has been stalled
   /// or has failed.
@@ -101,13 +112,13 @@ class Disk {
 
  private:
   struct Change {
-    std::uint64_t number;  // counts this disk's changes
+    std::uint64_t number;  // Sequence number among this disk's changes.
     bool is_truncation;
-    std::uint64_t offset;  // or the new size
+    std::uint64_t offset;  // For a truncation, the new size.
     std::string bytes;
     std::uint64_t end() const { return offset + bytes.size(); }
   };
-  struct File {  // its name is the directory's business: a sync under way follows the file
+  struct File {  // The name is stored only in files_, so a sync in progress follows a renamed file.
     std::string durable;
     std::vector<Change> pending;
     std::uint64_t size = 0;
@@ -116,7 +127,7 @@ class Disk {
     std::uint64_t number;
     std::string from;
     std::string to;
-    std::shared_ptr<File> replaced;  // what had the name before, if anything had
+    std::shared_ptr<File> replaced;  // The file previously named `to`, or null.
   };
 
   const std::shared_ptr<File>& open(const std::string& name);
@@ -129,17 +140,18 @@ class Disk {
   Kernel& kernel_;
   NodeId node_;
   const DiskOptions& options_;
-  Name root_;  // n1/disk
+  Name root_;  // Decision name prefix, e.g. `n1/disk`.
   std::uint64_t changes_ = 0;
   std::uint64_t syncs_ = 0;
   std::map<std::string, std::shared_ptr<File>> files_;
-  decltype(files_)::value_type* opened_ = nullptr;  // last, of files_: the next is mostly the same
+  // Caches the most recently opened entry of files_, which is usually the next one too.
+  decltype(files_)::value_type* opened_ = nullptr;
   std::vector<Rename> renames_;
   std::vector<DiskTrouble> troubles_;
   std::map<std::string, std::uint64_t> disrupted_syncs_;  // by file name
   mutable std::map<std::string, std::uint64_t> reads_;    // by file name
   std::vector<Waiter> stalled_;
-  std::uint32_t ended_life_ = 0;  // the latest that a failed sync has ended; 0: none
+  std::uint32_t ended_life_ = 0;  // The last incarnation crashed by a failed sync, or 0.
 };
 
 }  // namespace ordeal::sim

@@ -1,6 +1,7 @@
 #pragma once
-// What every fault of the network has in common while it lasts: link rules that hold until it is
-// mended. Kinds that cut and kinds that disturb differ only in the rules.
+// Provides the ActiveFault implementation shared by network faults: a set of link rules that apply
+// until the fault is healed. Faults that cut links and faults that degrade them differ only in
+// their rules.
 
 #include <memory>
 #include <string>
@@ -11,16 +12,18 @@
 
 namespace ordeal::sim {
 
-/// Puts the rules in force at begin() and lifts the same ones, and no others, at end().
+/// Returns an ActiveFault that installs `rules` in begin() and removes exactly those rules in
+/// end().
 std::unique_ptr<ActiveFault> active_rules(std::vector<LinkRule> rules, Victims victims);
 
-/// The same; it befalls the links of those rules.
+/// Like the overload above, with the links of `rules` as the victims.
 std::unique_ptr<ActiveFault> active_rules(std::vector<LinkRule> rules);
 
-/// A rule that cuts these links, named after the fault.
+/// Returns a rule that cuts `links`, named after `fault`.
 LinkRule cut_rule(const std::string& fault, LinkSet links);
 
-/// The part of a message's decisions that this fault's are named by: "faults-2" for "faults/2".
+/// Converts a fault name to a single component of a decision name, e.g. "faults/2" to "faults-2".
+/// The fault's per-message decisions are named with this component.
 std::string rule_name(const std::string& fault);
 
 }  // namespace ordeal::sim

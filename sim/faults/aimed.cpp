@@ -62,7 +62,7 @@ class Gate final : public ActiveFault {
   bool dropped_held_ = false;  // it dropped a message that a hold had stopped earlier
 };
 
-// "hold every Keep from n1 to n3", "drop the 2nd Prepare to n2"
+// Returns a description such as "hold every Keep from n1 to n3" or "drop the 2nd Prepare to n2".
 std::string aim_phrase(const std::string& act, const Aim& aim, const std::string& from,
                        const std::string& to) {
   const std::string type = aim.type == "all" ? "message" : aim.type;
@@ -72,7 +72,8 @@ std::string aim_phrase(const std::string& act, const Aim& aim, const std::string
   return text;
 }
 
-// Finds who is meant on one side; false if nobody is.
+// Resolves the sender or receiver `target` into `side` and describes it in `text`. Returns false if
+// a target is given but matches no node.
 bool find_side(Stage& stage, const std::optional<Target>& target, const std::string& name,
                std::vector<NodeId>& side, std::string& text) {
   if (!target) return true;

@@ -1,5 +1,6 @@
 #pragma once
-// Faults aimed at messages of one type: they wait at the end of their link, or are lost there.
+// Defines faults that target messages of a given type, holding or dropping them at the receiving
+// end of their link.
 
 #include <cstdint>
 #include <optional>
@@ -11,15 +12,18 @@
 
 namespace ordeal::sim {
 
-/// Which messages a fault is aimed at, as data.
+/// Selects the messages that a Hold or Drop fault affects.
 struct Aim {
-  std::string type;            ///< "Prepare"; "all" for every type
-  std::optional<Target> from;  ///< empty: anybody; a client may be named too
+  std::string type;  ///< A message type such as "Prepare", or "all".
+  std::optional<Target> from;  ///< The sender, which may be a client; empty matches any.
   std::optional<Target> to;
-  std::uint64_t nth = 0;  ///< counted from when the fault happens, in the order they arrive; 0: all
+  /// Affects only the nth match, counted in arrival order from the start of the fault; 0 affects
+  /// all.
+  std::uint64_t nth = 0;
 };
 
-/// They wait until the fault ends, or until somebody lets them through one by one.
+/// Holds matching messages until the fault ends or they are released individually (see
+/// Network::let_through()).
 class Hold final : public Fault {
  public:
   explicit Hold(Aim aim) : aim_(std::move(aim)) {}
@@ -32,7 +36,7 @@ class Hold final : public Fault {
   Aim aim_;
 };
 
-/// They are lost. Those that wait already count first.
+/// Drops matching messages. Messages that are already being held count first towards `nth`.
 class Drop final : public Fault {
  public:
   explicit Drop(Aim aim) : aim_(std::move(aim)) {}

@@ -1,5 +1,6 @@
 #pragma once
-// One bit on a disk is another one from now on. Nobody hears of it before the file is read again.
+// Defines a fault that permanently flips one bit on a node's disk (silent corruption). The node
+// cannot notice until it reads the file again.
 
 #include <string>
 #include <utility>
@@ -10,13 +11,13 @@ namespace ordeal::sim {
 
 class BitFlip final : public Fault {
  public:
-  /// Without a file, one of those with something in them, by the decision <fault>/file. The bit is
-  /// the decision <fault>/bit.
+  /// If `file` is empty, the decision `<fault>/file` picks one of the files that contain durable
+  /// data. The decision `<fault>/bit` picks the bit.
   explicit BitFlip(Target target, std::string file = "")
       : target_(std::move(target)), file_(std::move(file)) {}
   std::string kind() const override { return "bit_flip"; }
   FaultWords words() const override;
-  /// Nobody fits whose disk has nothing durable in that file.
+  /// Returns null if no node matches the target or its disk has no durable data in the file.
   std::unique_ptr<ActiveFault> aim(Stage& stage, const std::string& name,
                                    std::string& text) const override;
 

@@ -35,7 +35,7 @@ class ActiveClockFault final : public ActiveFault {
     return reads;
   }
 
-  // What it really added.
+  // Adds `ppm` to the node's drift and returns the amount actually added after clamping.
   static std::int64_t add_drift(Stage& stage, NodeId node, std::int64_t ppm) {
     const std::int64_t before = stage.world().node(node).clock().drift_ppm();
     const std::int64_t after = std::clamp(before + ppm, -Clock::kDriftMaxPpm, Clock::kDriftMaxPpm);

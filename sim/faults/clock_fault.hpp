@@ -1,6 +1,6 @@
 #pragma once
-// Clocks go wrong: they run fast or slow (drift, both clocks) or the wall clock jumps (a step, as
-// when somebody sets the time).
+// Defines clock faults: drift, which makes both clocks of a node run fast or slow, and steps, which
+// make its wall clock jump as if the time had been set.
 
 #include <cstdint>
 #include <string>
@@ -11,11 +11,12 @@
 
 namespace ordeal::sim {
 
-/// Drifts of one machine add up, within Clock::kDriftMaxPpm, and ending one takes its own part
-/// away. A step stays: nothing that people do to a clock is undone by waiting.
+/// Applies a drift, a step, or both. Concurrent drifts on a node add up, clamped to
+/// Clock::kDriftMaxPpm, and ending a fault removes only its own contribution. A step is permanent:
+/// ending the fault does not undo it.
 class ClockFault final : public Fault {
  public:
-  /// Requires |drift_ppm| <= Clock::kDriftMaxPpm and that one of the two is not zero.
+  /// REQUIRES: |drift_ppm| <= Clock::kDriftMaxPpm, and `drift_ppm` or `step` is nonzero.
   ClockFault(Target target, std::int64_t drift_ppm, Duration step)
       : target_(std::move(target)), drift_ppm_(drift_ppm), step_(step) {}
   std::string kind() const override { return "clock"; }

@@ -1,7 +1,8 @@
 #pragma once
-// One bit of a message flips: whether by the decision <message>/<fault>/corrupted, which by
-// <message>/<fault>/bit. With a checksum the message is lost, and without one it is believed
-// (J. Stone, C. Partridge: When the CRC and TCP Checksum Disagree, 2000).
+// Defines a fault that flips one bit in some messages. The decision `<message>/<fault>/corrupted`
+// selects whether a message is corrupted, and `<message>/<fault>/bit` selects the bit. With a
+// checksum the message is dropped; without one it is delivered corrupted. See J. Stone and C.
+// Partridge, "When the CRC and TCP Checksum Disagree", 2000.
 
 #include <string>
 #include <utility>

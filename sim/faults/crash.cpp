@@ -57,7 +57,7 @@ std::unique_ptr<ActiveFault> Crash::aim(Stage& stage, const std::string& name,
   const std::vector<NodeId> meant = stage.resolve(target_, name);
   std::vector<NodeId> victims;
   for (const NodeId node : meant) {
-    // An upgrade does not pass over a node that happens to be down.
+    // An upgrade also applies to a node that is already down.
     if (stage.world().is_up(node) || !after_.version.empty()) victims.push_back(node);
   }
   if (victims.empty()) {

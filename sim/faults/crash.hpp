@@ -1,6 +1,7 @@
 #pragma once
-// Machines lose power: memory is gone, unsynced writes meet the rule. Mending starts them again,
-// from what their disks kept.
+// Defines the crash fault, which simulates a power failure. Memory is lost, and unsynced writes are
+// handled according to an UnsyncedWrites policy. Healing the fault restarts the nodes from the data
+// left on their disks.
 
 #include <string>
 #include <utility>
@@ -10,10 +11,12 @@
 
 namespace ordeal::sim {
 
-/// What follows a crash.
+/// Options for the period after a crash.
 struct AfterCrash {
-  bool refuses_calls = false;  ///< the program alone has died, and its machine tells callers so
-  std::string version = {};    ///< that it restarts as (World::add_version); empty: the same
+  /// Only the process died, so its host refuses calls instead of letting them time out.
+  bool refuses_calls = false;
+  /// The version to restart as (see World::add_version()); empty keeps the current one.
+  std::string version = {};
 };
 
 class Crash final : public Fault {
@@ -22,7 +25,8 @@ class Crash final : public Fault {
       : target_(std::move(target)), rule_(rule), after_(std::move(after)) {}
   std::string kind() const override { return "crash"; }
   FaultWords words() const override;
-  /// Nobody fits when all that it aims at are down already.
+  /// Returns null if no node matches the target, or if all targets are already down and no new
+  /// version is to be installed.
   std::unique_ptr<ActiveFault> aim(Stage& stage, const std::string& name,
                                    std::string& text) const override;
 
@@ -32,7 +36,8 @@ class Crash final : public Fault {
   AfterCrash after_;
 };
 
-/// "random", "lose-unsynced", "keep-unsynced", "tear-unsynced", "wipe"
+/// Returns the scenario keyword for `rule`: "random", "lose-unsynced", "keep-unsynced",
+/// "tear-unsynced" or "wipe".
 std::string unsynced_writes_text(UnsyncedWrites rule);
 
 }  // namespace ordeal::sim

@@ -1,6 +1,6 @@
 #pragma once
-// A disk that does not do its work for a while: it stalls, or it fails because it is full or
-// broken. Whoever needs a sync that fails stops there, and is started again when the disk works.
+// Defines temporary disk faults: syncs either stall, or fail as on a full or broken disk. A node
+// whose Disk::sync() fails crashes, and is restarted when the fault ends.
 
 #include <string>
 #include <utility>
@@ -14,7 +14,7 @@ class DiskFault final : public Fault {
  public:
   DiskFault(Target target, DiskTrouble trouble)
       : target_(std::move(target)), trouble_(std::move(trouble)) {}
-  /// "stall" or "write_error"
+  /// Returns "stall" or "write_error".
   std::string kind() const override;
   FaultWords words() const override;
   std::unique_ptr<ActiveFault> aim(Stage& stage, const std::string& name,

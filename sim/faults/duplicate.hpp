@@ -1,6 +1,6 @@
 #pragma once
-// Messages arrive twice, each by the decision <message>/<fault>/duplicated; the copy has a delay of
-// its own.
+// Defines a fault that delivers some messages twice, selected by the decision
+// `<message>/<fault>/duplicated`. The copy has its own delay.
 
 #include <string>
 #include <utility>

@@ -17,7 +17,8 @@ std::shared_ptr<const Fault> make_one(const std::string& kind, const std::string
   return std::make_shared<Isolate>(target);
 }
 
-// The index-th fault, from 0: the times change fastest, then marks, nodes and kinds.
+// Returns the fault with zero-based `index`. The hit count varies fastest, then the failpoint, the
+// node and the kind.
 PlannedFault fault_of(const EachFault& each, std::uint64_t index, const std::string& id) {
   const auto take = [&index](std::uint64_t count) {
     const std::uint64_t digit = index % count;
@@ -45,7 +46,7 @@ std::vector<PlannedFault> combination(const EachFault& each, std::uint64_t numbe
   const std::uint64_t faults = each.faults();
   if (number == 0 || number > each.combinations()) return {};
   if (number <= faults) return {fault_of(each, number - 1, each.id + "/1")};
-  // Pairs in rows: that of fault 1 with each before it, that of fault 2, and so on.
+  // Pairs are numbered in triangular order: (0, 1), (0, 2), (1, 2), (0, 3), and so on.
   std::uint64_t pair = number - faults - 1;
   std::uint64_t later = 1;
   while (pair >= later) pair -= later++;

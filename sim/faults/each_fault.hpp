@@ -1,8 +1,10 @@
 #pragma once
-// All faults that there can be at the marks of a protocol, one by one and two by two, where luck
-// would only sample them. The number of a combination takes the place of luck: it is the seed.
+// Enumerates every single fault, and optionally every pair of faults, at a protocol's failpoints.
+// Random injection would only sample these combinations. The run's seed is used as the number of
+// the combination.
 //
-//   2 marks, each the first 10 times; crash or pause; n1, n2 or n3:  120 faults and 7,140 pairs
+// For example, 2 failpoints, the first 10 hits of each, crash or pause, and 3 nodes give 120 single
+// faults and 7,140 pairs.
 
 #include <cstdint>
 #include <string>
@@ -13,27 +15,30 @@
 
 namespace ordeal::sim {
 
+/// The space of faults to enumerate: the cross product of `kinds`, `nodes`, `marks` and `times`.
 struct EachFault {
   std::string id;
-  std::vector<std::string> kinds;  ///< of each_fault_kinds()
-  std::vector<std::string> nodes;  ///< whom they befall
-  std::vector<std::string> marks;  ///< at which they begin
-  std::uint64_t times = 1;         ///< the first so many times that anybody reaches the mark
-  bool pairs = false;              ///< two of them in a run, too
+  std::vector<std::string> kinds;  ///< A subset of each_fault_kinds().
+  std::vector<std::string> nodes;  ///< The nodes to target.
+  std::vector<std::string> marks;  ///< The failpoints that trigger the faults.
+  std::uint64_t times = 1;  ///< Covers the first `times` hits of each failpoint, by any node.
+  bool pairs = false;  ///< Also enumerates runs with two faults.
   Duration lasts{};
 
-  /// How many faults there are, and how many combinations of one or two.
+  /// faults() returns the number of single faults; combinations() also counts the pairs, if
+  /// enabled.
   std::uint64_t faults() const { return kinds.size() * nodes.size() * marks.size() * times; }
   std::uint64_t combinations() const {
     return faults() + (pairs ? faults() * (faults() - 1) / 2 : 0);
   }
 };
 
-/// The kinds that befall one node: crash, pause, isolate.
+/// Returns the fault kinds that can be enumerated, each targeting one node: crash, pause and
+/// isolate.
 const std::vector<std::string>& each_fault_kinds();
 
-/// The faults of that combination, counted from 1: each fault alone first, then the pairs. Nothing
-/// for a number beyond the last one.
+/// Returns the faults of combination `number`, counted from 1. Single faults come first, then
+/// pairs. Empty if `number` is out of range.
 std::vector<PlannedFault> combination(const EachFault& each, std::uint64_t number);
 
 }  // namespace ordeal::sim

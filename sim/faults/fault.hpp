@@ -1,7 +1,8 @@
 #pragma once
-// One bad thing. Each kind of fault is one file of this folder and one row of registry.cpp; the
-// plan (plan.hpp) decides when, the fault says what, the world does it. A fault is data: it names
-// machines, it does not hold them, so one plan serves any number of runs.
+// Defines the interface of injectable faults. Each kind of fault has its own file in this directory
+// and an entry in registry.cpp. The fault plan (plan.hpp) decides when a fault occurs, the Fault
+// specifies its effect, and the World applies it. A Fault is plain data that refers to nodes by
+// name, so one plan can be used for any number of runs.
 
 #include <memory>
 #include <string>
@@ -14,16 +15,20 @@
 
 namespace ordeal::sim {
 
-/// Whom a fault befalls. Resolved when the fault happens, not when it is planned.
+/// Selects the nodes that a fault affects. A target is resolved when the fault begins, not when it
+/// is planned.
 struct Target {
   enum class Kind : std::uint8_t {
-    node,  ///< the machine called `name`
-    role,  ///< the node that has the role `name` ("leader") with the highest term; among equals one
-           ///< by the decision <fault>/target
-    any,   ///< one node, by the decision <fault>/target
-    minority,  ///< the most nodes that leave a majority, by decisions <fault>/target/1...
-    all,       ///< every node
-    whoever,   ///< the node whose moment it is (Moment); any, if the fault begins without one
+    node,  ///< The node called `name`.
+    /// The node that has the role `name` (e.g. "leader") in the highest term. Ties are broken by
+    /// the decision `<fault>/target`.
+    role,
+    any,  ///< One node, chosen by the decision `<fault>/target`.
+    minority,  ///< A largest minority, chosen by the decisions `<fault>/target/1`, `/2`, and so on.
+    all,  ///< All nodes.
+    /// The node that triggered the fault (see Moment). Behaves like `any` if the fault began
+    /// without a trigger.
+    whoever,
   };
   Kind kind = Kind::node;
   std::string name;
@@ -32,25 +37,25 @@ struct Target {
   static Target of_role(std::string role) { return {Kind::role, std::move(role)}; }
 };
 
-/// Where a fault acts.
+/// The environment in which faults are applied: a World and the nodes that may be targeted.
 class Stage {
  public:
   Stage(World& world, std::vector<NodeId> nodes) : world_(world), nodes_(std::move(nodes)) {}
 
   World& world() const { return world_; }
-  /// The machines that faults may befall: the protocol's, not the clients'.
+  /// Returns the nodes that faults may target: the protocol's nodes, excluding clients.
   const std::vector<NodeId>& nodes() const { return nodes_; }
-  /// Who that is now, in the order of ids; empty when nobody fits (no leader at the moment, no
-  /// machine of that name). `fault` is the fault's name: decisions about the choice are named below
-  /// it.
+  /// Returns the nodes that currently match `target`, sorted by id. Empty if none matches, e.g. if
+  /// there is no leader or no node has that name. `fault` is the fault's name, used as the prefix
+  /// of any decisions.
   std::vector<NodeId> resolve(const Target& target, const std::string& fault) const;
-  /// The same stage at a moment of that node: who is meant by "whoever".
+  /// Returns a copy of this stage in which `Target::Kind::whoever` resolves to `node`.
   Stage at_moment_of(NodeId node) const;
-  /// The machines of these names, clients too; unknown names are left out.
+  /// Returns the ids of the named nodes or clients, sorted. Unknown names are skipped.
   std::vector<NodeId> find(const std::vector<std::string>& names) const;
-  /// The nodes that are not among these.
+  /// Returns the members of nodes() that are not in `nodes`.
   std::vector<NodeId> others(const std::vector<NodeId>& nodes) const;
-  /// "n3", "{n1 n2}"
+  /// Formats `nodes` for display, e.g. "n3" or "{n1 n2}".
   std::string text(const std::vector<NodeId>& nodes) const;
 
  private:
@@ -61,44 +66,49 @@ class Stage {
   NodeId whoever_ = kNoNode;
 };
 
-/// Whom a fault befalls: machines, or links between them. Everybody, if it names neither.
+/// The nodes or links that a fault affects. If both lists are empty, it affects the whole cluster.
 struct Victims {
   std::vector<NodeId> nodes;
   std::vector<LinkSet> links;
 };
 
-/// A fault that has found its victims. Destroying it without end() leaves the world as it is.
+/// A fault whose targets have been resolved. Destroying it without calling end() does not heal the
+/// fault.
 class ActiveFault {
  public:
   virtual ~ActiveFault() = default;
-  /// Before begin().
+  /// Returns the affected nodes and links. Called before begin().
   virtual Victims victims() const = 0;
-  /// Happens. Called once, in the event that tells of it.
+  /// Injects the fault. Called once, right after the fault's trace event is recorded.
   virtual void begin(Stage& stage) = 0;
-  /// Mends it: heals, restarts, resumes. Called at most once, after begin().
+  /// Heals the fault, e.g. restores links or restarts or resumes nodes. Called at most once, after
+  /// begin().
   virtual void end(Stage& stage) = 0;
-  /// Is there anything to mend? False for what is done once (a clock that jumped).
+  /// Returns true if the fault persists until end(), or false for a one-time effect such as a clock
+  /// step.
   virtual bool lasts() const { return true; }
   /// Returns true if the fault has changed anything since begin(). For example, a partition has not
   /// if no message tried to cross it. Must not change the world. REQUIRES: end() was not called.
   virtual bool has_acted(const Stage& /*stage*/) const { return true; }
 };
 
-/// A fault as a scenario spells it, key by key: {"crash", "n5"}, {"disk", "lose-unsynced"}. Values
-/// are flow YAML. The first key is the kind.
+/// A fault in scenario syntax, as key-value pairs: {"crash", "n5"}, {"disk", "lose-unsynced"}.
+/// Values are flow-style YAML. The first key is the fault's kind.
 using FaultWords = std::vector<std::pair<std::string, std::string>>;
 
-/// A fault as data.
+/// An immutable description of a fault, independent of any run.
 class Fault {
  public:
   virtual ~Fault() = default;
-  /// "partition": the word of scenarios, and a row of the fault table.
+  /// Returns the fault's keyword in scenarios and in fault_table(), e.g. "partition".
   virtual std::string kind() const = 0;
-  /// Everything but when and for how long; read back by a scenario it gives an equal fault.
+  /// Returns all parameters except the start time and duration. Parsing them as part of a scenario
+  /// yields an equal fault.
   virtual FaultWords words() const = 0;
-  /// Finds its victims as of now and changes nothing. `name` is the fault's own ("faults/2"), for
-  /// decisions. `text` gets the words for people with targets resolved ("partition {n1 n2} |
-  /// {n3}"), or, when there is nobody to befall and the result is null, why not.
+  /// Resolves the fault's targets in the current state, without injecting it. `name` (e.g.
+  /// "faults/2") is the prefix of its decisions. Sets `text` to a description with resolved
+  /// targets, e.g. "partition {n1 n2} | {n3}". If there is nothing to affect, returns null and sets
+  /// `text` to the reason.
   virtual std::unique_ptr<ActiveFault> aim(Stage& stage, const std::string& name,
                                            std::string& text) const = 0;
 };

@@ -1,6 +1,6 @@
 #pragma once
-// Nodes are cut off from every other node, each other included, both ways. Clients still reach
-// them: that is what makes a deposed leader dangerous.
+// Defines a fault that cuts the target nodes off from all other nodes, including each other, in
+// both directions. Clients can still reach them, which is what makes a deposed leader dangerous.
 
 #include <string>
 #include <utility>

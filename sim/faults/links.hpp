@@ -1,5 +1,5 @@
 #pragma once
-// Which links a disturbance acts on, and what all such faults have in common.
+// Defines the base class for faults that degrade network links, and the selector for those links.
 
 #include <string>
 #include <utility>
@@ -9,12 +9,12 @@
 
 namespace ordeal::sim {
 
-/// All links there are, those that touch a target, or one link in one direction.
+/// Selects all links, the links to and from a target, or one link in one direction.
 struct Links {
   enum class Kind : std::uint8_t { all, touching, one };
   Kind kind = Kind::all;
-  Target target;     ///< of touching
-  std::string from;  ///< of one: a node or client
+  Target target;  ///< Used by Kind::touching.
+  std::string from;  ///< `from` and `to` name nodes or clients for Kind::one.
   std::string to;
 
   static Links all() { return {}; }
@@ -24,21 +24,23 @@ struct Links {
   }
 };
 
-/// A fault that disturbs messages without cutting the link. Each kind says how.
+/// Base class for faults that affect messages without cutting the link. Subclasses define the
+/// effect.
 class LinkDisturbance : public Fault {
  public:
   explicit LinkDisturbance(Links links) : links_(std::move(links)) {}
-  /// The kind's own words, then {"links", "all"}, {"touching", "n1"} or {"link", "n1>n3"}.
+  /// Returns own_words() followed by the link selector: {"links", "all"}, {"touching", "n1"} or
+  /// {"link", "n1>n3"}.
   FaultWords words() const final;
   std::unique_ptr<ActiveFault> aim(Stage& stage, const std::string& name,
                                    std::string& text) const final;
 
  private:
-  /// {"loss", "20%"}
+  /// Returns the subclass's scenario parameters, e.g. {"loss", "20%"}.
   virtual FaultWords own_words() const = 0;
-  /// "loss 20%"
+  /// Returns a short description, e.g. "loss 20%".
   virtual std::string phrase() const = 0;
-  /// Fills in what the rule does to messages; name and links are set already.
+  /// Sets the fault's effect in `rule`, whose name and links are already filled in.
   virtual void disturb(LinkRule& rule) const = 0;
 
   Links links_;

@@ -1,6 +1,6 @@
 #pragma once
-// Messages get lost, each by the decision <message>/<fault>/lost. A lost message is told in the
-// trace as a drop; nobody who sent it learns of it.
+// Defines a fault that drops some messages, selected by the decision `<message>/<fault>/lost`. A
+// lost message appears in the trace as a `drop` event; the sender is not notified.
 
 #include <string>
 #include <utility>

@@ -1,6 +1,7 @@
 #pragma once
-// Something that a node does, as the time at which a fault begins. At a mark it begins before the
-// code behind the mark goes on; else behind what the node does in that event, up to where it waits.
+// Defines triggers for event-triggered fault injection: a fault begins when a node performs a given
+// action. At a failpoint, the fault begins before the code after the failpoint runs. For other
+// triggers, it begins after the node has handled the current event, i.e. once it blocks or returns.
 
 #include <cstdint>
 #include <string>
@@ -9,20 +10,22 @@
 
 namespace ordeal::sim {
 
+/// A trigger: the `count`-th occurrence of an action.
 struct Moment {
   enum class Kind : std::uint8_t {
-    sent,       ///< a message of the type `name`
-    delivered,  ///< one is handed to the node
-    mark,       ///< the node reaches the mark `name`
-    role,       ///< and takes the role `name`
+    sent,  ///< The node sends a message of type `name`.
+    delivered,  ///< A message of type `name` is delivered to the node.
+    mark,  ///< The node reaches the failpoint `name`.
+    role,  ///< The node takes the role `name`.
   };
   Kind kind = Kind::mark;
   std::string name;
-  std::string node;         ///< whose moment; empty: any node's, and no client's
-  std::uint64_t count = 1;  ///< the how-many-eth
+  std::string node;  ///< The node to watch; empty matches any node but no client.
+  std::uint64_t count = 1;  ///< Fires on this occurrence, counted from 1.
 };
 
-/// As a scenario spells it, apart from the count: {"sent", "Vote"}, {"from", "n2"}.
+/// Returns the trigger in scenario syntax, without the count, e.g. {"sent", "Vote"}, {"from",
+/// "n2"}.
 std::vector<std::pair<std::string, std::string>> moment_words(const Moment& moment);
 
 }  // namespace ordeal::sim

@@ -1,5 +1,6 @@
 #pragma once
-// A cut in one direction: what goes from some machines to others is lost, answers still arrive.
+// Defines an asymmetric partition: messages from one set of nodes to another are dropped, while
+// messages in the opposite direction still arrive.
 
 #include <string>
 #include <utility>
@@ -11,7 +12,8 @@ namespace ordeal::sim {
 
 class OneWay final : public Fault {
  public:
-  /// Names of nodes or clients. Requires that no name is on both sides.
+  /// `from` and `to` are names of nodes or clients.
+  /// REQUIRES: no name is in both lists.
   OneWay(std::vector<std::string> from, std::vector<std::string> to)
       : from_(std::move(from)), to_(std::move(to)) {}
   std::string kind() const override { return "one_way"; }

@@ -1,5 +1,6 @@
 #pragma once
-// The network falls apart into groups: nothing crosses from one to another, either way.
+// Defines a network partition: nodes are split into groups, and messages between groups are dropped
+// in both directions.
 
 #include <string>
 #include <utility>
@@ -11,11 +12,12 @@ namespace ordeal::sim {
 
 class Partition final : public Fault {
  public:
-  /// More groups than a LinkSet can tell apart from the rest.
+  /// The maximum number of groups. One side of the LinkSet is reserved for unlisted nodes.
   static constexpr std::size_t kGroupsMax = LinkSet::kSidesMax - 1;
 
-  /// Names of nodes or clients, each in one group at most. Who is in none keeps all of its links;
-  /// so clients reach every group unless they are named. Requires 2 to kGroupsMax groups.
+  /// `groups` contains names of nodes or clients. Unlisted ones keep all their links, so clients
+  /// can reach every group unless they are listed.
+  /// REQUIRES: there are 2 to kGroupsMax groups, and they are disjoint.
   explicit Partition(std::vector<std::vector<std::string>> groups) : groups_(std::move(groups)) {}
   std::string kind() const override { return "partition"; }
   FaultWords words() const override;

@@ -18,7 +18,7 @@ class ActivePause final : public ActiveFault {
   }
   void end(Stage& stage) override {
     for (std::size_t i = 0; i < victims_.size(); ++i) {
-      // Of a machine that crashed and came back, another pause is not ours to end.
+      // If the node has restarted since, any current pause belongs to another fault.
       const bool same_life = stage.world().kernel().machine(victims_[i]).life == lives_[i];
       if (same_life) stage.world().resume(victims_[i], waking_);
     }

@@ -1,8 +1,9 @@
 #pragma once
-// Nodes stop for a while and do not know it: a garbage collector's pause, whose clocks run on, or a
-// migration of the virtual machine, whose clocks may stand still. What arrives is handled late.
-// Overdue timers may fire before the messages that waited: ZooKeeper 3.8.0 then ends sessions whose
-// heartbeats lie in its sockets.
+// Defines a fault that suspends nodes without their knowledge. It models a garbage collection
+// pause, during which clocks keep running, or a virtual machine migration, during which they may
+// stop. Messages that arrive meanwhile are handled after the pause. Overdue timers may fire before
+// those messages; in that case ZooKeeper 3.8.0, for example, expires sessions whose heartbeats are
+// still in its socket buffers.
 
 #include <string>
 #include <utility>
@@ -19,7 +20,7 @@ class Pause final : public Fault {
       : target_(std::move(target)), clocks_(clocks), waking_(waking) {}
   std::string kind() const override { return "pause"; }
   FaultWords words() const override;
-  /// Nobody fits when all that it aims at are down or paused already.
+  /// Returns null if no node matches the target or all targets are already down or paused.
   std::unique_ptr<ActiveFault> aim(Stage& stage, const std::string& name,
                                    std::string& text) const override;
 
@@ -29,7 +30,8 @@ class Pause final : public Fault {
   Waking waking_;
 };
 
-/// "in-order", "timers-first", "messages-first": in the order of Waking.
+/// Returns the scenario keywords for Waking, in enumerator order: "in-order", "timers-first",
+/// "messages-first".
 std::vector<std::string> waking_words();
 
 }  // namespace ordeal::sim

@@ -11,8 +11,9 @@ namespace {
 constexpr NamePart kHappens = "happens";
 constexpr Probability kAlways{std::uint64_t{1} << 32};
 
-// Not a task of Kernel::at: those are numbered in the order they were given, and one fault more
-// would move the numbers of all that follow. Rank 0 goes before them all.
+// Faults have their own event type instead of using Kernel::at(). Those tasks are numbered in
+// submission order, so one extra fault would renumber all later ones. Rank 0 sorts before all of
+// them.
 const EventType kFaultDue = {
     [](Kernel&, Event& event) {
       reinterpret_cast<FaultDriver*>(static_cast<std::uintptr_t>(event.words[0]))->act_on_due();
@@ -40,7 +41,8 @@ void FaultDriver::arm() {
   watch();
 }
 
-// Watchers cost every message and every mark something: only where a fault waits for them.
+// Installs watchers only for the trigger kinds that the plan uses, because a watcher adds a cost to
+// every message or failpoint.
 void FaultDriver::watch() {
   using Kind = Moment::Kind;
   const auto is_new = [this](Kind kind) {
@@ -126,14 +128,15 @@ void FaultDriver::on_moment(Moment::Kind kind, std::string_view name, NodeId nod
   for (const std::size_t planned : come) {
     if (kind == Moment::Kind::mark) {
       begin(planned, true, 0, node);
-    } else {  // who watches those may not act
+    } else {  // These watchers may not modify the world, so defer the fault to its own event.
       whose_[planned] = node;
       schedule(stage_.world().now(), Act::begin, planned, stage_.world().kernel().here());
     }
   }
 }
 
-// The fault becomes what happens now, and the cause of what it does.
+// Records a fault event and makes it the current event, and thus the cause of the fault's effects.
+// Returns its trace index.
 std::uint64_t FaultDriver::tell(const std::string& text, std::uint64_t cause) {
   Kernel& kernel = stage_.world().kernel();
   Event event;
@@ -164,7 +167,8 @@ void FaultDriver::begin(std::size_t index, bool in_a_step, std::uint64_t cause, 
   std::unique_ptr<ActiveFault> active = planned.fault->aim(stage, name, record.text);
   record.befell_somebody = record.has_acted = active != nullptr;
   if (active) record.victims = active->victims();
-  // Within a step the fiber goes on afterwards, and what it does then the fault has not caused.
+  // Within a step, do not make the fault the current event: the fiber continues afterwards, and its
+  // actions are not caused by the fault.
   record.began_event =
       in_a_step ? world.kernel().record(EventKind::fault, kNoNode, kNoNode, 0, record.text)
                 : tell(record.text, cause);

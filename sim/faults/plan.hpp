@@ -1,9 +1,12 @@
 #pragma once
-// The fault plan: when which fault begins and ends. Scripted by a scenario or drawn from the seed
-// by a generator (random_plan.hpp); once drawn it is as explicit as a scripted one. Whether a
-// planned fault happens at all is itself the decision faults/<id>/happens, true unless overridden,
-// which is how blame and shrinking take one fault away and leave everything else as it was: a run
-// with a fault overridden away has the digest of a run that never had it.
+// Defines the fault plan, which specifies when each fault begins and ends. A plan is scripted in a
+// scenario or generated from the seed (see random_plan.hpp); a generated plan is as explicit as a
+// scripted one.
+//
+// Whether a planned fault occurs is itself a decision, `faults/<id>/happens`, which is true unless
+// overridden. Root-cause analysis (`blame`) and shrinking use it to remove one fault and change
+// nothing else: a run with a fault disabled this way has the same digest as a run that never
+// planned it.
 
 #include <cstdint>
 #include <map>
@@ -20,58 +23,65 @@
 
 namespace ordeal::sim {
 
+/// One entry of a fault plan: a fault with its timing.
 struct PlannedFault {
-  std::string id;          ///< "2" for the second of the scenario, "3/4" for the fourth that the
-                           ///< generator 3 drew, or a name the scenario gives
-  std::optional<Time> at;  ///< when it begins; with a moment, from when on that is awaited
+  /// "2" for the scenario's second fault, "3/4" for the fourth fault of generator 3, or a name
+  /// given in the scenario.
+  std::string id;
+  /// The start time or, if `moment` is set, the time at which that trigger is armed.
+  std::optional<Time> at;
   std::optional<Moment> moment;
-  std::optional<Duration> patience;  ///< after which it begins without its moment
-  std::optional<Duration> lasts;     ///< mended after that; by end_all() only, if empty
+  /// How long to wait for the trigger before starting without it.
+  std::optional<Duration> patience;
+  /// The duration. If empty, the fault lasts until it is ended explicitly, e.g. by end_all().
+  std::optional<Duration> lasts;
   std::shared_ptr<const Fault> fault;
-  bool is_drawn = false;      ///< by a generator: other luck would have planned another
+  bool is_drawn = false;  ///< True if generated from the seed rather than scripted.
   std::string drawn_as = {};  ///< the kind in the generator's list: "partition" also yields isolate
 
-  /// "faults/2": the root of its decisions.
+  /// Returns the prefix of the fault's decision names, e.g. "faults/2".
   std::string name() const { return "faults/" + id; }
 };
 
-/// What became of one planned fault. Faults whose time never came, or that were overridden away,
-/// have no record.
+/// The outcome of one planned fault. Faults that never started or were disabled by an override have
+/// no record.
 struct FaultRecord {
   std::string id;
   std::string kind;
-  std::string text;    ///< with targets resolved; for one that found nobody: says so
-  std::string mended;  ///< "healed", "restarted": the word for how it ended
+  std::string text;  ///< Description with resolved targets, or the reason why no target matched.
+  std::string mended;  ///< How the fault ends, e.g. "healed" or "restarted".
   Time began{};
   std::optional<Time> ended;
   bool befell_somebody = true;
   bool has_acted = true;  ///< see ActiveFault::has_acted(); false if it had no target
   Victims victims;
-  std::uint64_t began_event = 0;  ///< indices into the trace
+  std::uint64_t began_event = 0;  ///< This and `ended_event` are trace indices.
   std::uint64_t ended_event = 0;
 };
 
-/// Drives one run's faults. Must outlive the run; owns its copy of the plan. At one instant faults
-/// act before everything else, first those that end, then those that begin, each in the order of
-/// the plan; so one fault more changes the order of no other events.
+/// Executes a copy of the fault plan during one run, and must outlive that run. Faults act before
+/// all other events due at the same time: first the faults that end, then those that begin, each in
+/// plan order. Adding a fault therefore does not reorder any other events.
 class FaultDriver {
  public:
-  /// Requires that ids differ.
+  /// `nodes` are the nodes that faults may target.
+  /// REQUIRES: the ids in `plan` are unique.
   FaultDriver(World& world, std::vector<NodeId> nodes, std::vector<PlannedFault> plan);
   FaultDriver(const FaultDriver&) = delete;
   FaultDriver& operator=(const FaultDriver&) = delete;
 
-  /// Schedules everything. Call once, before the run.
+  /// Schedules all planned faults. Call once, before the run starts.
   void arm();
-  /// Ends, now, whatever still lasts: for a run's recovery phase. Nothing planned begins after
-  /// this.
+  /// Heals all active faults now and prevents any more from starting. Used for the recovery phase
+  /// of a run.
   void end_all();
-  /// A fault that nobody planned happens now; what the plan says of times and marks does not count.
-  /// `in_a_step`: in the midst of an event of a node, which goes on afterwards. Requires a new id.
+  /// Injects an unplanned fault now, ignoring its start time and trigger. Set `in_a_step` if a node
+  /// is in the middle of handling an event and will continue afterwards.
+  /// REQUIRES: the fault's id is not in use.
   void befall(PlannedFault unplanned, bool in_a_step);
-  /// What generators had drawn for later is forgotten, and these are planned instead.
+  /// Cancels the generated faults that are scheduled for later and schedules `drawn` instead.
   void redraw(std::vector<PlannedFault> drawn);
-  /// Ends, now, the fault of that id, if it lasts.
+  /// Heals the fault with the given id now. Does nothing if it is not active.
   void mend(std::string_view id);
   /// In the order they began. `has_acted` is final only for faults that have ended.
   const std::vector<FaultRecord>& records() const { return records_; }
@@ -83,12 +93,12 @@ class FaultDriver {
   /// Returns true if the fault was due, but its decision faults/<id>/happens was false.
   bool was_disabled(const std::string& id) const { return disabled_.contains(id); }
 
-  /// For this folder's events: acts on the first thing that is due.
+  /// Performs the earliest due action. Internal: called by the driver's own kernel events.
   void act_on_due();
 
  private:
   enum class Act : std::uint8_t { end, begin, await, lose_patience };
-  using Due = std::tuple<Time, Act, std::size_t>;  // the last is an index into plan_
+  using Due = std::tuple<Time, Act, std::size_t>;  // The last element is an index into plan_.
 
   struct Lasting {
     std::size_t planned;
@@ -106,16 +116,16 @@ class FaultDriver {
 
   Stage stage_;
   std::vector<PlannedFault> plan_;
-  // A fault that waits for its moment.
+  // A fault that is waiting for its trigger.
   struct Awaiting {
     std::size_t planned;
     std::uint64_t seen = 0;
   };
   std::vector<Awaiting> awaiting_;
   std::set<Moment::Kind> watched_;
-  std::map<std::size_t, NodeId> whose_;  // by index into plan_: the moment that has come
+  std::map<std::size_t, NodeId> whose_;  // The node that fired each trigger, by index into plan_.
   std::set<Due> due_;
-  std::vector<Lasting> lasting_;    // in the order they began
+  std::vector<Lasting> lasting_;  // Active faults, in start order.
   std::vector<Lasting> permanent_;  // never ended; kept for update_effects()
   std::set<std::string> disabled_;
   std::vector<FaultRecord> records_;

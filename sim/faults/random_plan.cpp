@@ -26,15 +26,15 @@ namespace {
 
 using Names = std::vector<std::string>;
 
-// A node that a fault takes out of service for a while.
+// An interval during which a fault makes a node unavailable.
 struct Outage {
-  std::string node;  // empty: whoever has the moment
+  std::string node;  // Empty if it is the node that fires the trigger.
   Time begin{};
   Time end{};
-  bool is_stopped = false;  // crashed or paused, not only cut off
+  bool is_stopped = false;  // Crashed or paused, rather than only disconnected.
 };
 
-// Everything about the k-th fault of one generator.
+// Generates the k-th fault of one generator.
 class Draw {
  public:
   Draw(Decisions& decisions, const Names& nodes, std::vector<Outage>& outages,
@@ -53,7 +53,7 @@ class Draw {
     return duration("gap", generator_.every_least, generator_.every_greatest);
   }
   bool has_fixed_gap() const { return is_first_ && generator_.first.has_value(); }
-  // One that is known to be longer than that.
+  // Returns a gap conditioned on being longer than `passed`.
   Duration gap_beyond(Duration passed) {
     return duration("gap/beyond", passed + Duration{1}, generator_.every_greatest);
   }
@@ -86,7 +86,7 @@ class Draw {
   }
 
  private:
-  // --- decisions --------------------------------------------------------------------------------
+  // Decisions
   std::string choose(const std::string& purpose, const Names& choices) {
     const std::string name = name_ + "/" + purpose;
     return choices[decisions_.choice(Name::parse(name), choices, name)];
@@ -111,7 +111,7 @@ class Draw {
     return generator_.moments[decisions_.choice(Name::parse(name), texts, name)];
   }
 
-  // --- who may be taken out of service ----------------------------------------------------------
+  // Choosing the nodes to make unavailable
   Time latest_end() const { return begin_ + patience_ + lasts_; }
   bool is_allowed(std::size_t node, const std::vector<std::size_t>& chosen, bool stops) const {
     std::vector<std::size_t> out = chosen;
@@ -130,7 +130,8 @@ class Draw {
     out.erase(std::unique(out.begin(), out.end()), out.end());
     return out.size() + unknown <= out_max_;
   }
-  // Up to `count` different nodes, and takes them out; in the order of their numbers.
+  // Chooses up to `count` distinct nodes and records their outages. Returns their indices in
+  // ascending order.
   std::vector<std::size_t> take_out(std::size_t count, bool stops) {
     std::vector<std::size_t> chosen;
     for (std::size_t i = 0; i < count; ++i) {
@@ -156,7 +157,7 @@ class Draw {
     if (chosen.empty()) return std::nullopt;
     return Target::of_node(victim_);
   }
-  // Nobody knows who it will be: one node more than all that are known.
+  // The triggering node is not known in advance, so count it as one more unavailable node.
   std::optional<Target> take_out_whoever(bool stops) {
     for (std::size_t node = 0; node < nodes_.size(); ++node) {
       if (!is_allowed(node, {}, stops)) continue;
@@ -165,13 +166,13 @@ class Draw {
     }
     return std::nullopt;
   }
-  // Who stays in service.
+  // Chooses the target of a fault that leaves the node available.
   Target choose_target() {
     if (befalls_whoever_) return {Target::Kind::whoever, ""};
     victim_ = nodes_[choose_node("target")];
     return Target::of_node(victim_);
   }
-  // Those nodes, and the rest.
+  // Returns the names of the chosen nodes and the names of the rest.
   std::pair<Names, Names> split(const std::vector<std::size_t>& chosen) const {
     std::pair<Names, Names> sides;
     for (std::size_t i = 0; i < nodes_.size(); ++i) {
@@ -181,7 +182,7 @@ class Draw {
     return sides;
   }
 
-  // --- kinds ------------------------------------------------------------------------------------
+  // Fault kinds
   std::shared_ptr<const Fault> make(const std::string& kind) {
     if (kind == "partition") {
       return make_cut(choose("shape", {"partition", "isolate", "one_way", "ring"}));
@@ -200,8 +201,9 @@ class Draw {
     return make_disturbance(kind);
   }
 
-  // Timers of a clock that stood still are not overdue. A generator that does not aim draws what it
-  // always drew.
+  // The wake-up order is chosen only if the clocks keep running, because timers of a frozen clock
+  // are not overdue. It is also chosen only if `aims` is set, so that other generators keep
+  // producing the same plans for existing seeds.
   std::shared_ptr<const Fault> make_pause() {
     const bool run = choose("clocks", {"run", "freeze"}) == "run";
     const std::optional<Target> target = take_out_one(true);
@@ -263,7 +265,7 @@ class Draw {
           duration("step", std::chrono::milliseconds(1), std::chrono::seconds(10));
       return std::make_shared<ClockFault>(target, 0, back ? -step : step);
     }
-    // From a bad quartz to a clock that no longer deserves the name.
+    // Drift rates range from a poor quartz crystal to a badly broken clock.
     const std::string ppm = choose("drift", {"100", "1000", "10000", "100000"});
     std::int64_t drift = 1;
     for (std::size_t zeros = 1; zeros < ppm.size(); ++zeros) drift *= 10;
@@ -303,12 +305,12 @@ class Draw {
   bool has_too_few_nodes_ = false;
   Time begin_{};
   Duration lasts_{};
-  Duration patience_{};  // before that, for a moment
+  Duration patience_{};  // Maximum wait for the trigger.
   bool befalls_whoever_ = false;
-  std::string victim_;  // one of them; empty: nobody is named
+  std::string victim_;  // One of the targets, or empty if none is named.
 };
 
-// All generators of a run.
+// Runs all fault generators of one run.
 class Generators {
  public:
   Generators(Decisions& decisions, const Names& nodes, const std::vector<RandomFaults>& generators,
@@ -324,7 +326,8 @@ class Generators {
     }
   }
 
-  // Those that are not drawn yet. Requires that they begin after `now`.
+  // Returns the faults that have not been generated yet.
+  // REQUIRES: they begin after `now`.
   std::vector<PlannedFault> draw(Time now) {
     std::vector<PlannedFault> plan;
     for (std::size_t i = 0; i < generators_.size(); ++i) {
@@ -343,7 +346,7 @@ class Generators {
 
   std::vector<SkippedFault> take_skipped() { return std::move(skipped_); }
 
-  // What begins after `now` is not drawn yet.
+  // Discards the faults that begin after `now`, so that draw() generates them again.
   void forget_after(Time now) {
     std::erase_if(outages_, [now](const Outage& outage) { return outage.begin > now; });
     for (std::size_t i = 0; i < generators_.size(); ++i) {
@@ -367,7 +370,7 @@ class Generators {
   const Names& nodes_;
   std::vector<RandomFaults> generators_;
   const Time end_;
-  std::vector<Drawn> drawn_;  // by each generator, before what draw() returns
+  std::vector<Drawn> drawn_;  // Per generator, the point from which draw() continues.
   std::vector<Outage> outages_;
   std::vector<SkippedFault> skipped_;
 };
@@ -387,7 +390,7 @@ std::vector<PlannedFault> redraw_faults(Decisions& decisions, const std::vector<
                                         const std::vector<RandomFaults>& generators,
                                         Duration run_time, Time now, std::uint64_t seed) {
   Generators plan(decisions, nodes, generators, run_time);
-  plan.draw(Time{});  // who is out of service now
+  plan.draw(Time{});  // Reconstructs the current outages.
   plan.forget_after(now);
   decisions.reseed(seed);
   if (now >= Time{} + run_time) return {};

@@ -1,13 +1,14 @@
 #pragma once
-// The generator: draws a plan of faults from the seed. The k-th fault that generator <id> draws is
-// made of decisions of its own, faults/<id>/<k>/gap, /kind, /lasts, /target, ...; overriding one of
-// them, or overriding faults/<id>/<k>/happens, leaves every other decision as it was. What is drawn
-// is as explicit as a scripted plan: named nodes, absolute times.
+// Generates random fault plans from the seed. The k-th fault of generator <id> has its own
+// decisions: `faults/<id>/<k>/gap`, `/kind`, `/lasts`, `/target`, and so on. Overriding one of
+// them, or `faults/<id>/<k>/happens`, leaves all other decisions unchanged. The result is as
+// explicit as a scripted plan, with named nodes and absolute times.
 //
-// A generator that aims has its faults begin when a node does something, mostly: sends a message of
-// some type, takes a role, reaches a mark; and most of them befall that very node. And each run has
-// a character of its own, faults/<id>/kinds and /pace: few kinds of faults or all, at the pace that
-// is written, or 4 or 16 times as fast (swarm testing: A. Groce and others, 2012).
+// If `aims` is set, the generator uses event-triggered injection: most faults begin when a node
+// sends a message of some type, takes a role or reaches a failpoint, and most of them target that
+// node. Such a generator also varies its configuration per run with the decisions
+// `faults/<id>/kinds` and `/pace`. It uses a few fault kinds or all of them, at 1, 4 or 16 times
+// the configured rate (swarm testing: A. Groce et al., 2012).
 
 #include <cstdint>
 #include <memory>
@@ -21,21 +22,27 @@
 
 namespace ordeal::sim {
 
-/// One generator.
+/// The configuration of one fault generator.
 struct RandomFaults {
   std::string id;
-  Duration every_least{};  ///< from the beginning of one fault to that of the next; above zero
+  /// Minimum time between the starts of consecutive faults; must be positive.
+  Duration every_least{};
   Duration every_greatest{};
   std::vector<std::string>
-      kinds;  ///< rows of the fault table that may be drawn; an equal share each
+      kinds;  ///< Kinds from fault_table(), each equally likely.
   Duration lasts_least{};
   Duration lasts_greatest{};
-  std::vector<std::string> among;  ///< whom they may befall; empty: the cluster's nodes
-  bool minority_down = true;  ///< never more nodes out of service at once than leave a majority
+  /// The nodes that may be targeted; empty means all cluster nodes.
+  std::vector<std::string> among;
+  /// If true, at most a minority of the nodes is unavailable at any time.
+  bool minority_down = true;
+  /// Enables event-triggered injection and swarm testing.
   bool aims = false;
-  std::vector<Moment> moments;  ///< at which one that aims strikes, of any node
-  /// If given, this fault comes again and again, and only its times are drawn. It counts as
-  /// scripted: nobody minds whom it takes out of service. A `lasts` of zero means to the end.
+  /// The triggers to choose from if `aims` is set; they match any node.
+  std::vector<Moment> moments;
+  /// If set, this fault is injected repeatedly and only its timing is random. It is treated like a
+  /// scripted fault: the nodes it makes unavailable are not counted. A duration of zero means until
+  /// the end of the run.
   std::shared_ptr<const Fault> repeated;
   std::optional<Duration> first = {};  ///< start time of the first fault; empty: after one gap
 };
@@ -71,9 +78,9 @@ std::vector<PlannedFault> draw_faults(Decisions& decisions, const std::vector<st
                                       Duration run_time,
                                       std::vector<SkippedFault>* skipped = nullptr);
 
-/// The luck changes: from now on `decisions` answer as `seed` does, and what had not begun by `now`
-/// is drawn again. Returns those faults. They mind all that goes on, of later generators too; but
-/// for that, the same seed draws the same faults.
+/// Reseeds `decisions` with `seed`, regenerates the faults that had not begun by `now`, and returns
+/// them. The new faults take all ongoing faults into account, including those of later generators.
+/// Apart from that, the same seed yields the same faults as before.
 std::vector<PlannedFault> redraw_faults(Decisions& decisions, const std::vector<std::string>& nodes,
                                         const std::vector<RandomFaults>& generators,
                                         Duration run_time, Time now, std::uint64_t seed);

@@ -1,6 +1,6 @@
 #pragma once
-// The fault table: every kind of fault there is, one row each. Scenarios are read by it, `sim list
-// faults` prints it.
+// Defines the registry of all fault kinds. The scenario parser uses it, and `sim list faults`
+// prints it.
 
 #include <cstdint>
 #include <span>
@@ -8,26 +8,27 @@
 
 namespace ordeal::sim {
 
-/// Do generators draw it?
+/// Specifies whether random generators may produce a fault kind.
 enum class Drawn : std::uint8_t {
   yes,
-  by_name,  ///< not where a scenario says "all": few protocols bear it
-  no,       ///< it needs words that only its author knows: a message, a bandwidth
+  by_name,  ///< Only if named explicitly, not by "all", because few protocols tolerate it.
+  no,  ///< Never: it needs scenario-specific parameters, such as a message type or bandwidth.
 };
 
+/// Describes one kind of fault.
 struct FaultRow {
-  std::string_view kind;       ///< "partition"
-  std::string_view lasts_key;  ///< how a scenario says for how long: "heal_after"
-  std::string_view mended;     ///< what it is afterwards: "healed"
-  std::string_view about;      ///< one line
-  std::string_view example;    ///< flow YAML, without the time
+  std::string_view kind;  ///< E.g. "partition".
+  std::string_view lasts_key;  ///< The scenario key for its duration, e.g. "heal_after".
+  std::string_view mended;  ///< The word reported when it ends, e.g. "healed".
+  std::string_view about;  ///< A one-line description.
+  std::string_view example;  ///< An example in flow-style YAML, without the start time.
   Drawn drawn = Drawn::yes;
 };
 
-/// In the order in which they are told to people.
+/// Returns all fault kinds, in display order.
 std::span<const FaultRow> fault_table();
 
-/// The row of that kind, or null.
+/// Returns the entry for `kind`, or null if there is none.
 const FaultRow* find_fault(std::string_view kind);
 
 }  // namespace ordeal::sim

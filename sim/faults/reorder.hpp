@@ -1,6 +1,6 @@
 #pragma once
-// Messages overtake one another: a share of them, by <message>/<fault>/reordered, is held back for
-// a while, by <message>/<fault>/held.
+// Defines a fault that reorders messages by delaying a fraction of them. The decision
+// `<message>/<fault>/reordered` selects the messages, and `<message>/<fault>/held` gives the delay.
 
 #include <string>
 #include <utility>

@@ -18,7 +18,8 @@ std::unique_ptr<ActiveFault> Ring::aim(Stage& stage, const std::string& name,
     ring.insert(ring.end(), found.begin(), found.end());
     text += (ring.size() == 1 ? " " : "-") + node;
   }
-  // A majority is oneself and `majority - 1` others, half of them on each side, rounded up.
+  // A majority is the node itself plus count / 2 others. Half of those, rounded up, are on each
+  // side.
   const std::size_t count = ring.size();
   const std::size_t reach = (count / 2 + 1) / 2;
   std::vector<LinkRule> rules;

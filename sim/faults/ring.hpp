@@ -1,7 +1,7 @@
 #pragma once
-// Everybody sees a majority, and no two the same one (Jepsen's majorities-ring, Kingsbury 2013):
-// the nodes stand in a ring and each keeps only the links to its nearest neighbours. Finds
-// protocols that take "a majority answered me" for "the majority".
+// Defines a partition in which every node can reach a majority but no two nodes reach the same one
+// (Jepsen's majorities-ring, Kingsbury 2013). The nodes form a ring, and each keeps only the links
+// to its nearest neighbors. This exposes protocols that assume all nodes see the same majority.
 
 #include <string>
 #include <utility>
@@ -13,8 +13,9 @@ namespace ordeal::sim {
 
 class Ring final : public Fault {
  public:
-  /// The nodes in the order in which they stand. Requires three or more; of three, whose neighbours
-  /// are everybody, the first and the last lose each other.
+  /// `order` lists the nodes around the ring. With three nodes, which are all neighbors, the link
+  /// between the first and the last is cut.
+  /// REQUIRES: at least three nodes.
   explicit Ring(std::vector<std::string> order) : order_(std::move(order)) {}
   std::string kind() const override { return "ring"; }
   FaultWords words() const override;

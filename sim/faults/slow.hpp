@@ -1,6 +1,6 @@
 #pragma once
-// Messages take longer: a delay on top of the link's own, drawn for each by the decision
-// <message>/<fault>/delay.
+// Defines a fault that adds latency to links. The decision `<message>/<fault>/delay` gives each
+// message's extra delay.
 
 #include <string>
 #include <utility>

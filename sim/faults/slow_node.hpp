@@ -1,7 +1,8 @@
 #pragma once
-// A machine is short of processor time. Each of its events takes a while (a message, a timer, the
-// end of a sync), by the decision <fault>/<node>/k, and the others wait in line. So it is hardly
-// late when idle and falls ever further behind under load, which a slow link does not.
+// Defines a fault that simulates CPU starvation. Each event on the node (a message, a timer, a sync
+// completion) takes a processing time given by the decision `<fault>/<node>/<k>`, and other events
+// queue behind it. Unlike a slow link, this barely delays an idle node but builds a growing backlog
+// under load.
 
 #include <string>
 #include <utility>
@@ -15,7 +16,7 @@ class SlowNode final : public Fault {
   SlowNode(Target target, Distribution each) : target_(std::move(target)), each_(each) {}
   std::string kind() const override { return "slow_node"; }
   FaultWords words() const override;
-  /// Nobody fits when all that it aims at are slow already.
+  /// Returns null if no node matches the target or all targets are already slow.
   std::unique_ptr<ActiveFault> aim(Stage& stage, const std::string& name,
                                    std::string& text) const override;
 

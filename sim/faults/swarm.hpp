@@ -1,13 +1,15 @@
 #pragma once
-// Swarm testing (A. Groce and others, 2012): most bugs hide behind faults of one or two kinds, and
-// many show only when those come so fast that one meets what another has left.
+// Implements swarm testing (A. Groce et al., 2012) for fault generators. Most bugs need only one or
+// two kinds of fault, and many appear only when faults are so frequent that one strikes before the
+// system has recovered from another.
 
 #include "sim/faults/random_plan.hpp"
 
 namespace ordeal::sim {
 
-/// The generator as one run has it, by the decisions faults/<id>/kinds and /pace. One that does not
-/// aim stays as it is.
+/// Returns `generator` specialized for one run: the decision `faults/<id>/kinds` may restrict it to
+/// a few fault kinds, and `faults/<id>/pace` may speed it up. Returns it unchanged unless `aims` is
+/// set.
 RandomFaults with_character(Decisions& decisions, RandomFaults generator);
 
 }  // namespace ordeal::sim

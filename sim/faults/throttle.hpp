@@ -1,7 +1,8 @@
 #pragma once
-// Links have a bandwidth. What one machine sends on them stands in one queue, so a heartbeat waits
-// behind a snapshot for somebody else. A message has its encoded bytes and 40 of headers; one that
-// finds more than a second of others before it is lost.
+// Defines a fault that limits bandwidth. Each sender has a single queue for all throttled links, so
+// a heartbeat can wait behind a snapshot sent to another node. A message's size is its encoded size
+// plus 40 bytes of headers. A message is dropped if more than one second of data is queued ahead of
+// it.
 
 #include <cstdint>
 #include <string>
@@ -13,7 +14,7 @@ namespace ordeal::sim {
 
 class Throttle final : public LinkDisturbance {
  public:
-  /// Requires a bandwidth above zero.
+  /// REQUIRES: bytes_per_second > 0.
   Throttle(std::uint64_t bytes_per_second, Links links)
       : LinkDisturbance(std::move(links)), bytes_per_second_(bytes_per_second) {}
   std::string kind() const override { return "throttle"; }

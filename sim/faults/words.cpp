@@ -7,7 +7,7 @@
 namespace ordeal::sim {
 namespace {
 
-// `parts` of 10^decimals, without trailing zeros.
+// Formats parts / 10^decimals without trailing zeros.
 std::string decimal_text(std::uint64_t parts, std::size_t decimals) {
   std::uint64_t scale = 1;
   for (std::size_t i = 0; i < decimals; ++i) scale *= 10;

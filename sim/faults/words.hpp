@@ -1,6 +1,6 @@
 #pragma once
-// How faults and scenarios spell values: the same words are printed in reports and resolved
-// scenarios and read back from them. Exact: reading what is printed gives the value again.
+// Formats fault parameters in scenario syntax, for reports and resolved scenarios. The formatting
+// is lossless: parsing the text yields the original value.
 
 #include <string>
 #include <vector>
@@ -10,20 +10,25 @@
 
 namespace ordeal::sim {
 
-/// "0%", "12.5%": at most four decimals, which is as fine as scenarios can say.
+/// Formats a percentage such as "0%" or "12.5%", with at most four decimals, the precision that
+/// scenarios support.
 std::string percent_text(Probability probability);
 
-/// "5ms", "1ms..5ms", "{kind: exponential, mean: 5ms}", "{kind: lognormal, median: 5ms, sigma:
-/// 0.5}".
+/// Formats a distribution as one of:
+///   5ms
+///   1ms..5ms
+///   {kind: exponential, mean: 5ms}
+///   {kind: lognormal, median: 5ms, sigma: 0.5}
 std::string distribution_text(const Distribution& distribution);
 
-/// "n1", "{role: leader}", "any", "minority", "all".
+/// Formats a target in scenario syntax, e.g. "n1", "{role: leader}", "any", "minority" or "all".
 std::string target_text(const Target& target);
 
-/// "n1", "the leader", "any node": for saying that nobody fitted.
+/// Describes a target in prose, e.g. "n1", "the leader" or "any node". Used to report that no node
+/// matched.
 std::string target_phrase(const Target& target);
 
-/// "[n1, n2]"
+/// Formats a YAML list, e.g. "[n1, n2]".
 std::string names_text(const std::vector<std::string>& names);
 
 }  // namespace ordeal::sim

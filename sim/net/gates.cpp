@@ -44,7 +44,7 @@ std::uint32_t Gates::close(MessagePattern pattern, GateAct act, std::uint64_t nt
 std::vector<Event> Gates::open(std::uint32_t gate) {
   std::erase_if(gates_, [&](const Gate& each) { return each.handle == gate; });
   if (!fifo_) return take_where([&](std::size_t i) { return held_[i].gate == gate; });
-  // What stands behind another gate's message goes on waiting, for that one.
+  // Messages queued behind a message held by another gate must keep waiting.
   for (Held& held : held_) {
     if (held.gate == gate) held.gate = 0;
   }
@@ -87,7 +87,7 @@ bool Gates::is_meant(std::size_t index, const MessagePattern& pattern, Waiting w
   return matches(pattern, held_[index].event) && (which == Waiting::all || is_foremost(index));
 }
 
-// One after the other, for each that goes may make way for one that comes after it.
+// Removes messages one at a time, because each removal may unblock a later message.
 template <class Chosen>
 std::vector<Event> Gates::take_where(const Chosen& chosen) {
   std::vector<Event> taken;

@@ -1,9 +1,9 @@
 #pragma once
-// Gates at the ends of links: messages that wait until somebody lets them through, or that are lost
-// there, picked by type and link. So a harness forces an order that luck would seldom draw. A
-// waiting message is still under way: when it is let through it meets what every message meets that
-// arrives, a link that is cut, a machine that is down. It keeps its name, net/n1>n3/Prepare/2, and
-// its cause, the sending of it.
+// Implements gates, which hold or drop messages at the receiving end of a link, selected by message
+// type and link. A harness uses them to force delivery orders that random delays would rarely
+// produce. A held message is still in flight: when released, it can be lost to a cut link or a
+// crashed receiver like any other. It keeps its name (e.g. `net/n1>n3/Prepare/2`), and its cause
+// remains the send event.
 
 #include <cstdint>
 #include <string>
@@ -16,54 +16,58 @@
 
 namespace ordeal::sim {
 
-/// Of a message that arrives; its words are the payload, the sender and the call.
+/// Returns the sender of a message event. The words of such an event hold the payload, the sender
+/// and the call tag.
 NodeId sender_of(const Event& event);
 
-/// Which messages. What a node sends to itself is never meant.
+/// Selects messages by type, sender and receiver. Never matches a message from a node to itself.
 struct MessagePattern {
-  std::string type;          ///< "Prepare"; empty: any
-  std::vector<NodeId> from;  ///< empty: anybody
-  std::vector<NodeId> to;    ///< likewise
+  std::string type;  ///< E.g. "Prepare"; empty matches any type.
+  std::vector<NodeId> from;  ///< Empty matches any sender.
+  std::vector<NodeId> to;  ///< Empty matches any receiver.
 
   bool matches(std::string_view message, NodeId sender, NodeId receiver) const;
 };
 
-/// What a gate does with a message that comes to it.
+/// The action that a gate applies to an arriving message.
 enum class GateAct : std::uint8_t { pass, hold, lose };
 
-/// Of the messages that wait: all, or those that could go through now, which on a fifo link is the
-/// foremost only.
+/// Selects all held messages, or only those that could be released now. On a FIFO link, only the
+/// oldest held message can be released.
 enum class Waiting : std::uint8_t { all, foremost };
 
-/// The gates of one network and what waits at them. Owns the events that wait.
+/// The gates of one network and the message events held at them, which this class owns.
 class Gates {
  public:
-  /// `fifo`: what comes behind a waiting message of its link waits too, and only the foremost can
-  /// be let through.
+  /// If `fifo` is true, a held message also blocks later messages on its link, and only the oldest
+  /// can be released.
   explicit Gates(bool fifo) : fifo_(fifo) {}
   Gates(const Gates&) = delete;
   Gates& operator=(const Gates&) = delete;
   ~Gates();
 
-  /// From now on such messages wait, or are lost: the nth that comes, or all for 0. Every gate
-  /// counts; of those that act on a message the newest decides.
+  /// Adds a gate that applies `act` to the nth matching message from now on, or to all of them if
+  /// `nth` is 0. Returns a handle for open(). Each gate counts its matches independently; if
+  /// several gates apply to a message, the newest wins.
   std::uint32_t close(MessagePattern pattern, GateAct act, std::uint64_t nth);
-  /// Takes the gate away. What waits at it is the answer, in the order it came.
+  /// Removes the gate and returns the messages that this releases, in arrival order.
   std::vector<Event> open(std::uint32_t gate);
 
   /// Returns true if the gate is still closed and has selected a message to hold or drop.
   bool has_acted(std::uint32_t gate) const;
 
+  /// Counts an arriving message at every matching gate and returns the action to apply to it.
   GateAct judge(std::string_view type, NodeId from, NodeId to);
-  /// Takes over an event of which judge() has just said hold.
+  /// Takes ownership of the event for which judge() has just returned GateAct::hold.
   void hold(const Event& event) { held_.push_back({event, judged_by_}); }
 
+  /// Returns the number of held messages that match.
   std::uint64_t held_count(const MessagePattern& pattern, Waiting which) const;
-  /// Takes them out: the nth of them, or all for 0.
+  /// Removes and returns the nth matching held message, or all of them if `nth` is 0.
   std::vector<Event> take(const MessagePattern& pattern, Waiting which, std::uint64_t nth);
-  /// Takes out what waited only behind others that have gone.
+  /// Removes and returns the messages that were blocked only by earlier messages that are now gone.
   std::vector<Event> take_unblocked();
-  /// "Keep n1>n3" for each that waits, in the order they came.
+  /// Returns a description of each held message, e.g. "Keep n1>n3", in arrival order.
   std::vector<std::string> held_texts(NodeNames names) const;
 
  private:
@@ -77,7 +81,7 @@ class Gates {
   };
   struct Held {
     Event event;
-    std::uint32_t gate;  // 0: it waits for those in front of it
+    std::uint32_t gate;  // 0 if only blocked by earlier messages.
   };
   bool is_foremost(std::size_t index) const;
   bool is_meant(std::size_t index, const MessagePattern& pattern, Waiting which) const;
@@ -88,7 +92,7 @@ class Gates {
   std::uint32_t last_handle_ = 0;
   std::uint32_t judged_by_ = 0;
   std::vector<Gate> gates_;
-  std::vector<Held> held_;  // in the order they came
+  std::vector<Held> held_;  // In arrival order.
 };
 
 }  // namespace ordeal::sim

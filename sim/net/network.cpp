@@ -17,13 +17,15 @@ constexpr NamePart kReordered = "reordered";
 constexpr NamePart kHeld = "held";
 constexpr NamePart kCorrupted = "corrupted";
 
-constexpr std::uint64_t kHeaderBytes = 40;               // of IPv4 and TCP
-constexpr Duration kQueueMax = std::chrono::seconds(1);  // behind a throttle
+constexpr std::uint64_t kHeaderBytes = 40;  // IPv4 and TCP headers.
+constexpr Duration kQueueMax = std::chrono::seconds(1);  // Maximum backlog on a throttled link.
 
-// Message events: words are the payload, the sender and the call; extra is the thaw's. The upper
-// half of the sender's word is 0 until a gate has let the message through; then it counts those.
+// In a message event, the words hold the payload, the sender and the call tag, and `extra` is set
+// when the message is released after a pause. The upper half of the sender word is 0 until a gate
+// releases the message, and then holds the release sequence number.
 std::uint64_t let_through_number(const Event& event) { return event.words[1] >> 32; }
-// They arrive in that order, behind the harness's tasks of the instant and before all else.
+// Messages released from gates arrive in release order, after simultaneous harness tasks and before
+// all other events.
 constexpr std::uint64_t kLetThroughRanks = std::uint64_t{1} << 31;
 static_assert(kLetThroughRanks < Kernel::kHeldRanks);
 
@@ -43,7 +45,7 @@ std::uint64_t record_sending(Kernel& kernel, NodeId from, NodeId to, const Paylo
   return index;
 }
 
-// Counts the bits that can flip in the numbers of that name, or in all if it is empty.
+// Returns the number of flippable bits in fields named `field`, or in all fields if it is empty.
 std::uint64_t flippable_bits(const Payload& message, std::string_view field) {
   Wire wire(field);
   message.passed_over(wire);
@@ -97,7 +99,8 @@ void Network::send(NodeId from, NodeId to, Payload&& message, CallTag call) {
     fate = fate_by_rules(name, from, to, message, k);
     if (fate.lost != nullptr) return drop(from, to, message, cause, fate.lost);
   }
-  // Asked also when it cannot be, for an override: blame takes single messages away.
+  // Evaluate the decision even at zero probability if there are overrides, because `blame` uses
+  // them to drop individual messages.
   if ((!options_.loss.is_never() || decisions.has_overrides()) &&
       decisions.chance(name / kLost, options_.loss, [&] { return text("lost"); })) {
     return drop(from, to, message, cause, "lost");
@@ -121,8 +124,8 @@ void Network::send(NodeId from, NodeId to, Payload&& message, CallTag call) {
   deliver_at(when, from, to, k, std::move(message), call, cause);
 }
 
-// When a message arrives that luck would let arrive at `when`: on a fifo link, behind all before
-// it.
+// Returns the delivery time of a message whose sampled arrival time is `when`. On a FIFO link, it
+// is later than that of all earlier messages.
 Time Network::in_turn(NodeId from, NodeId to, Time when) {
   if (!options_.fifo) return when;
   Time& latest = latest_[mix(static_cast<std::uint64_t>(from.value) << 32 | to.value)];
@@ -173,7 +176,8 @@ Network::Fate Network::fate_by_rules(Name root, NodeId from, NodeId to, Payload&
   return fate;
 }
 
-// A message leaves when those before it have, and takes as long as it has bytes.
+// Queues the message behind the sender's earlier ones. Its transmission time is proportional to its
+// size.
 void Network::throttle(ActiveRule& active, NodeId from, const Payload& message, Fate& fate) {
   Time& busy_until = active.busy_until[from];
   if (busy_until > kernel_.now() + kQueueMax) {
@@ -230,7 +234,7 @@ bool Network::reaches(Event& event) {
     if (stays_at_gate(event)) return false;
   }
   const bool up = kernel_.machine(to).up;
-  // What a paused machine holds (extra is not 0) has left the link already.
+  // A message held at a paused node (extra != 0) has already left the link.
   const bool cut = options_.in_flight == InFlightAtCut::lost && !rules_.empty() && from != to &&
                    event.extra == 0 && is_cut(from, to);
   if (up && !cut) return true;
@@ -246,7 +250,8 @@ bool Network::reaches(Event& event) {
   return false;
 }
 
-// The answer is not the one that the caller waits for, so its call ends empty.
+// Replies with ConnectionRefused. That is not the expected reply type, so the caller's Node::call()
+// returns nullopt.
 void Network::refuse(const Event& event) {
   kernel_.begin_step(EventKind::drop, event, sender_of(event), hash_bytes("refused"));
   kernel_.trace().label_last("refused");
@@ -281,7 +286,7 @@ std::uint64_t Network::rank(const Event& event) {
 bool Network::stays_at_gate(Event& event) {
   const NodeId from = sender_of(event);
   const NodeId to{event.node};
-  // What a paused machine holds has left the link, and what a gate has let through is past it.
+  // Messages held at a paused node or already released by a gate are past the gates.
   if (from == to || event.extra != 0 || let_through_number(event) != 0) return false;
   Payload message = Payload::adopt(event.words[0]);
   const std::string_view type = message.type().name;

@@ -1,8 +1,10 @@
 #pragma once
-// Links that delay, drop, duplicate, reorder, corrupt, throttle and are cut. Every message has a
-// name made of its link, its type and its number on that link, net/n1>n3/AppendEntries/17, and
-// everything that luck does to it is a decision below that name: /delay, /lost, /duplicated,
-// /copy/delay, /reordered, /order. So a heartbeat more on one link moves no other message.
+// Simulates a network whose links can delay, drop, duplicate, reorder and corrupt messages, and can
+// be throttled or cut. Each message is named by its link, its type and its sequence number for that
+// link and type, e.g. `net/n1>n3/AppendEntries/17`. Every random choice about the message is a
+// decision under that name: `/delay`, `/lost`, `/duplicated`, `/copy/delay`, `/reordered` and
+// `/order`. An extra heartbeat therefore does not change the decisions for messages on other links
+// or of other types.
 
 #include <boost/unordered/unordered_flat_map.hpp>
 #include <cstdint>
@@ -25,9 +27,10 @@ namespace ordeal::sim {
 
 class Kernel;
 
-/// What becomes of a message that is under way when its link is cut.
+/// Specifies what happens to a message that is in flight when its link is cut.
 enum class InFlightAtCut : std::uint8_t { lost, arrives };
 
+/// The baseline behavior of all links, before any faults are injected.
 struct NetworkOptions {
   Distribution latency =
       Distribution::uniform(std::chrono::microseconds(500), std::chrono::microseconds(1500));
@@ -35,95 +38,101 @@ struct NetworkOptions {
   Probability duplicate;
   Probability reorder;
   Distribution reorder_by = Distribution::uniform({}, std::chrono::milliseconds(10));
-  bool fifo = false;  ///< each link delivers in the order of sending (a later message waits)
+  bool fifo = false;  ///< If true, each link delivers messages in the order they were sent.
   InFlightAtCut in_flight = InFlightAtCut::lost;
 
   bool operator==(const NetworkOptions&) const = default;
 };
 
-/// Names the call that a message asks or answers; 0 for a message that is neither.
+/// Identifies the RPC that a request or reply belongs to. `word` is 0 for a one-way message.
 struct CallTag {
   static constexpr std::uint64_t kReplyBit = std::uint64_t{1} << 63;
   std::uint64_t word = 0;
   bool is_reply() const { return (word & kReplyBit) != 0; }
 };
 
-/// What a machine answers to a call while its program is dead, if it refuses calls.
+/// The reply to a call whose receiver is down and refuses calls (see Machine::refuses_calls).
 struct ConnectionRefused {};
 BOOST_DESCRIBE_STRUCT(ConnectionRefused, (), ())
 
-/// What a watcher of messages is told of: it left, it waits at a gate, it was handed to its
-/// receiver, whose program has not yet seen it.
+/// The points at which message watchers are notified: a message is sent, is held at a gate, or is
+/// delivered (before the receiving program sees it).
 enum class MessageMoment : std::uint8_t { sent, held, delivered };
 
+/// The network of one World. Protocol code uses it through Node::send() and Node::call().
 class Network {
  public:
   Network(Kernel& kernel, const NetworkOptions& options) : kernel_(kernel), options_(options) {}
 
-  /// A message leaves. A node's messages to itself take no time and are never lost.
+  /// Sends a message. Messages from a node to itself have no latency and are never lost by the
+  /// network.
   void send(NodeId from, NodeId to, Payload&& message, CallTag call);
 
-  /// Adds a lasting effect; the handle lifts it. Effects nest: each is lifted by its own handle
-  /// only.
+  /// Installs a rule and returns a handle for lift_rule(). Rules may overlap; each is removed only
+  /// by its own handle.
   std::uint32_t add_rule(LinkRule rule);
   void lift_rule(std::uint32_t handle);
   /// Returns true if the rule is still in force and has dropped, delayed, duplicated or corrupted a
   /// message.
   bool rule_has_acted(std::uint32_t handle) const;
 
-  /// Is the link cut now? For harnesses.
+  /// Returns true if the link is currently cut. Intended for harnesses.
   bool is_cut(NodeId from, NodeId to) const;
 
-  // --- gates: for faults and harnesses -----------------------------------------------------------
-  /// From now on such messages wait at the end of their link, or are lost there: the nth that
-  /// comes, or all for 0. The handle takes the gate away, and what waits at it goes through.
+  // Gates (see gates.hpp), for faults and harnesses
+  /// Adds a gate that holds or drops the nth matching message from now on, or all of them if `nth`
+  /// is 0. Returns a handle for open_gate(), which removes the gate and releases the messages it
+  /// holds.
   std::uint32_t close_gate(MessagePattern pattern, GateAct act, std::uint64_t nth);
   void open_gate(std::uint32_t gate);
   /// See Gates::has_acted().
   bool gate_has_acted(std::uint32_t gate) const { return gates_ && gates_->has_acted(gate); }
-  /// How many such messages wait.
+  /// Returns the number of held messages that match.
   std::uint64_t held_count(const MessagePattern& pattern, Waiting which) const;
-  /// The nth of those that could go through, or all for 0, arrive now, before whatever luck has
-  /// put at this instant.
+  /// Releases the nth matching message among those that can be released, or all of them if `nth` is
+  /// 0. They arrive now, before any randomly ordered events due at the same time.
   void let_through(const MessagePattern& pattern, std::uint64_t nth);
-  /// The nth of those that wait, or all for 0, are lost.
+  /// Drops the nth matching held message, or all of them if `nth` is 0.
   void lose_held(const MessagePattern& pattern, std::uint64_t nth);
-  /// "Keep n1>n3" for each that waits, in the order they came.
+  /// Returns a description of each held message, e.g. "Keep n1>n3", in arrival order.
   std::vector<std::string> held_texts() const;
-  /// Calls `watch` in the event in which it happens. Watchers see; they may not act on the world.
+  /// A callback for watch_messages(), invoked during the event that sends, holds or delivers a
+  /// message. It must not modify the world.
   using MessageWatch =
       std::function<void(MessageMoment, std::string_view type, NodeId from, NodeId to)>;
   void watch_messages(MessageWatch watch) { watches_.push_back(std::move(watch)); }
-  /// A fault will act on whoever sends a message: who runs beside us has to stand still behind
-  /// each.
+  /// Declares that a fault will be triggered by a send. External programs, which run concurrently
+  /// with the simulator, must then be stopped after each message they send.
   void interrupt_senders() { interrupts_senders_ = true; }
   bool interrupts_senders() const { return interrupts_senders_; }
 
-  // --- for message events (network.cpp) ----------------------------------------------------------
+  // Callbacks for message events (see network.cpp)
   void arrive(Event& event);
-  /// False if the receiver is down or, when it comes out of the link, the link is cut; drops it
-  /// then.
+  /// Returns true if the message reaches its receiver. Otherwise consumes the message and returns
+  /// false: a gate held or dropped it, the receiver is down, or the link is cut at the time of
+  /// arrival.
   bool reaches(Event& event);
   std::uint64_t rank(const Event& event);
 
  private:
-  struct Channel {  // one link and one message type
+  struct Channel {  // State per link and message type.
     Name name;
     std::uint64_t sent = 0;
   };
-  struct Fate {                  // what the rules do to one message
-    const char* lost = nullptr;  // why, if it is
-    Duration held{};             // by reordering: the message itself, not its copy
-    Duration slowed{};           // both
+  struct Fate {  // The combined effect of the rules on one message.
+    const char* lost = nullptr;  // The reason for the drop, or null.
+    Duration held{};  // Reordering delay; not applied to a duplicate.
+    Duration slowed{};  // Extra delay, also applied to a duplicate.
     bool twice = false;
   };
   struct ActiveRule {
     std::uint32_t handle;
     LinkRule rule;
     bool has_acted = false;
-    std::map<NodeId, Time> busy_until = {};  // under a throttle: each sender's last byte leaves
+    // For throttling: when each sender's queue will be empty.
+    std::map<NodeId, Time> busy_until = {};
   };
-  struct Identity {  // keys are mixed already
+  struct Identity {  // The keys are already hashed.
     using is_avalanching = void;
     std::size_t operator()(std::uint64_t key) const { return key; }
   };
@@ -147,10 +156,11 @@ class Network {
   const NetworkOptions& options_;
   std::vector<ActiveRule> rules_;
   std::uint32_t last_handle_ = 0;
-  boost::unordered_flat_map<std::uint64_t, Channel, Identity> channels_;  // never iterated
-  boost::unordered_flat_map<std::uint64_t, Time, Identity> latest_;  // by link, for fifo; likewise
-  std::unique_ptr<Gates> gates_;                                     // null until one is closed
-  std::uint32_t let_through_ = 0;  // how many were: the order in which they arrive
+  boost::unordered_flat_map<std::uint64_t, Channel, Identity> channels_;  // Never iterated.
+  // Latest delivery time per link, for FIFO. Never iterated.
+  boost::unordered_flat_map<std::uint64_t, Time, Identity> latest_;
+  std::unique_ptr<Gates> gates_;  // Null until the first close_gate().
+  std::uint32_t let_through_ = 0;  // Number of messages released so far; orders their arrival.
   std::vector<MessageWatch> watches_;
   bool interrupts_senders_ = false;
 };

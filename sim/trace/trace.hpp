@@ -1,10 +1,13 @@
 #pragma once
-// The trace: every event of a run, in order, each with its cause, chained into one digest. The
-// digest is always on; the events themselves are kept only when somebody will look (a run's page, a
-// replay's first difference, a picture). What later rooms build on it:
-//   replay   compares digests, then events;        shrink, blame   compare verdicts of other runs;
-//   fork     shares the events before the first overridden one (compare their `chain`);
-//   page     draws sends and deliveries as arrows by `cause`, notes as what nodes were doing.
+// Defines the trace: the ordered record of all events in a run, each linked to its cause and
+// chained into a single hash, the digest. The digest is always computed. The events themselves are
+// stored only on request, e.g. for a report, a diagram, or to find where a replay diverges. Tools
+// use the trace as follows:
+// - Replay compares digests, and then events.
+// - Shrinking and root-cause analysis (`blame`) compare the verdicts of other runs.
+// - A forked run shares the events before the first overridden decision (compare their `chain`).
+// - Reports draw arrows from sends to deliveries using `cause`, and show emitted events as node
+//   activity.
 
 #include <array>
 #include <cstdint>
@@ -19,50 +22,52 @@
 
 namespace ordeal::sim {
 
-/// What kind of thing happened.
+/// The kind of a trace event. The comments refer to fields of TraceEvent.
 enum class EventKind : std::uint8_t {
-  start,      ///< a life of a node begins; detail: which
-  send,       ///< a message leaves `node` for `peer`
-  deliver,    ///< a message from `peer` reaches `node`
-  drop,       ///< a message from `peer` to `node` ends on the way; label: why
-  timer,      ///< a timer or a sleep of `node` ends, or a deadline passes
-  wake,       ///< a fiber of `node` goes on, or a spawned one begins
-  disk,       ///< an operation on `node`'s disk; label: which
-  note,       ///< protocol code said what it did (Node::note)
-  mark,       ///< a place in the code was reached (Node::reached)
-  role,       ///< a node took a role; label: which, detail: term, ballot or view
-  operation,  ///< a client began or ended one; payload tells
-  fault,      ///< the fault plan acted; text tells
-  crash,      ///< a life of `node` ends
-  pause,      ///< `node` stops for a while
-  resume,     ///< and goes on
-  failure,    ///< the run is broken; text tells
-  hold,       ///< a message from `peer` to `node` waits at the end of its link
-  step,       ///< a step of a scenario's script; label: which
+  start,  ///< `node` starts; `detail` is the incarnation number.
+  send,  ///< `node` sends a message to `peer`.
+  deliver,  ///< `node` receives a message from `peer`.
+  drop,  ///< A message from `peer` to `node` is lost; `label` is the reason.
+  timer,  ///< A timer, sleep or timeout of `node` expires.
+  wake,  ///< A fiber of `node` resumes, or a spawned fiber starts.
+  disk,  ///< An operation on the disk of `node`; `label` names it.
+  note,  ///< Protocol code emitted an event (Node::note()).
+  mark,  ///< A failpoint was reached (Node::reached()).
+  role,  ///< `node` took the role `label`; `detail` is the term, ballot or view.
+  operation,  ///< A client operation began or ended; see `payload`.
+  fault,  ///< A fault began or ended; `label` describes it.
+  crash,  ///< `node` crashes, ending its incarnation.
+  pause,  ///< `node` is paused.
+  resume,  ///< `node` resumes after a pause.
+  failure,  ///< The run was aborted; `label` is the reason.
+  hold,  ///< A message from `peer` to `node` is held at a gate.
+  step,  ///< A step of the scenario's script; `label` identifies it.
 };
 
-/// "send", "deliver", ...
+/// Returns the name of `kind`, e.g. "send" or "deliver".
 std::string_view kind_text(EventKind kind);
 
-/// One event. Its index is its position in the trace, from 1; a cause is such an index, 0 for none.
+/// One event of the trace. Events are identified by their index, which starts at 1.
 struct TraceEvent {
   Time time;
-  std::uint64_t cause = 0;  ///< the event without which this one would not have been scheduled
-  std::uint64_t chain = 0;  ///< the digest up to and including this event
+  /// Index of the event that caused this one to be scheduled, or 0 if none.
+  std::uint64_t cause = 0;
+  std::uint64_t chain = 0;  ///< The digest up to and including this event.
   std::uint64_t detail = 0;
   NodeId node = kNoNode;
   NodeId peer = kNoNode;
   EventKind kind = EventKind::start;
-  std::string label;  ///< reason, mark, role, file: what the kind says
-  Payload payload;    ///< message, note or operation, when there is one
+  std::string label;  ///< Depends on `kind`, e.g. a reason, failpoint or role.
+  Payload payload;  ///< The message, emitted event or operation, if any.
 };
 
-/// Collects events. Digest cost: a few nanoseconds an event.
+/// Computes the digest of a run, at a few nanoseconds per event, and optionally stores its events.
 class Trace {
  public:
   explicit Trace(bool keep_events = false) : keeping_(keep_events) {}
 
-  /// Adds an event. `label` must be what makes the event unique beside the numbers; it is hashed.
+  /// Appends an event and returns its index. The arguments are hashed into the digest but labels
+  /// and payloads are not, so `detail` must cover anything else that distinguishes the event.
   std::uint64_t add(EventKind kind, Time time, std::uint64_t cause, NodeId node, NodeId peer,
                     std::uint64_t detail) {
     ++count_;
@@ -76,34 +81,36 @@ class Trace {
     return count_;
   }
 
-  /// Gives the event just added its words. No effect, and no cost, unless events are kept.
+  /// Sets the label of the last event. Does nothing unless events are stored.
   void label_last(std::string_view label) {
     if (keeping_) events_.back().label = label;
   }
-  /// As above, for an event whose number was hashed together with its words: the number alone.
+  /// Also replaces the stored `detail`. Used when the `detail` passed to add() had the label's hash
+  /// mixed in.
   void label_last(std::string_view label, std::uint64_t detail) {
     if (!keeping_) return;
     events_.back().label = label;
     events_.back().detail = detail;
   }
+  /// Sets the payload of the last event. Does nothing unless events are stored.
   void attach_last(const Payload& payload) {
     if (keeping_) events_.back().payload = payload;
   }
 
   bool keeps_events() const { return keeping_; }
   std::uint64_t count() const { return count_; }
-  /// The digest over all events so far.
+  /// Returns the digest of all events so far.
   std::uint64_t digest() const { return mix(chain_); }
-  /// The kept events; event i is at [i - 1].
+  /// Returns the stored events. Event i is at index i - 1, unless take_events() has been called.
   const std::vector<TraceEvent>& events() const { return events_; }
-  /// Hands over the events kept since the last time, in exchange for what `events` held. Whoever
-  /// takes them now and then can look at a run of any length in little memory.
+  /// Moves the events stored since the last call into `events`, replacing its contents. Calling
+  /// this periodically lets a consumer process a run of any length in little memory.
   void take_events(std::vector<TraceEvent>& events) {
     events.clear();
     events.swap(events_);
   }
 
-  /// One line for people: "12.019 s  n1 > n3  send AppendEntries{...}".
+  /// Formats an event as one line, e.g. "12.019 s  n1 > n3  send AppendEntries{...}".
   static std::string text(const TraceEvent& event, NodeNames names);
 
  private:
@@ -120,7 +127,7 @@ class Trace {
   std::vector<TraceEvent> events_;
 };
 
-/// A digest as people see it: 16 hexadecimal digits.
+/// Formats a digest as 16 hexadecimal digits.
 std::string digest_text(std::uint64_t digest);
 
 }  // namespace ordeal::sim

@@ -1,5 +1,6 @@
 #pragma once
-// What every benchmark row is made of: repeat, take the median, say it with its unit.
+// Provides the benchmark harness, which repeats a measurement, takes the median and prints it with
+// its unit.
 
 #include <chrono>
 #include <functional>
@@ -8,39 +9,39 @@
 
 namespace ordeal::bench {
 
-/// One measured number. `name` is stable: tools that watch the numbers know it by that.
+/// One measurement. `name` must stay stable, because tools that track results use it as the key.
 struct Row {
   std::string name;
   double value = 0;
   std::string unit;
-  std::string beside;  ///< what it is to be compared with: the limit, the peers, the aim
+  std::string beside;  ///< Reference values: the baseline, other tools, or the target.
 };
 
-/// What a row is to be read beside: a bare loop of fibers, or a bare heap, that does the same with
-/// no names, no network and no trace.
+/// A baseline for a benchmark: a bare fiber loop or heap that does the same work without named
+/// decisions, network or trace.
 struct Limit {
   std::string name;
   std::string unit;
-  std::function<double()> work;  ///< returns the amount it did
-  std::string aim;               ///< of the row, as a share of the limit
+  std::function<double()> work;  ///< Returns the amount of work done.
+  std::string aim;  ///< Target, as a fraction of the baseline.
 };
 
-/// Rows in the order they were measured; printed as they come.
+/// Collects measurements in order and prints each one as it is added.
 class Table {
  public:
   explicit Table(int rounds) : rounds_(rounds) {}
 
-  /// Measures `amount / seconds` of `work` as many times as the table has rounds; keeps the median.
-  /// `work` returns the amount it did.
+  /// Runs `work` once per round, then records and returns the median rate per second. `work`
+  /// returns the amount of work done.
   double rate(const std::string& name, const std::string& unit, const std::string& beside,
               const std::function<double()>& work);
-  /// The same, turn and turn about with its limit, which gets a row of its own; and a row for the
-  /// median of their ratio, which a host that is fast one minute and slow the next leaves alone.
+  /// Like the overload above, but alternates `work` with its baseline `limit`. Also records the
+  /// baseline's rate and the median ratio of the two, which is insensitive to changes in the host's
+  /// speed.
   double rate(const std::string& name, const std::string& unit, const std::string& beside,
               const std::function<double()>& work, const Limit& limit);
-  /// Measures the processor time of `work`, as many times as the table has rounds; keeps the
-  /// median. The clock on the wall would also measure the neighbours. -1 when `work` says it went
-  /// wrong.
+  /// Runs `work` once per round, then records and returns the median CPU time in seconds, or -1 if
+  /// `work` ever returns false. Wall-clock time would also reflect other load on the host.
   double seconds(const std::string& name, const std::string& beside,
                  const std::function<bool()>& work);
   void add(const std::string& name, double value, const std::string& unit,
@@ -52,30 +53,31 @@ class Table {
   std::vector<Row> rows_;
 };
 
-// The limits.
+// Baselines, defined in limits.cpp.
 Limit limit_of_ring(const std::string& aim);
 Limit limit_of_ping_pong(const std::string& aim);
 Limit limit_of_timers(const std::string& aim);
 Limit limit_of_spawn(const std::string& aim);
 Limit limit_of_switch(const std::string& aim);
 
-/// Resident memory of this process now, in bytes.
+/// Returns the current resident memory of this process, in bytes.
 double resident_bytes();
-/// The most it ever was.
+/// Returns the peak resident memory of this process, in bytes.
 double peak_resident_bytes();
-/// Forgets the peak, where the kernel allows it, and tells the new one: what is resident now.
+/// Resets the peak to the current resident size, if the OS allows it, and returns the new peak.
 double reset_peak_bytes();
-/// The peak since then.
+/// Returns the peak resident memory since the last reset, in bytes.
 double peak_bytes();
-/// Processor time of this process so far, in seconds.
+/// Returns the CPU time used by this process so far, in seconds.
 double processor_seconds();
-/// ORDEAL_NIGHTLY is set: rows that take minutes or many gigabytes are wanted.
+/// Returns true if ORDEAL_NIGHTLY is set, which enables benchmarks that take minutes or many
+/// gigabytes.
 bool is_nightly();
-/// The files in this folder of the recorded histories that ORDEAL_SHARED_DATA names, sorted; none
-/// where they are not at hand. Tables of verdicts (.tsv) are no histories.
+/// Returns the sorted paths of the recorded histories in $ORDEAL_SHARED_DATA/`folder`, or an empty
+/// vector if the directory is unavailable. Skips verdict tables (.tsv).
 std::vector<std::string> recorded_files(const std::string& folder);
 
-// The groups of rows, one file each.
+// Benchmark groups, each defined in its own file.
 void bench_kernel(Table& table);
 void bench_memory(Table& table);
 void bench_raft(Table& table);

@@ -1,6 +1,6 @@
 #pragma once
-// Whole runs of Raft, recorded and checked: four clients that ask for five operations a second
-// each.
+// Defines a scenario for complete Raft runs with a recorded and checked history. Four clients each
+// issue five operations per second.
 
 #include <string>
 

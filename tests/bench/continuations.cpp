@@ -1,5 +1,6 @@
-// A five-node Raft run, stopped after one second or ten, and continued for another one with fresh
-// luck again and again; beside it the two plain ways to do the same.
+// Benchmarks continuations: a five-node Raft run is stopped after one or ten seconds and then
+// repeatedly continued for one more second with a new seed. Two naive implementations serve as
+// baselines.
 
 #include "tools/search/continuations.hpp"
 
@@ -32,7 +33,7 @@ double in_place(sim::Duration before) {
 
 constexpr int kFewTries = 500;
 
-// What a caller would do without it: one process each.
+// Baseline: forks one process per continuation.
 double forked(sim::Duration before) {
   const tools::Scenario scenario = checked_raft(5, before + 1s);
   const tools::RunOptions options;
@@ -50,7 +51,7 @@ double forked(sim::Duration before) {
   return kFewTries;
 }
 
-// As FoundationDB does it: the way there is gone again each time.
+// Baseline: replays the run from the start for each continuation, as FoundationDB does.
 double run_again(sim::Duration before) {
   const tools::Scenario scenario = checked_raft(5, before + 1s);
   sim::StackPool stacks;

@@ -1,4 +1,4 @@
-// Runs through the C function: bytes in, verdict out, in this process.
+// Benchmarks in-process runs through the C API, which takes bytes and returns a verdict.
 
 #include <cstdint>
 #include <vector>
@@ -11,7 +11,7 @@ namespace {
 
 constexpr std::uint32_t kRuns = 2'000;
 
-// A fuzzer's inputs: seeds of their own, and some hundred answers.
+// Runs fuzzer-like inputs, each of which supplies its own seed and a few hundred decision values.
 double run_many(const char* scenario) {
   ordeal_cluster* cluster = ordeal_open(scenario);
   std::vector<std::uint8_t> counters(4096);

@@ -1,5 +1,5 @@
-// Nodes in Python: round trips through an echo node, beside a bare loop over the same pipes, and a
-// run as people make it.
+// Benchmarks nodes written in Python: round trips through an echo node, compared with a bare loop
+// over the same pipes, and one typical run.
 
 #include <fcntl.h>
 #include <sys/wait.h>
@@ -27,7 +27,8 @@ for line in sys.stdin:
     print(json.dumps({"src": asked["dest"], "dest": asked["src"], "body": body}), flush=True)
 )";
 
-// One line after the other, by whoever knows that each is answered once.
+// Baseline: writes one line and reads one line at a time, relying on exactly one response per
+// request.
 double bare_trips() {
   std::array<int, 2> down{};
   std::array<int, 2> up{};

@@ -1,4 +1,4 @@
-// Whole files, from the first byte to the verdict, as `sim check` does it.
+// Benchmarks checking whole files, from parsing to verdict, as `sim check` does.
 
 #include "checkers/judge.hpp"
 
@@ -87,8 +87,9 @@ void measure_lists(Table& table) {
   }
 }
 
-// One component of nearly all: every read is of some earlier version, so everybody precedes
-// whoever came after, and follows them in real time.
+// Measures a history in which nearly all transactions form one strongly connected component. Every
+// read is stale, so anti-dependency edges point backward in time while real-time edges point
+// forward.
 void measure_component(Table& table) {
   TransactionShape shape;
   shape.transactions = 20'000;
@@ -105,8 +106,8 @@ void measure_component(Table& table) {
   }
 }
 
-// The recorded ones of AWDIT are no part of this tree: as many, of 20 to 980 transactions, in the
-// text that AWDIT reads, and as Jepsen would have written them.
+// AWDIT's recorded histories are not in this repository. This generates the same number of
+// histories, with 20 to 980 transactions each, in both AWDIT's input format and Jepsen's EDN.
 void measure_many(Table& table) {
   constexpr std::uint64_t kHistories = 6'729;
   std::vector<std::string> as_plume;
@@ -137,7 +138,8 @@ void measure_many(Table& table) {
                 [&] { return all_valid(as_edn); });
 }
 
-// As many as there are at hand, read and judged again and again until they are as many as AWDIT's.
+// Parses and checks the available recorded histories repeatedly, until their count matches AWDIT's
+// data set.
 void measure_recorded(Table& table) {
   constexpr std::size_t kHistories = 6'729;
   std::vector<std::string> texts;
@@ -163,7 +165,7 @@ void measure_recorded(Table& table) {
                 });
 }
 
-// Elle's own component of 20,602 events, where it is at hand.
+// Checks Elle's own 20,602-event strongly connected component, if it is available.
 void measure_recorded_component(Table& table) {
   for (const std::string& path : recorded_files("elle")) {
     if (path.find("scc") == std::string::npos) continue;

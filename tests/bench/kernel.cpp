@@ -1,4 +1,5 @@
-// The rows that the kernel is judged by: whole worlds, names, digest and all.
+// Benchmarks the simulation kernel on complete worlds, including named decisions and the trace
+// digest.
 
 #include <cstdint>
 #include <optional>
@@ -21,7 +22,7 @@ struct Token {
 };
 BOOST_DESCRIBE_STRUCT(Token, (), (hops))
 
-/// Passes tokens on, waiting for each.
+/// Waits for each token and forwards it to the next node.
 class RingNode {
  public:
   RingNode(sim::Node& node, std::uint32_t nodes, std::uint64_t* hops, std::uint64_t hops_max)
@@ -102,7 +103,8 @@ double ping_pong() {
   return static_cast<double>(calls);
 }
 
-/// Sets a million timers over 1000 s, cancels every second one at random times, lets the rest fire.
+/// Sets a million timers spread over 1000 s, cancels half of them in scattered order, and lets the
+/// rest fire.
 struct Timers {
   sim::Node& node;
   std::uint64_t count;
@@ -128,7 +130,7 @@ double timers() {
   return static_cast<double>(count);
 }
 
-/// A thousand short tasks at any time, a million in all; each sleeps once.
+/// Runs a million short tasks, a thousand at a time. Each task sleeps once.
 struct Spawner {
   sim::Node& node;
   std::uint64_t left;
@@ -169,7 +171,8 @@ double switches() {
   return static_cast<double>(2 * count);
 }
 
-/// `pending` timers that set themselves again: the cost of an event beside what is pending.
+/// Keeps `pending` self-rearming timers, to measure the cost of an event as a function of queue
+/// size.
 struct Hold {
   sim::Node& node;
   std::uint64_t pending;

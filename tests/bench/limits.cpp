@@ -1,5 +1,5 @@
-// The limit: what a bare loop of fibers over one heap does on this machine, with no names, no
-// network, no trace. Every row of the kernel and of Raft is to be read beside these.
+// Defines the baselines for the kernel and Raft benchmarks. They measure a bare fiber loop over one
+// heap, without named decisions, network or trace, and so give an upper bound for this machine.
 
 #include <boost/context/fiber.hpp>
 #include <boost/context/pooled_fixedsize_stack.hpp>
@@ -19,7 +19,7 @@ namespace {
 
 namespace context = boost::context;
 
-/// A heap of wake-ups and nothing else.
+/// A minimal scheduler that consists only of a heap of wake-ups.
 class BareLoop {
  public:
   explicit BareLoop(std::size_t fibers) : parked_(fibers) {}
@@ -108,7 +108,7 @@ double ping_pong() {
   return static_cast<double>(messages) / 2;
 }
 
-/// A million timers over 1000 s in a heap, every second one cancelled by a flag.
+/// Puts a million timers spread over 1000 s in a heap, and cancels half of them with a flag.
 double timers() {
   constexpr std::uint64_t count = 1'000'000;
   using Due = std::pair<std::int64_t, std::uint64_t>;
@@ -124,7 +124,7 @@ double timers() {
   return static_cast<double>(count);
 }
 
-/// A thousand short tasks at any time, a fresh fiber for each, on a pooled stack.
+/// Runs a thousand short tasks at a time, each on a new fiber with a pooled stack.
 double spawns() {
   constexpr std::uint64_t count = 1'000'000;
   BareLoop loop(count);

@@ -1,5 +1,5 @@
-// Linearizability at size, of objects that work, driven by always-busy clients; and of recorded
-// histories, if ORDEAL_SHARED_DATA names their folder.
+// Benchmarks the linearizability checker on large histories of correct objects with always-busy
+// clients, and on recorded histories if ORDEAL_SHARED_DATA names their directory.
 
 #include <algorithm>
 #include <array>
@@ -35,7 +35,7 @@ void measure(Table& table, const std::string& name, const Workload& workload,
             "beyond the history");
 }
 
-// The verdict and its picture, from the history in memory to the page in memory.
+// Measures checking plus rendering the diagram, without file I/O.
 void measure_picture(Table& table, const std::string& name, const Workload& workload,
                      const std::string& beside) {
   const History history = object_history(workload);
@@ -59,7 +59,7 @@ void measure_picture(Table& table, const std::string& name, const Workload& work
 constexpr std::array<std::string_view, 6> kContainers = {"queue", "stack",   "priority-queue",
                                                          "set",   "counter", "append-list"};
 
-// Of lists many short ones: they are read as a whole.
+// Uses many short lists for "append-list", because each read returns a whole list.
 Workload workload_of(std::string_view model, std::uint64_t operations) {
   return {.model = model,
           .operations = operations,
@@ -103,7 +103,7 @@ void measure_recorded(Table& table, const std::string& folder, const std::string
   table.add("linearizability/" + folder + "/worst", worst * 1e3, "ms");
 }
 
-// Ten times as many operations, four times: what grows faster than n log n shows.
+// Measures four sizes, each ten times the previous one, to reveal growth faster than n log n.
 void measure_growth(Table& table) {
   for (std::uint64_t operations = 10'000; operations <= 10'000'000; operations *= 10) {
     const std::string size = "/growth/" + std::to_string(operations);

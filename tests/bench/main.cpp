@@ -1,5 +1,5 @@
-// Measures and prints; never judges by a clock. `ordeal_bench [--json FILE] [--rounds N]
-// [GROUP...]`
+// Runs the benchmarks and prints the results. It never fails because of a timing.
+//   ordeal_bench [--json FILE] [--rounds N] [GROUP...]
 
 #include <sys/resource.h>
 #include <unistd.h>

@@ -1,4 +1,4 @@
-// What things weigh: a parked fiber, a node, a world of a hundred thousand nodes.
+// Measures the memory footprint of a parked fiber, a node, and a world of 100,000 nodes.
 
 #include <sys/wait.h>
 #include <unistd.h>
@@ -16,8 +16,8 @@ namespace {
 using sim::NodeId;
 using namespace std::chrono_literals;
 
-/// Runs `measure` in a process of its own, so that no row sees what an earlier one left; two
-/// numbers.
+/// The two results of a measurement. `apart()` runs each measurement in a child process, so that
+/// memory left over from an earlier benchmark does not affect it.
 struct Pair {
   double first = 0;
   double second = 0;
@@ -65,8 +65,8 @@ struct Rumour {
 };
 BOOST_DESCRIBE_STRUCT(Rumour, (), (number))
 
-/// Push gossip: who hears the rumour passes it on to two others every 100 ms, ten times. Owns no
-/// fiber.
+/// Push gossip: a node that receives the rumor forwards it to two random nodes every 100 ms, for
+/// ten rounds. The node keeps no fiber.
 class Gossiper {
  public:
   using Handles = sim::Handles<Rumour>;

@@ -6,8 +6,8 @@
 
 namespace ordeal::bench {
 
-/// A stream over memory, without a copy, so that no disk has a say. It can tell how long it is, as
-/// a file can.
+/// An input stream that reads a string without copying it, which keeps disk I/O out of
+/// measurements. It is seekable, so a reader can determine its size as for a file.
 class MemoryStream : private std::streambuf, public std::istream {
  public:
   explicit MemoryStream(const std::string& text)

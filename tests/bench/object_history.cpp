@@ -14,7 +14,7 @@ using namespace ordeal::checkers;
 struct Kind {
   std::string_view model;
   Function update;
-  Function other;  // a read, or what takes out
+  Function other;  // A read or a removal.
 };
 constexpr Kind kKinds[] = {{"register", Function::kWrite, Function::kRead},
                            {"queue", Function::kEnqueue, Function::kDequeue},
@@ -58,14 +58,14 @@ class Generator {
     std::size_t key = 0;
     Function function = Function::kRead;
     bool is_update = false;
-    Value value;   // what it asked with
-    Value result;  // once it has taken effect
+    Value value;  // The operation's input.
+    Value result;  // Set when the operation takes effect.
   };
   struct Object {
     Value current;
-    std::vector<Value> inside;  // in a queue from `begin` on; in a priority queue a heap
+    std::vector<Value> inside;  // Elements. A queue starts at `begin`; a priority queue is a heap.
     std::size_t begin = 0;
-    std::vector<bool> has;  // elements of a set
+    std::vector<bool> has;  // Set membership, indexed by element.
     std::int64_t count = 0;
     std::string text;
   };
@@ -99,7 +99,8 @@ class Generator {
     near_end_ = number > workload_.operations - workload_.operations / 20;
   }
 
-  // Every third takes an element out, each at most once; the others ask whether one is inside.
+  // Turns a third of the set's reads into removals, each of a different element. The rest test
+  // membership.
   void ask_of_element(Client& client, std::int64_t fresh) {
     if (below(3) == 0) {
       client.function = Function::kRemove;

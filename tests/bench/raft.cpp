@@ -1,5 +1,5 @@
-// Raft under three loads, with its properties watched, the digest on and every entry synced; and
-// whole checked runs, seeds a second.
+// Benchmarks Raft under three loads, with property checks and the trace digest enabled and every
+// entry synced to disk. Also measures complete checked runs, in seeds per second.
 
 #include <memory>
 #include <optional>
@@ -16,7 +16,8 @@ namespace {
 
 using namespace std::chrono_literals;
 
-/// Five nodes, an election behind them; clients whose writes keep `in_flight` operations under way.
+/// A five-node cluster that has already elected a leader, with clients that keep `in_flight` writes
+/// in progress.
 class RaftWorld {
  public:
   explicit RaftWorld(int in_flight, const protocols::Settings& settings = {})
@@ -43,7 +44,7 @@ class RaftWorld {
   RaftWorld& operator=(const RaftWorld&) = delete;
   ~RaftWorld() { world_.end(); }
 
-  /// Runs for that long and tells how many operations were committed.
+  /// Runs for `span` and returns the number of operations committed in that time.
   double run_for(sim::Duration span) {
     const std::uint64_t before = committed_;
     sim::require(world_.run_for(span), "the run does not break");
@@ -87,7 +88,7 @@ double seeds() {
   return static_cast<double>(count);
 }
 
-// What a million entries weigh: with snapshots, nothing.
+// Measures memory per log entry over a million entries. With snapshots it should be near zero.
 void weigh_entries(Table& table) {
   for (const std::string every : {"1000", "1000000000"}) {
     RaftWorld world(16, {{"snapshot_every", every}});
@@ -103,7 +104,7 @@ void weigh_entries(Table& table) {
 }  // namespace
 
 void bench_raft(Table& table) {
-  // Beside hops of the bare ring: what a host that was slow a minute ago does not move.
+  // Compare with the bare ring baseline, because the ratio is insensitive to changes in host speed.
   table.rate(
       "raft_idle", "simulated s/s", "aim 15 k; etcd 11.4 k, canonical/raft 9 k",
       [] {

@@ -1,5 +1,5 @@
-// How fast histories are read: files as big as they come, made in memory, so that no disk has a
-// say. What is measured is from the first byte to the finished History.
+// Benchmarks the history parsers, from the first byte to the finished `History`. The large input
+// files are generated in memory to exclude disk I/O.
 
 #include <cstdint>
 #include <string>
@@ -17,7 +17,8 @@ namespace {
 constexpr std::int64_t kOperations = 1'000'000;
 constexpr std::int64_t kClients = 20;
 
-// Every client busy always: one completes, then invokes its next.
+// Generates a history in which each client invokes its next operation as soon as the previous one
+// completes.
 template <class Event>
 std::string history_text(const std::string& header, Event event) {
   std::string text = header;

@@ -1,4 +1,6 @@
-// Models of registers that are about what each process did, at size. No peer has them natively.
+// Benchmarks the register consistency models that are based on per-process order (session
+// guarantees, causal and sequential consistency) on large histories. No comparable tool supports
+// them natively.
 
 #include <string>
 

@@ -1,5 +1,5 @@
-// Every scenario that expects a violation, and finds it by luck: its first failing seed is made
-// small.
+// Benchmarks the shrinker on the first failing seed of every scenario that finds its expected
+// violation by random search.
 
 #include "tools/search/shrink.hpp"
 
@@ -17,7 +17,7 @@
 namespace ordeal::bench {
 namespace {
 
-constexpr tools::Trials::Limits kLimits = {2, 100'000'000};  // as `sim shrink` has them here
+constexpr tools::Trials::Limits kLimits = {2, 100'000'000};  // Same as `sim shrink` here.
 
 struct Small {
   double seconds = 0;
@@ -26,7 +26,8 @@ struct Small {
   bool is_minimal = false;
 };
 
-// Of a violation that luck finds; scripts are small already.
+// Loads the scenario if it searches randomly for a violation. Scripted scenarios are already small
+// and are skipped.
 std::optional<tools::Scenario> searched(const std::string& file) {
   const auto scenario = tools::load_scenario(file, protocols::registry()).scenario;
   if (!scenario || !scenario->expect.violation || !scenario->steps.empty()) return std::nullopt;

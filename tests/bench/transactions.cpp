@@ -1,4 +1,5 @@
-// Histories of transactions: what one check costs, from the table to the verdict, without reading.
+// Benchmarks the transaction checkers, from an in-memory history to the verdict. Parsing is
+// excluded.
 
 #include <sstream>
 #include <string>
@@ -32,7 +33,7 @@ double seconds_of(const checkers::History& history, const Job& job) {
   const double seconds = processor_seconds() - begin;
   const bool is_right =
       report.verdict == (job.is_valid ? checkers::Verdict::kValid : checkers::Verdict::kInvalid);
-  // Shown, so that a wrong verdict is not a fast one.
+  // Report -1 for a wrong verdict, so that it cannot pass for a fast result.
   return is_right ? seconds : -1;
 }
 
@@ -74,7 +75,7 @@ void measure_lists(Table& table) {
             "history included; Elle 7900; aim 1500");
 }
 
-// The largest is of ten million micro-operations.
+// The largest history has ten million micro-operations.
 void measure_growth(Table& table) {
   for (const std::uint32_t transactions : {10'000u, 100'000u, 1'000'000u, 4'000'000u}) {
     const std::string name = "list_append_growth_" + std::to_string(transactions);
@@ -100,8 +101,8 @@ void measure_registers(Table& table) {
   table.add("rw_register_1m_peak", peak_resident_bytes() / 1e6, "MB", "AWDIT 427 to 1574");
 }
 
-// Half of the steps write what their transaction has not read, nobody says when anything was, and
-// no anomaly has a name: the order of the versions has to be found.
+// Measures histories for which the checker must search for a version order: half of the
+// micro-operations are blind writes, there is no real-time order, and no named anomaly occurs.
 void measure_blind(Table& table) {
   checkers::testing::BlindShape shape;
   shape.transactions = 50'000;

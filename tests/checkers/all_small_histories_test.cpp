@@ -1,6 +1,6 @@
-// All histories of up to three operations (nightly four) of each model of one object: every choice
-// of operations, of what they returned, of what failed or never returned, of who did what, and of
-// what overlapped. Judged by trying all orders with the plain objects of the verifier.
+// Exhaustively tests all histories of up to three operations (four nightly) for each single-object
+// model. Varies the operations, their results, their outcomes, their processes and their overlap.
+// The oracle tries all orders on the verifier's reference objects.
 
 #include <doctest/doctest.h>
 
@@ -20,7 +20,7 @@ namespace {
 
 enum class Outcome : char { kOk, kFailed, kPending };
 
-// One operation as it may be. Values: nil, 7, "a", [1 2].
+// One candidate operation. Values are written as nil, 7, "a" or [1 2].
 struct Small {
   const char* function;
   const char* input;
@@ -118,7 +118,8 @@ Value value_of(ValuePool& pool, std::string_view text) {
   return pool.list(elements);
 }
 
-// Tries all orders. Requires: at most 32 operations, all of one object.
+// An oracle that tries all orders.
+// REQUIRES: at most 32 operations, all on one object.
 class AllOrders {
  public:
   enum class Keep { kRealTime, kProcesses };
@@ -146,7 +147,8 @@ class AllOrders {
     return false;
   }
 
-  // What is before it in its process and need not have happened is passed over for good.
+  // Returns true if operation `i` may come next. Earlier operations of its process that need not
+  // have taken effect are skipped permanently.
   bool may_come(std::uint32_t gone, std::size_t i, std::uint32_t& after) const {
     const Operation& operation = operations_[i];
     for (std::size_t j = 0; j < operations_.size(); ++j) {
@@ -170,7 +172,7 @@ class AllOrders {
   Keep keep_;
 };
 
-// Makes every history of so many operations, and asks.
+// Generates and checks every history of `count` operations.
 class AllHistories {
  public:
   AllHistories(const Alphabet& alphabet, std::size_t count) : alphabet_(alphabet), count_(count) {}
@@ -191,7 +193,7 @@ class AllHistories {
     bool is_invocation;
   };
 
-  // All ways to go on: the next operation begins, or one that is open ends.
+  // Tries every possible next event: a new invocation or the completion of an open operation.
   void add_event() {
     if (chosen_.size() == count_ && open() == 0) judge();
     for (std::size_t i = 0; i < chosen_.size(); ++i) {

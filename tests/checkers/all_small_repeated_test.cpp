@@ -1,7 +1,7 @@
-// All histories of up to four operations of one register by up to three processes, of which two
-// values are written again and again: reads of either or of nothing, writes that fail or are in
-// doubt, a cas; and of five (nightly with all of that) that read and write the two. Each model of
-// sessions against its definition.
+// Compares each session model with its definition on all small histories of one register, with up
+// to three processes and two repeatedly written values. Histories of up to four operations include
+// reads of either value or nil, failed and indeterminate writes, and CAS. Histories of five
+// operations only read and write the two values, except in nightly runs, which include everything.
 
 #include <doctest/doctest.h>
 
@@ -18,10 +18,10 @@
 namespace ordeal::checkers::testing {
 namespace {
 
-// A value of 0 is the initial one, nil.
+// One candidate operation. The value 0 stands for the initial value, nil.
 struct Kind {
   Function function = Function::kRead;
-  std::int64_t value = 0;  // read or written
+  std::int64_t value = 0;  // the value read or written
   Completion completion = Completion::kOk;
   std::int64_t expected = 0;
 };

@@ -1,6 +1,6 @@
-// All histories of up to four operations (nightly five) of two registers by up to three processes:
-// every read of nothing, or of what anybody ever writes to its key; writes that fail or are in
-// doubt, too. Each model of sessions against its definition.
+// Compares each session model with its definition on all histories of up to four operations (five
+// nightly), two registers and three processes. A read returns nil or any value ever written to its
+// key. Writes may also fail or be indeterminate.
 
 #include <doctest/doctest.h>
 
@@ -19,13 +19,13 @@ const char* const kModels[] = {
     "sequential-consistency", "causal-convergence", "causal-memory",   "causal",          "pram",
     "writes-follow-reads",    "monotonic-writes",   "monotonic-reads", "read-your-writes"};
 
-// An operation before what it read is chosen. It writes its own number, counted from 1.
+// An operation whose read result is chosen later. A write stores the operation's 1-based index.
 struct SmallStep {
   std::int64_t process = 0;
   bool is_read = false;
   bool is_of_first_key = true;
   Completion completion = Completion::kOk;
-  std::size_t read = 0;  // 0: nothing
+  std::size_t read = 0;  // 0 for nil
 };
 
 class AllSessions {
@@ -45,7 +45,7 @@ class AllSessions {
     }
     for (std::int64_t process = 0; process <= std::min<std::int64_t>(processes, 2); ++process) {
       if (is_retired(process, at)) continue;
-      // The first key is the one that the first operation is of.
+      // By symmetry, the first operation always uses the first key.
       for (const bool is_first : {true, false}) {
         if (at == 0 && !is_first) continue;
         operations_[at] = {process, true, is_first};

@@ -1,6 +1,6 @@
-// All histories of two transactions of up to two micro-operations, and of three of one (nightly of
-// up to two), on two keys: every order and overlap, who did what, what failed or is in doubt, and
-// every result that a read can have. Each level against its definition.
+// Compares each isolation level with its definition on all small histories over two keys: two
+// transactions of up to two micro-operations, and three transactions of one (up to two nightly).
+// Varies order, overlap, processes, outcomes and every possible read result.
 
 #include <doctest/doctest.h>
 
@@ -20,8 +20,8 @@ namespace {
 struct Step {
   bool is_read = false;
   std::int64_t key = 0;
-  std::int64_t value = 0;              // written: its own number
-  std::vector<std::int64_t> elements;  // read; of a register one or none
+  std::int64_t value = 0;  // the value written: the step's own number
+  std::vector<std::int64_t> elements;  // the values read; at most one for a register
 };
 
 struct Txn {
@@ -29,7 +29,7 @@ struct Txn {
   Completion completion = Completion::kOk;
 };
 
-// Which transaction begins or ends next, by its number.
+// A sequence of events, each given as the index of the transaction that starts or ends.
 using Order = std::vector<std::size_t>;
 
 class AllTransactions {
@@ -58,7 +58,7 @@ class AllTransactions {
     if (steps.size() == steps_max_) return;
     for (const bool is_read : {true, false}) {
       for (const std::int64_t key : {0, 1}) {
-        if (at == 0 && steps.empty() && key == 1) continue;  // the first one's key is the first
+        if (at == 0 && steps.empty() && key == 1) continue;  // by symmetry, start with key 0
         steps.push_back({is_read, key, 0, {}});
         choose_step(at);
         steps.pop_back();
@@ -103,7 +103,7 @@ class AllTransactions {
     read.elements.clear();
   }
 
-  // Every list without repetitions.
+  // Tries every list without duplicates as the result of `read`.
   void choose_elements(const std::vector<std::int64_t>& written, Step& read, std::size_t at,
                        std::size_t step) {
     choose_reads(at, step + 1);
@@ -116,7 +116,8 @@ class AllTransactions {
     }
   }
 
-  // One after the other, by one process or by two; or all at once, ending in their order.
+  // Runs the transactions sequentially, on one or two processes, and also all concurrently,
+  // completing in index order.
   void choose_order() {
     Order one_by_one;
     Order at_once;
@@ -146,13 +147,14 @@ class AllTransactions {
       compare(judge, level, registers_ ? &oracle_accepts : &weak_list_oracle_accepts);
     }
     if (!registers_) compare(judge, "monotonic-atomic-view", &weak_list_oracle_accepts);
-    // They differ by what predicates read.
+    // These two levels differ only in predicate reads.
     const auto says = [&](const char* level) { return judge.ask(*find_checker(level)).verdict; };
     REQUIRE(says("consistent-view") == says("parallel-snapshot-isolation"));
   }
 
-  // See transaction_oracle_test.cpp: what a list's own appends mean where updates may be lost is
-  // not the definition's.
+  // Returns true if a transaction reads its own writes. At levels that allow lost updates, the
+  // checker interprets a transaction's own appends differently from the definition; see
+  // transaction_oracle_test.cpp.
   bool reads_own_writes() const {
     for (const Txn& txn : txns_) {
       for (std::size_t i = 1; i < txn.steps.size(); ++i) {
@@ -169,9 +171,9 @@ class AllTransactions {
     const Report report = judge.ask(*find_checker(level));
     const bool accepts = by(judge.history(), level);
     if (report.verdict == (accepts ? Verdict::kValid : Verdict::kInvalid)) return;
-    // Nothing happened, so there is nothing to judge.
+    // No transaction succeeded, so there is nothing to check.
     if (accepts && report.verdict == Verdict::kUnknown && !report.exhausted) return;
-    // Nothing happened, so there is nothing to judge.
+    // No transaction succeeded, so there is nothing to check.
     if (accepts && report.verdict == Verdict::kUnknown && !report.exhausted) return;
     const std::string name = level;
     const std::string text = text_of(judge.history());
@@ -227,7 +229,8 @@ class AllTransactions {
 };
 
 #ifndef ORDEAL_SANITIZED
-// Of three transactions.
+// Returns the maximum number of micro-operations per transaction in histories of three
+// transactions.
 std::size_t steps_of_three() { return std::getenv("ORDEAL_NIGHTLY") == nullptr ? 1 : 2; }
 #endif
 

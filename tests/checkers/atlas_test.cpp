@@ -1,5 +1,6 @@
-// The atlas of consistency is right and smallest: all histories of up to 4 reads and writes are
-// judged by every model, nightly (some minutes) as many as the atlas says.
+// Tests that the histories in the atlas, which distinguish pairs of consistency models, are correct
+// and minimal. Checks all histories of up to 4 reads and writes against every model. Nightly runs
+// take several minutes and go up to the size that the atlas states.
 
 #include "checkers/atlas.hpp"
 
@@ -27,7 +28,7 @@ bool is_level(std::string_view model) {
   return find_in_lattice(model)->subject == Subject::kTransactions;
 }
 
-// These histories know the order of processes alone.
+// Returns true if `model` depends on real time. The enumerated histories have only process order.
 bool is_about_time(std::string_view model) {
   return model == "linearizable" || model == "strict-serializable" ||
          model == "strong-snapshot-isolation";
@@ -35,7 +36,8 @@ bool is_about_time(std::string_view model) {
 
 enum class Of : std::uint8_t { kOperations, kTransactions, kBoth };
 
-// Which models allow a history together: each such set, with the size of its smallest history.
+// Computes every set of models that some history satisfies, with the size of the smallest such
+// history.
 class Enumeration {
  public:
   Enumeration(Of of, std::size_t size_max) : size_max_(size_max) {
@@ -54,7 +56,8 @@ class Enumeration {
 
   const Names& models() const { return models_; }
 
-  // Of the smallest history that all of those allow and that one forbids; 0 for none.
+  // Returns the size of the smallest history that satisfies all models in `together` and violates
+  // `missed`, or 0 if there is none.
   std::size_t size_between(const Names& together, std::string_view missed) const {
     std::uint64_t wanted = 0;
     for (const std::string_view model : together) wanted |= bit_of(model);
@@ -66,7 +69,7 @@ class Enumeration {
     return smallest;
   }
 
-  // Whether the atlas tells the same, as far as the enumeration went.
+  // Returns true if the atlas entry agrees with `size`, up to the size limit of the enumeration.
   bool agrees(const AtlasHistory* history, std::size_t size) const {
     const bool is_near = history != nullptr && size_of(history->lanes) <= size_max_;
     return size == (is_near ? size_of(history->lanes) : 0);
@@ -98,7 +101,7 @@ class Enumeration {
 
   std::size_t size_max_;
   Names models_;
-  std::vector<const CheckerRow*> checkers_;  // of the models, in their order
+  std::vector<const CheckerRow*> checkers_;  // parallel to `models_`
   std::map<std::uint64_t, std::size_t> sizes_;
 };
 
@@ -110,7 +113,9 @@ std::size_t size_wanted(std::size_t usual, [[maybe_unused]] std::size_t nightly)
 #endif
 }
 
-// Of levels and models of single operations only pairs of both: two levels have more to tell.
+// Compares the atlas with the enumeration for each pair of models. For `kBoth`, checks only pairs
+// of one isolation level and one single-operation model, because more histories can distinguish two
+// levels.
 void check_pairs(const Enumeration& all, Of of) {
   for (const std::string_view row : all.models()) {
     for (const std::string_view column : all.models()) {
@@ -149,7 +154,8 @@ TEST_CASE("a level and a model of single operations: no smaller history tells th
 }
 
 TEST_CASE("the lattice claims what no history of the atlas refutes, but for what none can show") {
-  // Predicates and cursors, and what the weaker of Adya's levels leave open of them.
+  // These implications differ only in predicates and cursors, or in what Adya's weaker levels leave
+  // unspecified about them.
   const std::map<std::string_view, std::set<std::string_view>> not_claimed = {
       {"repeatable-read",
        {"serializable", "snapshot-isolation", "parallel-snapshot-isolation", "prefix-consistency",

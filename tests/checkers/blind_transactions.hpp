@@ -10,23 +10,28 @@
 
 namespace ordeal::checkers::testing {
 
-// What histories of registers are like whose order hardly shows: who writes a key has not read it.
+// Configures a generated history of register transactions with blind writes. A transaction never
+// reads a key that it writes, so the reads reveal little about the version order.
 struct BlindShape {
   std::uint32_t transactions = 40;
   std::uint32_t processes = 8;
   std::uint32_t keys = 3;
   std::uint32_t length_max = 3;
   std::uint32_t reads_percent = 50;
-  // A transaction reads what there was up to so many transactions before it, of all keys at once,
-  // or of each key by itself.
+  // Maximum staleness of reads, counted in transactions. `snapshot_age_max` applies to all keys of
+  // a transaction at once; `key_age_max` adds staleness separately for each key.
   std::uint32_t snapshot_age_max = 0;
   std::uint32_t key_age_max = 0;
-  std::uint32_t old_percent = 30;  // of the transactions; the others read what is there
+  // Percentage of transactions that may read stale values; the others read the latest state.
+  std::uint32_t old_percent = 30;
   bool old_only_read = false;
-  bool is_timed = true;  // times say something: otherwise all begin before any is over
+  // If false, a transaction completes only when its process starts the next one or the history
+  // ends, so real time constrains the order less.
+  bool is_timed = true;
 };
 
-// Transactions take effect one after the other, in their own order or nearly.
+// Generates a history in which the transactions take effect serially, in the order of their
+// invocations. Reads may be stale, as configured by `BlindShape`.
 class BlindTransactions {
  public:
   BlindTransactions(const BlindShape& shape, std::uint64_t seed)
@@ -46,7 +51,7 @@ class BlindTransactions {
   }
 
  private:
-  using State = std::vector<std::int64_t>;  // by key; 0: nothing there yet
+  using State = std::vector<std::int64_t>;  // indexed by key; 0 if not yet written
 
   void begin(std::uint64_t process) {
     const bool is_old = luck_.chance(shape_.old_percent);
@@ -95,26 +100,27 @@ class BlindTransactions {
   Value read_;
   Value write_;
   std::vector<State> past_;
-  std::vector<std::vector<Value>> open_;  // by process: what its transaction is to answer
+  std::vector<std::vector<Value>> open_;  // per process: output of its open transaction
   std::int64_t last_value_ = 0;
   std::int64_t now_ = 0;
 };
 
-// Some transactions only write, and the others, after them, only read: of each key the write of any
-// of them. Each is of a process of its own, and none is over before all have begun: so nothing but
-// what was read together says in which order they wrote.
+// Configures a history of write-only transactions followed by read-only transactions. Each read
+// returns an arbitrary write of its key. Every transaction has its own process and all are
+// concurrent, so only values that were read together constrain the order of the writers.
 struct ChoiceShape {
   std::uint32_t writers = 12;
   std::uint32_t readers = 10;
   std::uint32_t keys = 12;
-  std::uint32_t written = 2;  // keys by each
+  std::uint32_t written = 2;  // keys per writer
   std::uint32_t read = 2;
 };
 
+// Returns a random history of the given shape.
 inline History any_reads_of_any_writes(const ChoiceShape& shape, std::uint64_t seed) {
   Splitmix luck(seed);
   HistoryBuilder builder;
-  std::vector<std::vector<std::int64_t>> written(shape.keys);  // by key
+  std::vector<std::vector<std::int64_t>> written(shape.keys);  // indexed by key
   std::vector<Value> answers;
   for (std::uint32_t i = 0; i < shape.writers + shape.readers; ++i) {
     const bool writes = i < shape.writers;
@@ -146,7 +152,7 @@ inline History any_reads_of_any_writes(const ChoiceShape& shape, std::uint64_t s
   return builder.finish();
 }
 
-// Of the first any, and of the second.
+// Returns a random `BlindShape`.
 inline BlindShape any_blind_shape(Splitmix& luck) {
   BlindShape shape;
   shape.transactions = static_cast<std::uint32_t>(20 + luck.below(181));
@@ -163,6 +169,7 @@ inline BlindShape any_blind_shape(Splitmix& luck) {
   return shape;
 }
 
+// Returns a random `ChoiceShape`.
 inline ChoiceShape any_choice_shape(Splitmix& luck) {
   ChoiceShape shape;
   shape.writers = static_cast<std::uint32_t>(6 + luck.below(20));

@@ -16,7 +16,7 @@ Fate fate_of(const Operation& operation, const Semantics& semantics) {
   return counts ? Fate::kMust : Fate::kNever;
 }
 
-// Tries every operation that may come next, after those that have been placed.
+// Tries every operation that may follow the operations already placed.
 bool try_orders(std::span<const Operation> operations, const std::vector<Fate>& fates,
                 std::vector<bool>& placed, Value current, const Semantics& semantics) {
   bool all_placed = true;

@@ -7,9 +7,10 @@
 
 namespace ordeal::checkers::testing {
 
-// Whether a register history of one key is linearizable, by trying every order that respects real
-// time and every choice of operations in doubt. Shares nothing with the checkers but the history
-// type; meant to be obviously right. Exponential: a dozen operations at most.
+// Returns true if the history of a single register is linearizable. Tries every order that respects
+// real time, with every subset of the indeterminate operations. Shares only the history type with
+// the checkers and is meant to be obviously correct. Takes exponential time, so use it for at most
+// a dozen operations.
 bool brute_force_register(std::span<const Operation> operations, const Semantics& semantics);
 
 }  // namespace ordeal::checkers::testing

@@ -1,5 +1,5 @@
-// Budgets: who says stop is obeyed, and nobody else; memory is what a cache holds, also while it
-// grows; and the names that checkers are asked for by.
+// Tests search budgets: a stop request is obeyed and never causes a wrong verdict, and the memory
+// limit covers the cache even while it grows. Also tests the lookup of checkers by name.
 
 #include <doctest/doctest.h>
 
@@ -20,8 +20,8 @@
 namespace ordeal::checkers::testing {
 namespace {
 
-// A register under many busy clients, whose few values come again and again, each operation taking
-// effect somewhere in its time.
+// Returns a history of one register with many busy clients and a few repeated values. Each
+// operation takes effect at some point in its interval.
 History hard_history() {
   struct Client {
     std::optional<Invocation> open;
@@ -61,7 +61,7 @@ Report judged(const History& history, std::string_view checker, const CheckOptio
 
 }  // namespace
 
-// As in Porcupine's c50-bad, whose first key took forty seconds and a gigabyte.
+// Modeled on Porcupine's c50-bad, whose first key took forty seconds and a gigabyte.
 TEST_CASE("a hard key does not hold up the violation of an easy one") {
   HistoryBuilder builder;
   const auto text = [&](const std::string& characters) {

@@ -188,7 +188,8 @@ const Canonical kInTime[] = {
     {"writes-follow-reads", "", "SES006",
      "1 write:x 1 0 1\n2 read:x 1 2 3\n2 write:y 2 4 5\n3 read:y 2 6 7\n3 read:x nil 8 9\n",
      "pram"},
-    // Through two processes: no guarantee sees it, causality does.
+    // The dependency passes through two processes, so it violates causal consistency but no session
+    // guarantee.
     {"causal", "", "CAU003",
      "1 write:x 1 0 1\n2 read:x 1 2 3\n2 write:y 2 4 5\n3 read:y 2 6 7\n3 write:z 3 8 9\n"
      "4 read:z 3 10 11\n4 read:x nil 12 13\n",
@@ -197,7 +198,7 @@ const Canonical kInTime[] = {
      "1 write:x 1 0 1\n2 read:x 1 2 3\n2 write:x 2 4 5\n3 read:x 2 6 7\n3 read:x 1 8 9\n", "pram"},
     {"causal", "", "CAU001", "1 read:x 1 0 1\n1 write:y 2 2 3\n2 read:y 2 4 5\n2 write:x 1 6 7\n",
      "pram"},
-    // Bouajjani and others, figure 3: concurrent writes, each seen in its own order.
+    // Bouajjani et al., figure 3: each process sees the concurrent writes in a different order.
     {"causal-convergence", "", "CAU005",
      "1 write 1 0 1\n1 read 2 4 5\n2 write 2 0 1\n2 read 1 4 5\n", "causal-memory"},
     {"causal-memory", "", "CAU004",

@@ -7,20 +7,23 @@
 
 namespace ordeal::checkers::testing {
 
-// The smallest history that shows an anomaly, which its checker finds by name: each code there is
-// but those of transactions, for which see canonical_transactions.hpp.
+// A minimal history that exhibits an anomaly, with the code that the checker must report. The
+// tables below cover every anomaly code except those of transactions, which are in
+// canonical_transactions.hpp.
 struct Canonical {
   const char* checker;
-  const char* model;  // "" for the checker's own choice
+  const char* model;  // empty for the checker's default
   const char* code;
   const char* history;
-  const char* has_still = nullptr;  // of sessions: a stronger model that it satisfies
+  // session models only: a stronger model that the history satisfies
+  const char* has_still = nullptr;
 };
 
-// Written as one_by_one() reads them.
+// Return the canonical histories of objects and of workloads, in the notation of one_by_one().
 std::span<const Canonical> canonical_objects();
 std::span<const Canonical> canonical_workloads();
-// Registers, what processes see of them too. Written as history_of() reads them.
+// Returns the canonical histories of registers, including those for session models, in the notation
+// of history_of().
 std::span<const Canonical> canonical_in_time();
 
 }  // namespace ordeal::checkers::testing

@@ -1,4 +1,4 @@
-// Every code that a violation can have is that of a smallest history, and found there.
+// Tests that every violation code has a minimal history in which the checker reports it.
 
 #include "tests/checkers/canonical_histories.hpp"
 

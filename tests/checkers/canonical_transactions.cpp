@@ -32,8 +32,8 @@ const CanonicalLists kLists[] = {
      "5 4 9: r x [], append z 1\n"
      "6 10 11: r z [1], r y []\n",
      {"prefix-consistency", "repeatable-read"}},
-    // Who missed the write overwrote something instead of having seen something: it may have been
-    // done on an old snapshot, and be a lost update.
+    // The transaction that missed a write is reached by a ww edge rather than a wr edge. It may
+    // therefore have run on an old snapshot, which would be a lost update.
     {"G-nonadjacent-item",
      "1 0 6: append x 1, append a 1\n"
      "2 1 7: append a 2, r y []\n"
@@ -113,7 +113,7 @@ const CanonicalLists kLists[] = {
      "1 0 2: append x 1, append y 1\n"
      "2 1 3: r x [1], r y []\n",
      {"monotonic-atomic-view"}},
-    // Whoever reads a list knows of the writers of all its elements.
+    // Reading a list makes the writers of all its elements visible.
     {"fractured-read",
      "1 0 3: append x 1, append y 1\n"
      "2 1 4: append x 2\n"
@@ -130,7 +130,7 @@ const CanonicalLists kLists[] = {
      "3 4 5: r x [1 2]\n"
      "3 6 7: r x []\n",
      {"transactional-causal"}},
-    // What is missed comes in its list after what is missed besides.
+    // The missed append follows another missed append in its list.
     {"causality-violation",
      "1 0 3: append x 1\n"
      "2 1 4: append x 2, append y 1\n"
@@ -158,7 +158,7 @@ const CanonicalLists kLists[] = {
      "1 0 3: append x 1\n"
      "2 1 4: r x [1], r x []\n",
      {"monotonic-atomic-view"}},
-    // What a later read of a list shows counts as much as what the first did.
+    // A later read of a list creates dependencies just as the first read does.
     {"G1c",
      "1 0 3: append x 1, r y [1]\n"
      "2 1 4: r x [], r x [1], append y 1\n",
@@ -252,14 +252,14 @@ const CanonicalRegisters kRegisters[] = {
      "1 0 1: w x 1\n"
      "2 2 3: r x nil\n",
      "serializable", "strict-serializable"},
-    // Blind writes: no order of versions is observed, and yet two readers contradict each other.
+    // Blind writes: no version order is observed, yet the two readers contradict each other.
     {"non-monotonic-read",
      "1 0 6: w x 1, w y 1\n"
      "2 1 7: w x 2, w y 2\n"
      "3 2 8: r x 1, r y 2\n"
      "4 3 9: r x 2, r y 1\n",
      "read-uncommitted", "read-committed"},
-    // A long fork of two keys with two writers each, the initial versions out of the way.
+    // A long fork on two keys with two writers each, so that initial versions play no part.
     {"no-order",
      "1 0 1: w x 1, w y 1\n"
      "2 2 6: w x 2\n"

@@ -16,7 +16,7 @@ using Stamp = std::pair<std::size_t, std::size_t>;
 
 struct Write {
   std::size_t copy = 0;
-  Clock after;  // itself counted
+  Clock after;  // vector clock, including this write
   std::size_t key = 0;
   Value value;
   Stamp stamp;
@@ -25,11 +25,11 @@ struct Write {
 struct Copy {
   Clock heard;
   std::size_t lamport = 0;
-  std::vector<std::pair<Stamp, Value>> held;  // by key
+  std::vector<std::pair<Stamp, Value>> held;  // indexed by key
   std::vector<Write> early;
 };
 
-// A step of what is planted: by whom, a write or a read of which key, and of which new value.
+// One operation of an injected anomaly: a read or write of an otherwise unused value.
 struct Step {
   std::size_t process;
   bool writes;

@@ -1,4 +1,4 @@
-// Copies of registers, thousands of operations: what is planted among them is found.
+// Tests that anomalies injected among thousands of operations on replicated registers are found.
 
 #include "tests/checkers/causal_copies.hpp"
 
@@ -46,7 +46,7 @@ TEST_CASE("causal copies: what is planted among them is found, and told by a few
     const std::string& planted = name;
     CopiesPlan plan;
     plan.operations = kMany;
-    plan.values = 0;  // all differ
+    plan.values = 0;  // unique values
     plan.planted = planted;
     const History history = causal_copies(planted.size(), plan);
     for (const std::string& model : models) {

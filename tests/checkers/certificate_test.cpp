@@ -1,5 +1,5 @@
-// Certificates: every verdict has one that the verifier accepts, and of those that were tampered
-// with it accepts none but what is a proof all the same.
+// Tests that every verdict has a certificate that the verifier accepts, and that the verifier
+// accepts a tampered certificate only if it is still a valid proof.
 
 #include <doctest/doctest.h>
 
@@ -37,7 +37,7 @@ CheckOptions draw_options(std::string_view model, const History& history, Splitm
   return options;
 }
 
-// One history, its options and its certificate, and what becomes of tampered ones.
+// Tampers with the certificate of one history and checks the verifier's responses.
 class Tampering {
  public:
   Tampering(const History& history, const CheckOptions& options, Verdict verdict)
@@ -50,8 +50,9 @@ class Tampering {
     return verify_linearizability(history_, claim_, certificate).outcome == Outcome::kVerified;
   }
 
-  // From the definition, with the checkers' own models: every key has one order, with all that
-  // happened, each once, no two against real time, and the model allows it.
+  // Applies the definition of linearizability with the checkers' models. Each key must have one
+  // order that contains every effective operation exactly once, respects real time and is legal in
+  // the model.
   bool is_linearization(const Certificate& certificate) const {
     std::vector<int> times(history_.operations().size());
     std::vector<int> orders(history_.key_count());
@@ -80,7 +81,7 @@ class Tampering {
     return true;
   }
 
-  // The part fails alone, as the search has it.
+  // Returns true if the search finds the certificate's sub-history invalid on its own.
   bool fails_alone(const Certificate& certificate) const {
     return model_.search(history_.operations(), certificate.part, options_.semantics, {}).verdict ==
            Verdict::kInvalid;
@@ -119,7 +120,8 @@ class Tampering {
     }
   }
 
-  // A member left out, one more, another end: what is accepted all the same fails alone indeed.
+  // Removes or adds an operation, or changes the end of the sub-history. Any variant that the
+  // verifier still accepts must be invalid on its own.
   void tamper_with_part(const Certificate& good, Splitmix& luck) const {
     for (OperationId id = 0; id < history_.operations().size(); ++id) {
       Certificate bad = good;
@@ -136,7 +138,7 @@ class Tampering {
     CHECK_FALSE(accepts(bad));
   }
 
-  // No part of a history that can be explained proves that it cannot.
+  // Checks that no sub-history of a linearizable history is accepted as proof of a violation.
   void claim_parts(Splitmix& luck) {
     claim_.verdict = Verdict::kInvalid;
     for (std::uint64_t turn = 0; turn < 40; ++turn) {
@@ -167,7 +169,7 @@ class Tampering {
     return model_.part(history_.operation(id), options_.semantics);
   }
 
-  // A read in doubt, which the verifier wants in no order.
+  // Returns true for an indeterminate read, which the verifier does not allow in an order.
   bool says_nothing(OperationId id) const {
     return part_of(id) == Part::kOptional && history_.operation(id).function == Function::kRead;
   }
@@ -245,7 +247,8 @@ TEST_CASE("what is too large to try is not verified, and said to be so") {
   CHECK(verify_linearizability(history, claim, part).outcome == Outcome::kNotVerified);
 }
 
-// One of the two could be taken for the only one, and the read that has both for impossible.
+// If only one of the two writes were included, the read that contains both would wrongly appear
+// impossible.
 TEST_CASE("a part has both writes of a text that was written twice") {
   const History history = one_by_one(
       "0 write nil \"ab\" \"ab\" ok\n0 append nil \"aab\" nil ok\n0 read nil nil \"aab\" ok\n"
@@ -275,7 +278,7 @@ TEST_CASE(
     CHECK(report.verdict == (sum[3] == '1' ? Verdict::kValid : Verdict::kInvalid));
     const Certification made = certify(history, options, report);
     CHECK_MESSAGE(made.verification.outcome == Outcome::kVerified, made.verification.why);
-    // It does not prove that of the same history, read as one in which all may have been added.
+    // The certificate must be rejected once an operation is removed or the history is cut short.
     if (report.verdict == Verdict::kValid) continue;
     Claim claim{"linearizable", "counter", options.semantics, Verdict::kInvalid};
     Certificate less = made.certificate;
@@ -293,7 +296,7 @@ TEST_CASE("with keep_order a verdict on objects comes with its proof") {
   const Report valid = check_linearizable(history_of("1 write 3 0 1\n2 read 3 2 3\n"), options);
   REQUIRE(valid.proof);
   CHECK(valid.proof->orders == std::vector<std::vector<OperationId>>{{0, 1}});
-  // The write that failed is in the witness for the explanation, and has no part in the proof.
+  // The witness includes the failed write for the explanation, but the proof does not.
   const History denied = history_of("1 write 3 0 1 fail\n2 read 3 2 3\n");
   const Report invalid = check_linearizable(denied, options);
   REQUIRE(invalid.proof);

@@ -6,7 +6,8 @@
 
 namespace ordeal::checkers::testing {
 
-// Empty when the verdict's certificate is verified; otherwise what the verifier says of it.
+// Builds and verifies the certificate for `report`. Returns the verifier's error message, or an
+// empty string if the certificate is verified.
 inline std::string problem_with(const History& history, const CheckOptions& options,
                                 const Report& report) {
   const Verification verification = certify(history, options, report).verification;
@@ -14,7 +15,7 @@ inline std::string problem_with(const History& history, const CheckOptions& opti
   return "certificate: " + verification.why;
 }
 
-// Whether a certificate was made and is wrong.
+// Returns true if a certificate was produced and the verifier rejects it.
 inline bool is_refused(const History& history, const CheckOptions& options, const Report& report) {
   const Verification verification = certify(history, options, report).verification;
   return verification.outcome == Verification::Outcome::kRefused;

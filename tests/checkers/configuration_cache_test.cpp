@@ -1,4 +1,4 @@
-// The cache alone: it may never take one configuration for another.
+// Tests that the configuration cache never confuses two different configurations.
 
 #include "checkers/linearizability/configuration_cache.hpp"
 
@@ -11,7 +11,7 @@ namespace ordeal::checkers::testing {
 using Visit = ConfigurationCache::Visit;
 
 TEST_CASE("configurations that share a hash are told apart") {
-  // Among so many, some share the 32 bits of their hash that the index looks at.
+  // With this many configurations, some collide in the 32 hash bits that the index uses.
   ConfigurationCache cache(1, 0, std::uint64_t{1} << 30);
   constexpr std::uint32_t kMany = 400'000;
   std::uint32_t new_ones = 0;

@@ -1,5 +1,5 @@
-// Queues, stacks and priority queues: the deciders, the search, orders and witnesses against brute
-// force, on random small histories, right and wrong ones.
+// Compares the decision procedures, the search, linearizations and witnesses for queues, stacks and
+// priority queues with brute force, on small random histories, both valid and invalid.
 
 #include <doctest/doctest.h>
 
@@ -22,7 +22,7 @@ std::uint64_t round_count() {
   return nightly != nullptr && std::string(nightly) == "1" ? 5'000'000 : 30'000;
 }
 
-// Tries every order that respects real time; shares no code with the search or the models.
+// Tries every order that respects real time. Shares no code with the search or the models.
 bool try_orders(std::span<const Operation> operations, std::string_view kind,
                 std::vector<bool>& placed, std::vector<Value>& inside) {
   bool all = true;
@@ -66,9 +66,9 @@ struct Draw {
   std::string_view kind;
   std::uint64_t operations = 8;
   std::uint64_t processes = 3;
-  std::uint64_t wrong_percent = 0;   // of takes: they return something else
-  std::uint64_t doubt_percent = 0;   // of operations
-  std::uint64_t repeat_percent = 0;  // of puts: a value put before
+  std::uint64_t wrong_percent = 0;  // removals that return a wrong value
+  std::uint64_t doubt_percent = 0;  // operations that are indeterminate
+  std::uint64_t repeat_percent = 0;  // insertions that reuse a value
 };
 
 struct Open {
@@ -102,7 +102,8 @@ Invocation draw_invocation(const Draw& draw, Value process, std::vector<Value>& 
   return invocation;
 }
 
-// Operations take effect on a real container at some event of theirs; then some results are bent.
+// Returns a history in which each operation takes effect on a real container during its interval.
+// Some results are then corrupted.
 History draw_history(const Draw& draw, Splitmix& random) {
   HistoryBuilder builder;
   std::vector<std::int64_t> names(draw.processes);
@@ -168,7 +169,7 @@ void check_witness(const History& history, const Report& report, std::string_vie
   for (const OperationId left_out : report.witness) {
     const Operation& gone = history.operation(left_out);
     const Value value = Queue::is_put(gone) ? gone.input : gone.output;
-    if (value.is_nil() && !gone.is_ok()) continue;  // in doubt: may have taken anything
+    if (value.is_nil() && !gone.is_ok()) continue;  // indeterminate: may have removed any value
     std::vector<OperationId> rest;
     for (const OperationId id : report.witness) {
       const Operation& other = history.operation(id);

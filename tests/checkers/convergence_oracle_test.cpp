@@ -1,4 +1,4 @@
-// Eventual convergence: the checker and the verifier against the definition, written out in full,
+// Compares the convergence checker and the verifier with a direct implementation of the definition,
 // on small random histories.
 
 #include <doctest/doctest.h>
@@ -15,7 +15,8 @@ namespace {
 
 enum class Kind : std::uint8_t { kRegister, kSet, kCounter };
 
-// Two keys of one kind, whose replicas differ now and then: few updates, then reads.
+// Generates a few updates followed by reads, on two keys of one type whose replicas sometimes
+// differ.
 class RandomReplicas {
  public:
   RandomReplicas(std::uint64_t seed, Kind kind) : luck_(seed), kind_(kind) {}
@@ -62,7 +63,7 @@ std::multiset<Value> seen_by(const History& history, const Operation& read) {
   return {elements.begin(), elements.end()};
 }
 
-// What an update in doubt of the key may bring, if it is not everything.
+// Returns true if an indeterminate update of `key` may explain the differing values in `odd`.
 bool may_explain(const History& history, KeyId key, const std::set<Value>& odd) {
   return std::ranges::any_of(history.operations(), [&](const Operation& update) {
     if (update.function == Function::kRead || !update.is_info() || update.key != key) return false;
@@ -83,7 +84,8 @@ bool is_final(const History& history, const Operation& read) {
          std::ranges::all_of(history.operations(), is_over);
 }
 
-// The first final read of a key and another one differ in more than what is in doubt.
+// Returns true if a final read of some key differs from the first one by more than indeterminate
+// updates can explain.
 bool has_diverged(const History& history) {
   for (const KeyId key : {KeyId{0}, KeyId{1}}) {
     const Operation* first = nullptr;

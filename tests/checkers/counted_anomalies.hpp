@@ -9,17 +9,19 @@
 
 namespace ordeal::checkers::testing {
 
-// How many there are of each kind of anomaly, by code.
+// Maps an anomaly code to its number of occurrences.
 using Counts = std::map<std::string, std::uint64_t>;
 
+// Selects whether check_counts() compares exact counts or only the presence of each code.
 enum class Compared : std::uint8_t { kCount, kPresence };
 
-// Fails unless the checker finds of each code what is expected, and shows what it explains by its
-// witness alone. Adds to `seen` in how many histories each code was found.
+// Fails the test unless the checker reports the expected anomalies for each code and the witness
+// alone reproduces the explained anomaly. `seen` accumulates, per code, the number of histories in
+// which the code was found.
 void check_counts(const History& history, const std::string& checker, const Counts& expected,
                   Compared compared, Counts& seen, const CheckOptions& options = {});
 
-// Fails unless each code was seen often enough for the comparison to be worth something.
+// Fails the test unless each code was seen often enough for the comparison to be meaningful.
 void check_all_seen(const Counts& seen);
 
 }  // namespace ordeal::checkers::testing

@@ -8,6 +8,7 @@
 
 namespace ordeal::checkers::testing {
 
+/// Appends `value` to `text` in EDN. Strings are written as keywords.
 inline void append_edn(std::string& text, const ValuePool& pool, Value value) {
   if (value.is_nil()) {
     text += "nil";
@@ -26,11 +27,13 @@ inline void append_edn(std::string& text, const ValuePool& pool, Value value) {
   }
 }
 
-/// A history of transactions as Jepsen writes it: a map an event, with :time, :process and :index.
-/// Header only, because the benchmarks use it too. Requires: no operation is pending.
+/// Returns a transactional history in Jepsen's EDN format: one map per event, with `:time`,
+/// `:process` and `:index`. Defined in the header because the benchmarks also use it.
+/// REQUIRES: no operation is pending.
 inline std::string edn_text(const History& history) {
   const auto operations = history.operations();
-  std::vector<std::uint64_t> events(history.event_end());  // twice the operation; odd when it ends
+  // 2 * operation index, plus 1 for a completion
+  std::vector<std::uint64_t> events(history.event_end());
   for (std::size_t i = 0; i < operations.size(); ++i) {
     events[operations[i].invoke_event] = i * 2;
     events[operations[i].complete_event] = i * 2 + 1;

@@ -1,5 +1,5 @@
-// What a reader is told of a string that no order explains, word by word: each rule, and each turn
-// of its words.
+// Tests the exact explanation given for non-linearizable string histories, covering every rule and
+// every variant of its wording.
 
 #include <doctest/doctest.h>
 
@@ -15,11 +15,11 @@ namespace ordeal::checkers::testing {
 namespace {
 
 struct Told {
-  const char* history;  // numbers are texts as well
+  const char* history;  // numbers are treated as strings
   std::string_view code;
   std::vector<OperationId> witness;
   OperationId culprit;
-  std::string reasons;  // a line each
+  std::string reasons;  // one per line
 };
 
 Report check_string(const History& history) {

@@ -1,5 +1,5 @@
-// Witnesses of containers, sets, lists, counters and locks are explained by the rule they break: a
-// canonical history of each.
+// Tests that witnesses for containers, sets, lists, counters and locks are explained by the rule
+// that they violate, using one canonical history per rule.
 
 #include <doctest/doctest.h>
 
@@ -29,7 +29,7 @@ TEST_CASE("each rule of an object has a story of its own, told by its canonical 
 }
 
 TEST_CASE("a value that shows it by itself is the whole witness, however hard the others are") {
-  // Four at a time put the same three values in, so that many orders are possible.
+  // Four concurrent clients insert the same three values, so many orders are possible.
   HistoryBuilder builder;
   const auto invoke = [&](std::int64_t process, Function function, Value input) {
     builder.invoke({.process = Value::integer(process), .function = function, .input = input});
@@ -62,7 +62,7 @@ TEST_CASE("a value that shows it by itself is the whole witness, however hard th
 }
 
 TEST_CASE("two reads of a set of which neither can be the earlier one") {
-  // Both adds and both reads overlap.
+  // Both adds and both reads are concurrent.
   HistoryBuilder builder;
   const auto list = [&](std::int64_t one) {
     return builder.values().list(std::vector<Value>{Value::integer(one)});
@@ -85,7 +85,7 @@ TEST_CASE("two reads of a set of which neither can be the earlier one") {
 TEST_CASE("what was taken in doubt is no proof that something was left inside") {
   CheckOptions options;
   options.model = "queue";
-  // Valid: the dequeue in doubt took 1.
+  // Valid: the indeterminate dequeue removed 1.
   CHECK(check_linearizable(one_by_one("0 enqueue nil 1 1 ok\n1 dequeue nil nil nil info\n"
                                       "0 enqueue nil 2 2 ok\n2 dequeue nil nil 2 ok\n"),
                            options)
@@ -105,7 +105,7 @@ TEST_CASE("a witness of a string leaves out the writes that no read shows, thoug
 }
 
 TEST_CASE("a set whose elements come and go again is judged element by element") {
-  // Twenty clients at a time, each with an element of its own; the last read is wrong.
+  // Twenty concurrent clients each use their own element. The last read is wrong.
   HistoryBuilder builder;
   for (const Function function :
        {Function::kAdd, Function::kRemove, Function::kAdd, Function::kRead}) {

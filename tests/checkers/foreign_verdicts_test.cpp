@@ -1,5 +1,5 @@
-// Small histories that show where projects differ in what they take for right, each with the
-// verdict of the project whose rule it is.
+// Tests small histories on which other projects' conventions differ. Each expects the verdict of
+// the project that defines the rule.
 
 #include <doctest/doctest.h>
 
@@ -16,13 +16,14 @@ struct Foreign {
   const char* why;
   const char* checker;
   Verdict verdict;
-  const char* code;  // of what is wrong, or ""
-  // PROCESS TYPE F VALUE, as in Jepsen's history.txt with single blanks.
+  const char* code;  // anomaly code; empty if valid
+  // Lines of PROCESS TYPE F VALUE, as in Jepsen's history.txt but with single spaces.
   const char* history;
 };
 
 const Foreign kForeign[] = {
-    // Jepsen's set-full: no time is known after which every read that begins sees the element.
+    // Jepsen's set-full: an element is lost if there is no known time after which every new read
+    // sees it.
     {"the read that saw it again had begun before the one that missed it", "set-full",
      Verdict::kInvalid, "SET001",
      "0 :invoke :add 0\n0 :ok :add 0\n"
@@ -30,13 +31,14 @@ const Foreign kForeign[] = {
     {"a read that began later saw it: late, not lost", "set-full", Verdict::kValid, "",
      "0 :invoke :add 0\n0 :ok :add 0\n"
      "3 :invoke :read nil\n2 :invoke :read nil\n3 :ok :read #{}\n2 :ok :read #{0}\n"},
-    // Knossos' tests call their clients :a, :b.
+    // The tests of Knossos name their clients :a and :b.
     {"clients with keywords for names are judged", "linearizable", Verdict::kInvalid, "LIN002",
      "{:process :b, :type :invoke, :f :write, :value 1}\n"
      "{:process :b, :type :ok, :f :write, :value 1}\n"
      "{:process :a, :type :invoke, :f :read, :value nil}\n"
      "{:process :a, :type :ok, :f :read, :value 0}\n"},
-    // Jepsen's sets and queues: what was attempted may be there, and a total queue may give twice.
+    // Jepsen's sets and queues: any attempted element may appear, and a total queue may deliver
+    // duplicates.
     {"a failed add that was read", "set", Verdict::kValid, "",
      "0 :invoke :add 1\n0 :fail :add 1\n1 :invoke :read nil\n1 :ok :read [1]\n"},
     {"a failed add that was read, and then lost", "set-full", Verdict::kInvalid, "SET001",
@@ -52,13 +54,13 @@ const Foreign kForeign[] = {
      "1 :invoke :dequeue nil\n1 :ok :dequeue 1\n"},
     {"what came out and nobody ever put in", "total-queue", Verdict::kInvalid, "QUE002",
      "1 :invoke :dequeue nil\n1 :ok :dequeue 1\n"},
-    // Maelstrom's broadcast: messages are elements of a set that all nodes know.
+    // Maelstrom's broadcast: messages are elements of a set that every node must learn.
     {"a message that was broadcast and that nobody knows", "set-full", Verdict::kInvalid, "SET001",
      "{:index 0 :process 0 :type :invoke :f :broadcast :value 1}"
      "{:index 1 :process 0 :type :ok :f :broadcast :value 1}"
      "{:index 2 :process 1 :type :invoke :f :read :value nil}"
      "{:index 3 :process 1 :type :ok :f :read :value []}"},
-    // A keyword is the same value wherever it stands, also at the head of a list.
+    // A keyword denotes the same value in any position, including the head of a list.
     {"a set of keywords, read as a vector", "set-full", Verdict::kValid, "",
      "0 :invoke :add :a\n0 :ok :add :a\n2 :invoke :read nil\n2 :ok :read [:a]\n"},
     {"a cas of keywords", "linearizable", Verdict::kInvalid, "LIN001",
@@ -67,8 +69,8 @@ const Foreign kForeign[] = {
     {"a cas of keywords that worked", "linearizable", Verdict::kValid, "",
      "0 :invoke :write :a\n0 :ok :write :a\n0 :invoke :cas [:a :b]\n0 :ok :cas [:a :b]\n"
      "0 :invoke :read nil\n0 :ok :read :b\n"},
-    // Jepsen's kafka workload: polls are believed of transactions that abort, and a transaction
-    // in doubt was committed if somebody polled any of it.
+    // Jepsen's Kafka workload: polls count even in aborted transactions, and an indeterminate
+    // transaction counts as committed if any of its messages was polled.
     {"two messages at one offset, one of a send in doubt that nobody polled", "kafka",
      Verdict::kValid, "",
      "0 :invoke :send [[:send :x 1] [:send :y 1]]\n0 :info :send [[:send :x [0 1]] [:send :y 1]]\n"
@@ -93,7 +95,7 @@ const Foreign kForeign[] = {
      "[[\"send\",1,7]]}\n"
      "{\"index\":1,\"time\":0,\"process\":0,\"type\":\"ok\",\"f\":\"send\",\"value\":"
      "[[\"send\",1,[0,7]]]}\n"},
-    // Knossos' multi-register: values may be written again and again.
+    // The multi-register of Knossos: values may be written repeatedly.
     {"who wrote what cannot be told, and the registers as a whole explain it",
      "strict-serializable", Verdict::kValid, "",
      "0 :invoke :txn [[:write :x 1] [:write :y 1]]\n1 :invoke :txn [[:write :x 1]]\n"
@@ -119,7 +121,8 @@ const Foreign kForeign[] = {
      "1 :invoke :txn [[:w :x 1]]\n1 :ok :txn [[:w :x 1]]\n"
      "1 :invoke :txn [[:w :x 2]]\n1 :ok :txn [[:w :x 2]]\n"
      "0 :invoke :txn [[:r :x nil]]\n0 :ok :txn [[:r :x 1]]\n"},
-    // The first logs of Jepsen are read as Porcupine reads those of etcd, others as Jepsen means.
+    // Early Jepsen logs follow Porcupine's interpretation of the etcd logs. Other logs follow
+    // Jepsen's semantics.
     {"a cas that failed says that the value was another", "linearizable", Verdict::kInvalid,
      "LIN000",
      "INFO  jepsen.util - 0\t:invoke\t:write\t1\nINFO  jepsen.util - 0\t:ok\t:write\t1\n"
@@ -177,7 +180,7 @@ const Foreign kForeign[] = {
      "{:index 2 :process 1 :type :invoke :f :poll :value [[:poll] [:poll]]}"
      "{:index 3 :process 1 :type :ok :f :poll :value [[:poll {8 [[1 2]]}] [:poll {8 [[0 1]]}]]"
      " :rebalance-log [{:keys [8 9], :type :assigned}]}"},
-    // PolySI: every key is written 0 before anything else.
+    // PolySI: every key is initialized to 0.
     {"0 is there at first, and read in one snapshot with it", "snapshot-isolation", Verdict::kValid,
      "", "w(1,7,0,1)\nr(2,0,1,2)\nr(1,7,1,2)\n"},
     {"an initial value, after a session has seen it replaced", "causal", Verdict::kInvalid,

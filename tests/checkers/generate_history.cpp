@@ -16,7 +16,7 @@ struct Client {
   Value output;
   bool succeeded = true;
   bool will_be_in_doubt = false;
-  std::size_t completed_before = 0;  // how many values of the key were overwritten for sure
+  std::size_t completed_before = 0;  // number of the key's values known to be overwritten
 };
 
 class Driver {
@@ -93,14 +93,14 @@ class Driver {
   void take_effect(Client& client) {
     client.has_taken_effect = true;
     Value& current = registers_[client.key];
-    if (client.will_be_in_doubt && random_.chance(30)) return;  // lost on the way
+    if (client.will_be_in_doubt && random_.chance(30)) return;  // the request was lost
     if (client.function == Function::kRead) {
       client.output = current;
       return;
     }
     client.succeeded = client.function == Function::kWrite || current == client.expected;
     if (!client.succeeded) return;
-    client.output = current;  // what it replaced
+    client.output = current;  // the overwritten value
     current = client.input;
   }
 
@@ -114,10 +114,10 @@ class Driver {
     } else if (client.function == Function::kRead) {
       conclusion.output = is_to_be_stale(client) ? stale_value(client) : client.output;
     } else if (!client.will_be_in_doubt) {
-      // From here on whoever begins cannot see what this one replaced.
+      // No operation invoked from now on can observe the overwritten value.
       gone_[client.key].push_back(client.output);
     }
-    // An operation in doubt may be without a completion altogether.
+    // An indeterminate operation may have no completion event at all.
     if (!(client.will_be_in_doubt && random_.chance(50))) builder_.complete(conclusion);
     if (client.will_be_in_doubt) client.process = next_process_++;
     client.is_busy = false;
@@ -139,7 +139,7 @@ class Driver {
   HistoryBuilder builder_;
   std::vector<Client> clients_;
   std::vector<Value> registers_;
-  std::vector<std::vector<Value>> gone_;  // by key: values that completed updates replaced
+  std::vector<std::vector<Value>> gone_;  // per key: values overwritten by completed updates
   std::uint64_t invoked_ = 0;
   std::uint64_t stale_made_ = 0;
   std::int64_t latest_value_ = 0;

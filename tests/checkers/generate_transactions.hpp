@@ -11,8 +11,8 @@
 
 namespace ordeal::checkers::testing {
 
-// What a generated history of transactions is like; the defaults are the usual benchmark of Elle:
-// few hot keys, which are replaced by new ones when they have had their share of writes.
+// Configures a generated transactional history. The defaults match Elle's usual benchmark: a few
+// hot keys, each replaced by a new key after `writes_per_key` writes.
 struct TransactionShape {
   std::uint32_t transactions = 1000;
   std::uint32_t clients = 20;
@@ -21,15 +21,18 @@ struct TransactionShape {
   std::uint32_t writes_per_key = 32;
   std::uint32_t fail_percent = 0;
   std::uint32_t info_percent = 0;
-  std::uint32_t stale_percent = 0;  // of the reads of lists that are all of a transaction
-  bool registers = false;           // writes of unique values instead of appends
-  // Planted in the middle: these lines of micro-operations as transactions of fresh processes, all
-  // at one time, on keys of their own. See transaction_text.hpp for their form; empty for none.
+  // Percentage of stale reads among transactions that consist of a single list read.
+  std::uint32_t stale_percent = 0;
+  bool registers = false;  // write unique values instead of appending
+  // Transactions to inject in the middle of the history, each a line of micro-operations (see
+  // transaction_text.hpp). They run concurrently, on new processes and on their own keys. Empty for
+  // none.
   std::vector<std::string> planted;
 };
 
-// Strictly serializable (apart from what is planted): every transaction takes effect at its
-// invocation or at its completion. Header only, because the benchmarks use it too.
+// Generates a history that is strictly serializable, apart from injected anomalies: every
+// transaction takes effect at its invocation or at its completion. Defined in the header because
+// the benchmarks also use it.
 class TransactionGenerator {
  public:
   TransactionGenerator(const TransactionShape& shape, std::uint64_t seed)
@@ -78,8 +81,8 @@ class TransactionGenerator {
     std::vector<Value> results;
   };
   struct Key {
-    std::vector<Value> elements;  // of a list; the latest value of a register
-    std::uint32_t writes = 0;     // handed out
+    std::vector<Value> elements;  // list contents, or the register's latest value
+    std::uint32_t writes = 0;  // number of writes issued
   };
 
   std::uint32_t fresh_key() {
@@ -125,7 +128,7 @@ class TransactionGenerator {
     }
   }
 
-  // All elements; of a stale read as many as there were at some time before.
+  // Returns all elements or, for a stale read, a non-empty prefix of them.
   Value list_read(const Client& client, std::span<const Value> elements) {
     const bool is_alone = shape_.stale_percent > 0 && client.steps.size() == 1;
     if (is_alone && luck_.chance(shape_.stale_percent)) {

@@ -5,8 +5,9 @@
 
 namespace ordeal::checkers::testing {
 
-// A file that was this small when its size was asked for, and has grown since. A reader makes its
-// window for the size it was told, so that a small one ends in the middle of everything.
+// Simulates a file that grew after its size was queried: seeking to the end reports `told` bytes. A
+// reader sizes its buffer from the reported size, so a small value makes buffer boundaries fall
+// inside every kind of token.
 class GrowingFile : public std::stringbuf {
  public:
   GrowingFile(const std::string& text, std::streamoff told)

@@ -1,5 +1,6 @@
-// Counters, sets, append lists and strings: the deciders, the search, orders and witnesses against
-// brute force, on random small histories, right and wrong ones.
+// Compares the decision procedures, the search, linearizations and witnesses for counters, sets,
+// append-only lists and strings with brute force, on small random histories, both valid and
+// invalid.
 
 #include <doctest/doctest.h>
 
@@ -40,7 +41,7 @@ Value joined(const std::vector<Value>& words, ValuePool& pool) {
   return pool.string(text);
 }
 
-// What an object that works returns; `inside` is its state.
+// Applies `operation` to a correct object with state `inside` and returns the result.
 Value result_of(Kind kind, const Operation& operation, std::vector<Value>& inside,
                 ValuePool& pool) {
   const auto at = std::find(inside.begin(), inside.end(), operation.input);
@@ -65,7 +66,7 @@ Value result_of(Kind kind, const Operation& operation, std::vector<Value>& insid
   return Value::integer(operation.function == Function::kAdd ? !is_inside : is_inside);
 }
 
-// Tries every order that respects real time; shares no code with the search or the models.
+// Tries every order that respects real time. Shares no code with the search or the models.
 bool try_orders(std::span<const Operation> operations, Kind kind, ValuePool& pool,
                 std::vector<bool>& placed, std::vector<Value>& inside) {
   bool all = true;
@@ -103,11 +104,11 @@ struct Draw {
   Kind kind = Kind::kCounter;
   std::uint64_t operations = 7;
   std::uint64_t processes = 3;
-  std::uint64_t wrong_percent = 0;  // of results
+  std::uint64_t wrong_percent = 0;  // results that are wrong
   std::uint64_t doubt_percent = 0;
   std::uint64_t fail_percent = 0;
-  std::uint64_t told_percent = 0;   // of updates: they return something
-  std::uint64_t other_percent = 0;  // of updates: another step, a value used before
+  std::uint64_t told_percent = 0;  // updates that return a result
+  std::uint64_t other_percent = 0;  // updates with a different step or a reused value
   std::uint64_t elements = 3;
   std::int64_t step = 1;
 };
@@ -193,7 +194,7 @@ class HistoryDraw {
       const Function functions[] = {Function::kAdd, Function::kRemove, Function::kRead,
                                     Function::kRead};
       invocation.function = functions[random_.below(4)];
-      // None is called 0 or 1, which could be told from no answer.
+      // Avoid the elements 0 and 1, because an echoed argument would look like a result.
       invocation.input =
           Value::integer(5 + static_cast<std::int64_t>(random_.below(draw_.elements)));
       return invocation;
@@ -207,7 +208,7 @@ class HistoryDraw {
     return invocation;
   }
 
-  // Texts now and then begin alike.
+  // Returns a new element. Some strings are prefixes of others.
   Value element() {
     if (draw_.kind != Kind::kText) return Value::integer(fresh_);
     const std::string text(static_cast<std::size_t>(fresh_), 'a');
@@ -247,7 +248,7 @@ std::string shown(const History& history) {
 
 bool is_update(const Operation& operation) { return operation.function != Function::kRead; }
 
-// Invalid by itself, and no read can go.
+// Checks that the witness is invalid on its own and that no read can be removed from it.
 void check_witness(const History& history, const Report& report, Kind kind, ValuePool& pool) {
   REQUIRE_FALSE(report.witness.empty());
   CHECK_FALSE(report.reasons.empty());
@@ -271,7 +272,7 @@ Agreed compare_one(Kind kind, std::uint64_t seed) {
   Splitmix random(seed);
   HistoryDraw draw(draw_settings(kind, random), random);
   const History history = draw.run();
-  ValuePool& pool = const_cast<ValuePool&>(history.values());  // the oracle makes lists too
+  ValuePool& pool = const_cast<ValuePool&>(history.values());  // the oracle also creates lists
   CAPTURE(seed);
   CAPTURE(shown(history));
   const bool valid = is_valid(history, kind, pool);
@@ -329,8 +330,8 @@ TEST_CASE("strings of a key: decider, search, orders and witnesses agree with br
   compare(Kind::kText, 80);
 }
 
-// Without a read of what cannot be, another shows a text that was written twice: whether it can be
-// left out only a search can say.
+// In these seeds, removing an impossible read leaves another read that shows a string written
+// twice. Only a search can determine whether the read is removable.
 TEST_CASE("strings of a key: no read of a witness can go where the texts do not tell either") {
   for (const std::uint64_t seed : {178119U, 546797U}) compare_one(Kind::kText, seed);
 }

@@ -1,4 +1,5 @@
-// One file may ask a search and the verifiers: their headers go together, in either order.
+// Tests that the headers of the search and of the verifiers can be included in one file, in either
+// order.
 
 #include <doctest/doctest.h>
 

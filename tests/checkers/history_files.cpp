@@ -11,7 +11,7 @@
 namespace ordeal::checkers::testing {
 namespace {
 
-// The events in their order, without texts.
+// Returns the events in order, with their text left empty.
 std::vector<FileLine> events_of(const History& history) {
   std::vector<std::pair<EventNumber, FileLine>> events;
   for (OperationId id = 0; id < history.operations().size(); ++id) {
@@ -31,7 +31,7 @@ std::string type_of(const Operation& operation, bool is_invocation) {
   return is_invocation ? "invoke" : std::string(completion_name(operation.completion));
 }
 
-// What an event carries in Jepsen's notation.
+// Returns the value of an event in Jepsen's notation.
 std::string value_of(const History& history, const FileLine& line) {
   const Operation& operation = history.operation(line.operation);
   if (operation.function == Function::kCas) {
@@ -128,7 +128,7 @@ std::vector<EventFile> files_of(const History& history) {
   if (has_only(history, {Function::kRead, Function::kWrite, Function::kCas})) {
     files.push_back(log_file(history));
   }
-  // Its values are texts, and nothing else.
+  // Porcupine's format supports only string values.
   const bool reads_lists = std::ranges::any_of(
       history.operations(), [](const Operation& operation) { return operation.output.is_list(); });
   if (has_only(history, {Function::kRead, Function::kWrite}) && !reads_lists) {

@@ -7,14 +7,15 @@
 
 namespace ordeal::checkers::testing {
 
-// One event of a history as a line of a file.
+// One history event, rendered as a line of a file.
 struct FileLine {
   std::string text;
   bool is_invocation = false;
   OperationId operation = 0;
 };
 
-// A file without what comes before the first event and after the last, where a format has that.
+// A history file split into its event lines and, if the format has them, the header and footer
+// around them.
 struct EventFile {
   std::string format;
   std::string header;
@@ -24,16 +25,18 @@ struct EventFile {
   std::string text() const;
 };
 
-// The history in every notation that can hold it: "jsonl", Jepsen's EDN with and without index and
-// time, old EDN in one vector, Jepsen's log of a cas-register, Porcupine's of a map.
+// Renders `history` in every format that can represent it: `jsonl`, Jepsen's EDN with and without
+// index and time, the older single-vector EDN, Jepsen's log of a CAS register and Porcupine's log
+// of a map.
 std::vector<EventFile> files_of(const History& history);
 
-// Small good histories, one of every kind that a checker is made for; each has operations that are
-// ok and one that is in doubt.
+// A small valid history for one checker. It contains successful operations and one indeterminate
+// operation.
 struct WorkloadSample {
   std::string checker;
   History history;
 };
+// Returns one sample for every kind of history that has a checker.
 std::vector<WorkloadSample> workload_samples();
 
 }  // namespace ordeal::checkers::testing

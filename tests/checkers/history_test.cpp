@@ -1,4 +1,4 @@
-// The history type: building, texts, selections, and writing and reading back.
+// Tests `History`: construction, formatting, selection and serialization round trips.
 
 #include <doctest/doctest.h>
 
@@ -27,7 +27,8 @@ History read_back(const std::string& text) {
   return *file.history;
 }
 
-// Equal operations, compared in words where ids are by first appearance in another order.
+// Checks that two histories have equal operations. Compares text rather than ids, which depend on
+// the order of first appearance.
 void check_equal(const History& a, const History& b) {
   REQUIRE(a.operations().size() == b.operations().size());
   CHECK(a.event_end() == b.event_end());
@@ -178,7 +179,7 @@ TEST_CASE("the builder refuses what is not a history and keeps what it had") {
   const History history = builder.finish();
   CHECK(history.operations().size() == 1);
   CHECK(history.event_end() == 2);
-  CHECK_FALSE(builder.invoke({.time_ns = 0, .process = one}));  // a new history begins
+  CHECK_FALSE(builder.invoke({.time_ns = 0, .process = one}));  // starts a new history
 }
 
 TEST_CASE("operations are grouped by key in order of first appearance") {
@@ -193,7 +194,7 @@ TEST_CASE("lists that are not indexed are told apart by what they hold") {
   ValuePool pool;
   const auto number = [](std::int64_t n) { return Value::integer(n); };
   const Value first = pool.unindexed_list(std::vector{number(1), number(2)});
-  CHECK(pool.unindexed_list(std::vector{number(1), number(2)}) == first);  // still at hand
+  CHECK(pool.unindexed_list(std::vector{number(1), number(2)}) == first);  // still cached
   for (std::int64_t n = 0; n < 20'000; ++n) pool.unindexed_list(std::vector{number(n)});
   const Value again = pool.unindexed_list(std::vector{number(1), number(2)});
   const Value indexed = pool.list(std::vector{number(1), number(2)});
@@ -219,15 +220,15 @@ TEST_CASE("versions of a list share their elements, and others begin anew") {
   };
   const Value three = make(key, up_to(3));
   CHECK(make(key, up_to(3)) == three);
-  const Value five = make(key, up_to(5));  // in the room behind the three
+  const Value five = make(key, up_to(5));  // extends the storage of `three`
   CHECK(pool.elements_of(five).data() == pool.elements_of(three).data());
   const Value two = make(key, up_to(2));
   CHECK(pool.elements_of(two).data() == pool.elements_of(three).data());
-  make(key, {Value::integer(1), Value::integer(9)});  // another history of the key
+  make(key, {Value::integer(1), Value::integer(9)});  // a diverging list for the same key
   make(key, up_to(4));
   for (std::int64_t last = 0; last < 5000; last += last < 40 ? 1 : 379) {
     make(key, up_to(last));
-    make(Value::integer(last), up_to(last % 7));  // keys enough to be in each other's place
+    make(Value::integer(last), up_to(last % 7));  // enough keys to collide
   }
   for (const auto& [list, elements] : made) {
     CHECK(std::ranges::equal(pool.elements_of(list), elements));

@@ -91,7 +91,8 @@ std::string problem_with_workload(const History& history, const CheckOptions& op
   const auto is_accepted = [&](const Certificate& certificate) {
     return verify_workload(history, claim, certificate).outcome == Outcome::kVerified;
   };
-  // Of a part with one operation less only what is still wrong by itself is accepted.
+  // After removing one operation, the verifier may accept the sub-history only if it is still
+  // invalid on its own.
   for (const OperationId left_out : made.certificate.part) {
     Certificate less = made.certificate;
     std::erase(less.part, left_out);

@@ -13,34 +13,38 @@
 
 namespace ordeal::checkers::testing {
 
-// What one client wants next, and what it is told. Times and processes are filled in.
+// Callbacks that produce a client's next invocation and its completion. interleave() fills in the
+// time and the process.
 using Ask = std::function<Invocation(HistoryBuilder&)>;
 using Answer = std::function<Conclusion(HistoryBuilder&, const Invocation&)>;
 
-// Clients ask and are answered in a random order, until so many operations were invoked; a client
-// in doubt is replaced by a new one. `Answer` is called at the completion.
+// Returns a history in which clients invoke and complete operations in random order until
+// `operations` have been invoked. A client with an indeterminate operation is replaced by a new
+// process. `answer` is called when an operation completes.
 History interleave(Splitmix& luck, std::size_t clients, std::size_t operations, const Ask& ask,
                    const Answer& answer);
 
-// One operation a line, each over before the next begins: PROCESS F KEY INPUT OUTPUT OUTCOME, in
-// EDN with _ for blanks; KEY may be nil; OUTCOME is ok, fail, info, or - for none.
+// Parses a sequential history with one operation per line: PROCESS F KEY INPUT OUTPUT OUTCOME.
+// Fields are EDN, with `_` for spaces. KEY may be nil. OUTCOME is ok, fail, info, or "-" for no
+// completion.
 History one_by_one(const std::string& text);
 
-// Of a build with sanitizers a tenth, nightly fifty times as many.
+// Returns the number of histories to test: `usual` by default, a tenth of it in sanitizer builds
+// and fifty times as many in nightly runs.
 std::uint64_t histories_wanted(std::uint64_t usual);
 
-// The occurrence reported under that code, or null.
+// Returns the anomaly reported under `code`, or null if there is none.
 const AnomalyReport* anomaly_of(const Report& report, const std::string& code);
 
-// What is wrong with the certificate of a workload's report, or with what the verifier makes of it
-// when it is tampered with; "" for nothing, also where none is made.
+// Checks the certificate of a workload report, and the verifier's response to tampered copies of
+// it. Returns an error message, or an empty string if there is no problem or no certificate.
 std::string problem_with_workload(const History& history, const CheckOptions& options,
                                   const Report& report);
 
-// As JSON lines, to show what a checker and an oracle disagree about.
+// Returns `history` as JSON Lines, for printing when a checker and an oracle disagree.
 std::string text_of(const History& history);
 
-// Whether the witness of an invalid report shows the same anomaly all by itself.
+// Returns true if the witness of an invalid report, checked on its own, exhibits the same anomaly.
 bool is_shown_alone(const History& history, const std::string& checker, const Report& report,
                     CheckOptions options = {});
 

@@ -1,6 +1,6 @@
-// Histories of registers in which no read shows which of two writes came first, and which violate a
-// level all the same, whichever it was. However many transactions it takes to show that, there is a
-// certificate, and the witness is as small as it can be.
+// Tests register histories in which no read reveals the order of two writes, but either order
+// violates an isolation level. There must be a certificate and a minimal witness, however many
+// transactions are involved.
 
 #include <doctest/doctest.h>
 
@@ -36,7 +36,7 @@ CheckOptions with_budget(std::uint64_t steps) {
   return options;
 }
 
-// Every verdict of every level has a certificate that is verified.
+// Checks that the verdict of every level has a certificate that the verifier accepts.
 void certify_all_levels(const History& history, Counts& counts, bool shrink = true) {
   CheckOptions options = with_budget(200'000);
   options.shrink = shrink;
@@ -59,9 +59,9 @@ void certify_all_levels(const History& history, Counts& counts, bool shrink = tr
   }
 }
 
-// Writer i writes the keys i and i + 1; who has read key i of it and key i + 1 of the next knows
-// that it wrote before the next. And so round: the one before the other, and none of them can be
-// missing.
+// Returns a ring of transactions. Writer i writes keys i and i + 1. A reader that sees key i from
+// writer i and key i + 1 from the next writer orders writer i first. These constraints form a cycle
+// that needs every transaction.
 std::vector<std::string> ring_of(int size) {
   std::vector<std::string> lines;
   const auto key = [&](int i) { return " k" + std::to_string(i % size); };
@@ -85,7 +85,8 @@ std::string as_history(const std::vector<std::string>& lines) {
   return text;
 }
 
-// What its members say, one a line, of keys that no other history has.
+// Returns the micro-operations of `members`, one transaction per line, on keys that no other
+// history uses.
 std::vector<std::string> lines_of(const History& history, const std::vector<OperationId>& members) {
   std::vector<std::string> lines;
   const ValuePool& values = history.values();
@@ -109,7 +110,8 @@ History planted(const std::vector<std::string>& lines, std::uint64_t seed) {
   return TransactionGenerator(shape, seed).run();
 }
 
-// Whether such a history fails; if so, it fails in a large one as well, and nothing else is told.
+// Returns true if the small history for `seed` is invalid. If so, checks that embedding it in a
+// large history yields the same violation and nothing else.
 bool is_found_in_large(std::uint64_t seed, const std::vector<Level>& levels) {
   CAPTURE(seed);
   Splitmix luck(seed);
@@ -171,7 +173,7 @@ TEST_CASE("a ring of forced orders takes all of its transactions, and a case for
   }
 }
 
-// The history is too large to be shrunk as a whole: what is wrong has to be found in it first.
+// The history is too large to shrink as a whole, so the anomaly must be located first.
 TEST_CASE("who shows an anomaly is few, whatever they read besides of how many others") {
   std::vector<std::string> lines = {"w x 1", "r x 1, w y 1", "r y 1, r x nil"};
   for (std::size_t i = 0; i < 90; ++i) {
@@ -214,7 +216,7 @@ TEST_CASE("what takes many transactions to show is found in a large history, and
         seed, {Level::kSerializable, Level::kStrictSerializable, Level::kStrongSnapshotIsolation});
   }
   CHECK(planted_ones > 0);
-  // Nothing is forced in this one: 34 transactions, and all their orders had to be tried.
+  // This seed forces no ordering, so all orders of its 34 transactions had to be searched.
   constexpr std::uint64_t kNothingForced = 390;
   CHECK(is_found_in_large(kNothingForced,
                           {Level::kStrictSerializable, Level::kStrongSnapshotIsolation}));

@@ -1,5 +1,5 @@
-// Histories of transactions that others published, with the verdicts they are known to have:
-// Elle's own small cases and AWDIT's. Not part of this tree; see real_histories_test.cpp.
+// Tests published transactional histories with known verdicts: the small cases of Elle and AWDIT.
+// The files are not in this repository; see real_histories_test.cpp.
 
 #include <doctest/doctest.h>
 
@@ -22,7 +22,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
-// Where we say something else than Elle, and why.
+// The cases in which our verdict differs from Elle's, with the reason.
 const std::map<std::string, const char*> kDisagreements = {
     {"rw-053.edn", "a read returns 2, which nobody wrote: garbage-read; Elle does not look"},
     {"rw-069.edn", "reads return 1, which nobody wrote: garbage-read; Elle does not look"},
@@ -37,7 +37,7 @@ struct ElleCase {
   std::vector<std::string> anomalies;
 };
 
-// The words with a colon in a list such as "[:G1a :G1b]", without it.
+// Returns the keywords in a list such as "[:G1a :G1b]", without their colons.
 std::vector<std::string> names_in(const std::string& text) {
   std::vector<std::string> names;
   std::istringstream words(text);
@@ -71,7 +71,7 @@ std::vector<ElleCase> elle_cases() {
   return cases;
 }
 
-// The levels Elle was asked about; the strongest when it was asked for anomalies alone.
+// Returns the levels that Elle checked, or the strongest level if the case names only anomalies.
 std::vector<std::string> levels_of(const ElleCase& row) {
   const std::string_view heading = ":consistency-models [";
   const auto at = row.options.find(heading);
@@ -80,7 +80,7 @@ std::vector<std::string> levels_of(const ElleCase& row) {
   return names_in(row.options.substr(at + heading.size(), end - at - heading.size()));
 }
 
-// What is said of a history that several levels are asked of: the worst of it.
+// Checks `history` at each level of the case and returns the report with the worst verdict.
 Report judged(const History& history, const ElleCase& row) {
   CheckOptions options;
   options.model = row.file.starts_with("la-") ? "list-append" : "rw-register";
@@ -139,7 +139,7 @@ TEST_CASE("Elle's cases: the anomalies it found are found, and where we differ i
 }
 
 TEST_CASE("AWDIT's cases: the strongest of read committed, read atomic and causal that holds") {
-  // As they are called here, and there.
+  // Pairs of our name for a level and AWDIT's name.
   const std::pair<std::string, std::string> levels[] = {{"read-committed", "read-committed"},
                                                         {"read-atomic", "read-atomic"},
                                                         {"transactional-causal", "causal"}};

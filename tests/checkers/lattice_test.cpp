@@ -1,4 +1,5 @@
-// The table of models: the meta-rule over random histories, and where a history stands in it.
+// Tests the lattice of consistency models on random histories: verdicts must respect its
+// implications, and the strongest satisfied and weakest violated models must be correct.
 
 #include "checkers/lattice.hpp"
 
@@ -22,7 +23,7 @@ namespace {
 
 using Names = std::vector<std::string>;
 
-// What every model of the lattice that has something to say about the history says.
+// Returns the report of every model in the lattice that applies to `history`.
 std::map<std::string_view, Report> ask_everybody(const History& history) {
   std::map<std::string_view, Report> reports;
   CheckOptions options;
@@ -35,7 +36,8 @@ std::map<std::string_view, Report> ask_everybody(const History& history) {
   return reports;
 }
 
-// The meta-rule. Returns how many pairs it had something to say about.
+// Checks that no model is violated while a stronger one is satisfied. Returns the number of pairs
+// compared.
 std::uint64_t obeys_the_lattice(const std::map<std::string_view, Report>& reports) {
   std::uint64_t pairs = 0;
   for (const auto& [stronger, above] : reports) {
@@ -62,12 +64,13 @@ Names sorted(Names names) {
   return names;
 }
 
-// The border from any model's report on is the one that asking every model gives.
+// Checks that the strongest satisfied and weakest violated models, computed from any one model's
+// report, match the result of checking every model.
 void check_border(const History& history, const std::map<std::string_view, Report>& reports) {
   std::vector<std::string_view> valid;
   std::vector<std::string_view> invalid;
   for (const auto& [name, report] : reports) {
-    if (report.verdict == Verdict::kUnknown && !report.exhausted) return;  // beyond reach
+    if (report.verdict == Verdict::kUnknown && !report.exhausted) return;  // cannot be decided
     (report.verdict == Verdict::kValid ? valid : invalid).push_back(name);
   }
   const bool sessions = reports.begin()->second.model == "rw-register";
@@ -86,7 +89,7 @@ void check_border(const History& history, const std::map<std::string_view, Repor
   }
 }
 
-// The history with every operation as a transaction of its own.
+// Returns `history` with each operation wrapped in its own transaction.
 History as_transactions(const History& history) {
   HistoryBuilder builder;
   std::vector<std::pair<EventNumber, OperationId>> events;
@@ -136,7 +139,7 @@ TEST_CASE("the table is an order, and knows every checker of a model") {
             model_implies(a.name, b.name, sessions) && model_implies(b.name, a.name, sessions);
         CHECK(both == (a.name == b.name));
         if (!model_implies(a.name, b.name, sessions)) continue;
-        CHECK(&a <= &b);  // strongest first
+        CHECK(&a <= &b);  // sorted strongest first
         for (const LatticeRow& c : lattice()) {
           if (model_implies(b.name, c.name, sessions)) {
             CHECK(model_implies(a.name, c.name, sessions));
@@ -195,12 +198,13 @@ TEST_CASE("single objects: what a stronger model accepts, a weaker one accepts")
                                     .info_percent = random.below(2) * 10,
                                     .stale_reads = random.below(3)};
     const History history = generate_history(workload, random);
-    // Where nothing succeeded there is no border, and nothing to judge of transactions.
+    // If no operation succeeded, there are no strongest or weakest models and no transactions to
+    // check.
     if (std::ranges::none_of(history.operations(), &Operation::is_ok)) continue;
     const auto reports = ask_everybody(history);
     obeys_the_lattice(reports);
     check_border(history, reports);
-    // A transaction of one operation is that operation, and then both ways.
+    // For single-operation transactions, strict serializability is equivalent to linearizability.
     const Verdict strict =
         find_checker("strict-serializable")->check(as_transactions(history), {}).verdict;
     CHECK((strict == Verdict::kValid) == (reports.at("linearizable").verdict == Verdict::kValid));

@@ -1,5 +1,5 @@
-// The search, the refutations, witnesses and witness orders against brute force, on random small
-// histories under random conventions.
+// Compares the search, pattern-based refutations, witnesses and linearizations with brute force, on
+// small random histories with random semantic options.
 
 #include <doctest/doctest.h>
 
@@ -38,8 +38,8 @@ Semantics draw_semantics(Splitmix& random) {
   return semantics;
 }
 
-// Any well-formed history at all: most of the longer ones are not linearizable, so the values are
-// drawn from few, and reads often return something that was written.
+// Returns an arbitrary well-formed history. Most longer histories would not be linearizable, so
+// values come from a small set and reads often return a written value.
 History draw_history(Splitmix& random) {
   HistoryBuilder builder;
   const std::uint64_t operations = 1 + random.below(10);
@@ -52,7 +52,8 @@ History draw_history(Splitmix& random) {
   for (auto& name : names) name = next_name++;
   std::int64_t time_ns = 0;
   std::int64_t fresh = 0;
-  // Half the histories return recent values only: those are nearly right, or wrong in subtler ways.
+  // Half of the histories return only recent values, which makes them nearly valid or subtly
+  // invalid.
   const bool plausible = random.chance(50);
   std::vector<Value> recent = {Value::nil()};
   const auto draw = [&] {
@@ -110,7 +111,8 @@ bool may_happen(const Operation& operation, const Semantics& semantics) {
   return !operation.is_fail() || semantics.fail == FailMeaning::kInDoubt;
 }
 
-// What failed because the value was another one than it wanted saw any other value.
+// Returns true for a CAS whose failure shows that the register held a value other than the expected
+// one.
 bool is_evidence(const Operation& operation, const Semantics& semantics) {
   return operation.function == Function::kCas && !may_happen(operation, semantics) &&
          semantics.failed_cas == FailedCas::kValueDiffered;
@@ -137,8 +139,9 @@ bool is_observed_writer(const History& history, const std::vector<OperationId>& 
   return false;
 }
 
-// Every write that the observer could have seen is in the witness, or was certainly overwritten by
-// one that is: so what is impossible for the witness is impossible for the whole.
+// Returns true if every write that `observer` could have seen is in the witness or was certainly
+// overwritten by a write in it. A violation in the witness is then also a violation in the whole
+// history.
 bool has_sources(const History& history, const std::vector<OperationId>& ids, OperationId observer,
                  const Semantics& semantics) {
   const Operation& seer = history.operation(observer);
@@ -198,7 +201,7 @@ TEST_CASE("verdicts, orders and witnesses agree with brute force on random small
   const ModelRow& model = *find_model("cas-register");
   std::uint64_t invalid = 0;
   std::uint64_t refuted = 0;
-  // These come first: their witnesses once kept a failed write beside a failed cas.
+  // Regression seeds, run first: their witnesses once kept a failed write next to a failed CAS.
   constexpr std::array<std::uint64_t, 4> kRare = {465'710, 3'093'558, 8'456'069, 9'463'451};
   for (std::uint64_t round = 0; round < kRare.size() + rounds; ++round) {
     const std::uint64_t seed = round < kRare.size() ? kRare[round] : round - kRare.size() + 1;
@@ -227,7 +230,7 @@ TEST_CASE("verdicts, orders and witnesses agree with brute force on random small
     REQUIRE(problem_with(history, options, report) == "");
     if (expect_invalid) check_witness(history, report, options);
   }
-  // The draw is worth something only if both verdicts and both ways to get them are common.
+  // The test is meaningful only if both verdicts, and both ways of reaching them, are common.
   CHECK(invalid * 5 > rounds);
   CHECK((rounds - invalid) * 5 > rounds);
   CHECK(refuted + 50 < invalid);

@@ -1,4 +1,4 @@
-// Canonical histories: what each verdict and each code looks like, word by word.
+// Tests the exact report for each verdict and code on canonical histories.
 
 #include <doctest/doctest.h>
 
@@ -16,7 +16,7 @@
 namespace ordeal::checkers::testing {
 namespace {
 
-// Reasons as one text, which a failed comparison shows.
+// Joins the reasons into one string, so that a failed comparison prints them.
 std::string lines(const std::vector<std::string>& sentences) {
   std::string text;
   for (const std::string& sentence : sentences) text += sentence + '\n';
@@ -156,7 +156,7 @@ TEST_CASE("LIN004: a cas succeeds against a value that is gone, was never there,
 }
 
 TEST_CASE("LIN000: what no short story explains is told by its dead end") {
-  // Both values are written twice, so no single overwriting is certain.
+  // Both values are written twice, so no single overwrite is certain.
   const Report report = check(
       "1 write 1  0 50\n 2 write 1  1 51\n 3 write 2  2 52\n"
       "5 write 2  3 53\n 4 read 1  4 5\n 4 read 2  6 7\n 4 read 1  8 9\n 4 read 2  10 11\n"
@@ -286,7 +286,7 @@ TEST_CASE("an operation that no state of the model explains is refused, not judg
         "the model counter adds numbers, not \"a\"" + where);
   CHECK(refusal("kv", "1 read x nil [1] ok") == "the model kv reads texts, not [1]" + where);
   CHECK(refusal("kv", "1 append x [1] nil ok") == "the model kv writes texts, not [1]" + where);
-  // What is in doubt returned nothing; numbers are texts as well.
+  // An indeterminate operation has no result to validate, and numbers count as strings.
   CHECK(refusal("set", "1 read x nil nil info") == "judged");
   CHECK(refusal("kv", "1 read x nil 7 ok") == "judged");
   CHECK(refusal("counter", "1 increment x nil nil ok") == "judged");
@@ -317,7 +317,7 @@ TEST_CASE("an empty history is valid") {
 
 namespace {
 
-// The ten-line model of model.hpp.
+// The ten-line example model from model.hpp.
 struct Counter {
   using State = std::int64_t;
   State initial() const { return 0; }
@@ -330,7 +330,8 @@ struct Counter {
 }  // namespace
 
 TEST_CASE("who asks for something in doubt matters where the model looks at it") {
-  // Two releases in doubt ask for the same; that of the holder let the second one in.
+  // Two indeterminate releases have the same arguments, but only the holder's release lets the
+  // second client acquire the lock.
   HistoryBuilder builder;
   const auto invoke = [&](std::int64_t process, Function function) {
     builder.invoke({.process = Value::integer(process), .function = function});
@@ -355,7 +356,7 @@ TEST_CASE("a model of the user's own is ten lines") {
   CHECK(judge("1 increment nil  0 3\n 2 increment nil  1 4\n 3 read 1  2 5\n").verdict ==
         Verdict::kValid);
   const Report report = judge("1 increment nil  0 3\n 2 read 1  4 5\n 3 read 0  6 7\n");
-  // Nothing is left out: the model does not say which operations change nothing.
+  // The witness is not reduced, because the model does not declare which operations are read-only.
   CHECK(report.verdict == Verdict::kInvalid);
   CHECK(report.code == kNotLinearizable);
   CHECK(report.witness == std::vector<OperationId>{0, 1, 2});

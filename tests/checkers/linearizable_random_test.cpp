@@ -1,4 +1,4 @@
-// Longer histories: those of a register that works, and the same with planted wrong reads.
+// Tests longer histories of a correct register, with and without injected wrong reads.
 
 #include <doctest/doctest.h>
 
@@ -74,11 +74,11 @@ TEST_CASE("every planted stale read is found, and its witness is minimal and fai
     workload.stale_reads = 1;
     const History history = generate_history(workload, random);
     const Report report = check(history);
-    if (report.verdict == Verdict::kValid) continue;  // too short to plant one
+    if (report.verdict == Verdict::kValid) continue;  // too short to inject a stale read
     ++planted;
     REQUIRE(report.verdict == Verdict::kInvalid);
     CAPTURE(report.code);
-    // Where a write in doubt or a cas takes part, another operation may be the impossible one.
+    // With indeterminate writes or CAS operations, a different operation may be blamed.
     const bool plain = workload.cas_percent == 0 && workload.info_percent == 0;
     CHECK((!plain || report.code == kStaleRead || report.code == kValueCameBack));
     REQUIRE(report.witness_is_minimal);
@@ -105,7 +105,7 @@ TEST_CASE("every planted stale read is found, and its witness is minimal and fai
   CHECK(planted > 350);
 }
 
-// Values are few, so no pattern refutes most of these, and the search has to.
+// With so few values, patterns refute few of these histories, so the search must do it.
 TEST_CASE("wrong reads among repeated values: what the search finds shrinks to a minimal witness") {
   std::uint64_t searched = 0;
   std::set<std::string> codes;
@@ -119,7 +119,7 @@ TEST_CASE("wrong reads among repeated values: what the search finds shrinks to a
     workload.values = 3;
     std::stringstream file;
     write_jsonl(generate_history(workload, random), file);
-    // One read returns another of the three values.
+    // Change one read to return a different one of the three values.
     std::string text = file.str();
     std::vector<std::size_t> reads;
     const std::string mark = "\"type\":\"ok\",\"f\":\"read\",\"key\":\"k0\",\"value\":";
@@ -167,7 +167,7 @@ TEST_CASE("a report depends on nothing but the history and the options") {
   const Report second = check(history);
   CHECK(first.keys[0].order == second.keys[0].order);
   CHECK(first.keys[0].steps == second.keys[0].steps);
-  // Pinned: another compiler, library or build must count the same.
+  // These counts must be identical across compilers, libraries and build types.
   CHECK(first.keys[0].steps == 2162);
   CHECK(first.keys[0].configurations == 185);
 }

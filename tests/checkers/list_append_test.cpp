@@ -1,5 +1,5 @@
-// Every anomaly has a smallest history that shows it; it is found there by name, and the weakest
-// models it rules out are named.
+// Tests that each anomaly is reported by name in its minimal history, along with the weakest models
+// that it violates.
 
 #include <doctest/doctest.h>
 

@@ -1,5 +1,5 @@
-// Who comes before whom by a long chain (of appends to one list, of a process, of real time) is
-// told in one step, whatever stands between the two.
+// Tests that a long dependency chain (of appends to one list, process order or real time) is
+// reported as a single edge, however many transactions it passes through.
 
 #include <doctest/doctest.h>
 
@@ -15,7 +15,7 @@ namespace {
 
 constexpr int kLength = 30;
 
-// One transaction after the other, each by the process in front of it.
+// Builds a history of sequential transactions, each on the given process.
 class Lines {
  public:
   void add(int process, const std::string& transaction) {
@@ -36,8 +36,8 @@ std::string numbers_up_to(int end) {
   return list + ']';
 }
 
-// The violation is told of so many transactions at most: who they are, a step for each, and who
-// forbids it.
+// Checks that the violation is explained with at most `transactions` transactions: their list, one
+// edge for each and the models that forbid the cycle.
 void check_told_by(std::size_t transactions, const History& history, const std::string& checker) {
   CAPTURE(checker);
   CheckOptions options;
@@ -102,7 +102,7 @@ TEST_CASE("where real time says the same in fewer steps than what was read, it i
   }
   lines.add(1 + kLength, "r x " + std::to_string(kLength - 1) + ", r y nil");
   check_told_by(2, lines.history(), "strict-serializable");
-  // Without it all of them are needed.
+  // Without real-time edges, the cycle needs every transaction.
   check_told_by(kLength + 1, lines.history(), "serializable");
 }
 

@@ -8,7 +8,7 @@
 
 namespace ordeal::checkers::testing {
 
-// "[1 2]", "3", "nil".
+// Parses a value such as "[1 2]", "3" or "nil".
 inline Value result_of(const std::string& text, ValuePool& pool) {
   if (text == "nil") return Value::nil();
   if (text.front() != '[') return Value::integer(std::stoll(text));
@@ -18,7 +18,8 @@ inline Value result_of(const std::string& text, ValuePool& pool) {
   return pool.list(elements);
 }
 
-// The micro-operations as invoked (`results` false: reads know nothing yet) or as completed.
+// Parses comma-separated micro-operations. Returns their completed form if `results` is true, and
+// otherwise their invoked form, in which reads have the value nil.
 inline Value micro_operations_of(const std::string& text, ValuePool& pool, bool results) {
   std::vector<Value> all;
   std::istringstream parts(text);

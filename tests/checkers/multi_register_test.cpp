@@ -1,5 +1,5 @@
-// Transactions on registers whose values are written again, judged as one object: against all
-// orders of small histories, and by certificates.
+// Tests register transactions with repeated values, checked as a single object. Compares verdicts
+// with brute force on small histories and verifies the certificates.
 
 #include <doctest/doctest.h>
 
@@ -20,7 +20,7 @@ constexpr std::uint64_t kHistories = 500;
 constexpr std::uint64_t kHistories = 3000;
 #endif
 
-// Tries all orders of all that may have happened, by definition.
+// An oracle that tries all orders of all transactions that may have taken effect.
 class AllOrders {
  public:
   AllOrders(const History& history, const Semantics& semantics)
@@ -90,7 +90,7 @@ TEST_CASE("transactions that write values again are strict serializable if some 
     if (luck.chance(30)) options.semantics.initial = Value::integer(1);
     const Report report = find_checker("strict-serializable")->check(history, options);
     const bool is_explained = AllOrders(history, options.semantics).explain();
-    // Nothing happened, so there is nothing to judge.
+    // No transaction succeeded, so there is nothing to check.
     if (is_explained && report.verdict == Verdict::kUnknown && !report.exhausted) continue;
     REQUIRE(report.verdict == (is_explained ? Verdict::kValid : Verdict::kInvalid));
     ++(is_explained ? valid : invalid);

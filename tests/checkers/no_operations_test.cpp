@@ -1,4 +1,4 @@
-// Whoever judges a history in which nobody did anything says so.
+// Tests that every checker reports when a history has no operations to check.
 
 #include <doctest/doctest.h>
 
@@ -25,7 +25,8 @@ TEST_CASE("nothing is judged where nothing was done, and no checker refuses that
   }
 }
 
-// What each checker takes, but in doubt or failed: nobody knows that it was ever done.
+// The histories have operations for every checker, but all are indeterminate or failed, so none is
+// known to have taken effect.
 TEST_CASE("nothing is judged where nothing succeeded, whichever checker is asked") {
   const char* const kHistories[] = {"1 write 1 0 1 ENDED\n2 read nil 2 3 ENDED\n",
                                     "1 enqueue 1 0 1 ENDED\n2 dequeue nil 2 3 ENDED\n",

@@ -1,5 +1,5 @@
-// One run has one meaning: whatever notation it is written in, whatever its recorder calls things,
-// and whatever keys held before it began.
+// Tests that the verdict of a run does not depend on its file format, the names that its recorder
+// uses or the initial values of its keys.
 
 #include <doctest/doctest.h>
 
@@ -24,7 +24,7 @@ std::string replaced(std::string text, const std::string& from, const std::strin
   return text;
 }
 
-// A history of lines "PROCESS TYPE FUNCTION VALUE", in that notation.
+// Converts lines of "PROCESS TYPE FUNCTION VALUE" to `notation`.
 std::string written(const std::string& events, Notation notation) {
   std::istringstream lines(events);
   std::string text;
@@ -56,7 +56,8 @@ std::string written(const std::string& events, Notation notation) {
   return text;
 }
 
-// "CHECKER MODEL: VERDICT CODE", by the checker that fits or the one of that name.
+// Checks `text` and returns "CHECKER MODEL: VERDICT CODE". If `checker` is empty, selects one that
+// fits.
 std::string judged(const std::string& text, const std::string& checker = {},
                    const std::string& model = {}) {
   const HistoryFile file = read_text(text);
@@ -74,7 +75,7 @@ std::string judged(const std::string& text, const std::string& checker = {},
   return said + report.refusal;
 }
 
-// The same in every notation.
+// Like judged(), but also checks that every notation gives the same result.
 std::string judged_everywhere(const std::string& events, const std::string& checker = {},
                               const std::string& model = {}) {
   const std::string said = judged(written(events, Notation::kJson), checker, model);
@@ -85,7 +86,7 @@ std::string judged_everywhere(const std::string& events, const std::string& chec
   return said;
 }
 
-// An operation that was over before anything else began.
+// Returns the events of a successful operation that overlaps no other.
 std::string did(const std::string& function, const std::string& input, const std::string& output,
                 int process = 0) {
   const std::string begin = std::to_string(process) + ' ';
@@ -112,7 +113,7 @@ TEST_CASE("what keys held at first is what their first reads show, where nobody 
   CHECK(judged_everywhere(zero + did("write", "0", "0") + did("cas", "[0 4]", "[0 4]") +
                           did("read", "nil", "4")) == "linearizable cas-register: valid");
   CHECK(judged_everywhere(did("cas", "[0 4]", "[0 4]")) == "linearizable cas-register: valid");
-  // One value a key: the first, and only as long as nothing else was written.
+  // A key has one initial value: the first value read, provided that nothing else was written.
   CHECK(judged_everywhere(zero + did("read", "nil", "1")) ==
         "linearizable register: invalid LIN002");
   CHECK(judged_everywhere(did("read", "nil", "nil") + zero) ==
@@ -121,7 +122,7 @@ TEST_CASE("what keys held at first is what their first reads show, where nobody 
         "linearizable register: invalid LIN002");
   CHECK(judged_everywhere(zero + did("write", "5", "5") + zero) ==
         "linearizable register: invalid LIN001");
-  // What somebody tried to write was not there before.
+  // The value of an attempted write is not taken as the initial value.
   CHECK(judged_everywhere("0 invoke read nil\n1 invoke write 3\n1 fail write 3\n0 ok read 3\n") ==
         "linearizable register: invalid LIN002");
 }
@@ -177,7 +178,7 @@ TEST_CASE("a queue is one whatever its operations are called") {
             "linearizable queue: invalid LIN010");
     }
   }
-  // What was refused is not inside.
+  // A rejected element is not in the container.
   CHECK(judged_everywhere(did("offer", "1", "false") + did("poll", "nil", "nil")) ==
         "linearizable queue: valid");
   CHECK(judged_everywhere(did("push", "1", "true") + did("pop", "nil", "1")) ==
@@ -250,14 +251,15 @@ TEST_CASE("an operation on a counter that returns a number is held to it") {
                           did("read", "nil", "7")) == "linearizable counter: valid");
   CHECK(judged_everywhere(did("fetch-and-add", "5", "0") + did("fetch-and-add", "2", "0"))
             .starts_with("linearizable counter: invalid"));
-  // Jepsen's clients return what they were asked to add, whatever others return beside them.
+  // Jepsen's clients echo the argument of an add, regardless of what other operations return.
   CHECK(judged_everywhere(did("add", "5", "5") + did("add", "5", "5") + did("read", "nil", "10")) ==
         "counter: valid");
   CHECK(judged_everywhere(did("increment", "nil", "1") + did("add", "5", "5") +
                           did("read", "nil", "6")) == "linearizable counter: valid");
   CHECK(judged_everywhere(did("add", "2", "true") + did("fetch-and-add", "3", "2")) ==
         "linearizable counter: valid");
-  // But not where the name says that the sum comes back, or where an answer stands apart.
+  // The output is not an echo if the function name says that it returns the sum, or if the output
+  // is a separate field.
   for (const char* function : {"incrementAndGet", "addAndGet"}) {
     CHECK(judged_everywhere(did(function, "1", "1") + did(function, "1", "1"))
               .starts_with("linearizable counter: invalid"));
@@ -273,7 +275,7 @@ TEST_CASE("a cas that was answered with false has met another value") {
             .starts_with("linearizable cas-register: invalid"));
   CHECK(judged_everywhere(write + did("cas", "[2 3]", "false")) ==
         "linearizable cas-register: valid");
-  // Why others failed nobody says.
+  // For other failures, the reason is unknown.
   const std::string failed = "0 invoke cas [1 2]\n0 fail cas [1 2]\n";
   CHECK(judged_everywhere(write + failed) == "linearizable cas-register: valid");
   CHECK(judged_everywhere(write + failed + did("cas", "[1 2]", "false")) ==
@@ -321,30 +323,31 @@ TEST_CASE("where only final reads must know everything, others may be behind") {
   CHECK(judged(adds + read(0, "4", false) + read(0, "-2", true)) ==
         "counter eventual: invalid CNT002");
   CHECK(judged(adds + read(0, "3", false) + read(0, "-2", false)) == "counter: invalid CNT002");
-  // What is in doubt was added, or was not: nothing between.
+  // An indeterminate add is applied entirely or not at all.
   const std::string in_doubt =
       event(1, ":type :invoke, :f :add, :value 100") + event(1, ":type :info, :f :add, :value 100");
   for (const char* sum : {"-2", "98"}) {
     CHECK(judged(adds + in_doubt + read(0, sum, true)) == "counter eventual: valid");
   }
   CHECK(judged(adds + in_doubt + read(0, "55", true)) == "counter eventual: invalid CNT004");
-  // Maelstrom's history.txt does not say which are final: the last of each process.
+  // Maelstrom's history.txt does not mark final reads, so each process's last read counts as final.
   const std::string unmarked = adds + read(0, "3", false) + read(0, "-2", false);
   CHECK(judged(unmarked, "counter", "eventual") == "counter eventual: valid");
   CHECK(judged(unmarked + read(1, "3", false), "counter", "eventual") ==
         "counter eventual: invalid CNT002");
-  // Process 1 reads, and its next add times out: the faults were not over.
+  // Process 1 reads and its next add times out, so the faults had not yet ended.
   const std::string cut_off = adds + read(1, "3", false) + in_doubt + read(0, "-2", false);
   CHECK(judged(cut_off, "counter", "eventual") == "counter eventual: valid");
-  // Other reads may miss every add, so without a final one nothing shows that adds were kept.
+  // Non-final reads may miss every add, so without a final read nothing shows that the adds were
+  // kept.
   const std::string timed_out = event(2, ":type :invoke, :f :read, :value nil", true) +
                                 event(2, ":type :info, :f :read, :value nil", true);
   CHECK(judged(adds + read(0, "0", false) + timed_out) == "counter eventual: unknown");
-  // Replicas have to agree in the marked reads, and in no others.
+  // Replicas must agree only in the reads marked as final.
   const std::string behind = adds + read(1, "3", false) + read(0, "-2", true);
   CHECK(judged(behind + read(2, "-2", true), "convergence") == "convergence: valid");
   CHECK(judged(behind + read(2, "3", true), "convergence") == "convergence: invalid CVG001");
-  // Our own JSON lines keep the marks.
+  // Our JSON Lines format preserves the final-read flags.
   std::ostringstream lines;
   write_jsonl(*read_text(behind).history, lines);
   CHECK(judged(lines.str()) == "counter eventual: valid");

@@ -7,8 +7,8 @@
 
 namespace ordeal::checkers::testing {
 
-// Whether the verifier accepts any cycle of two or three steps, at the level of the report, where
-// of each two that wrote one key the one is taken to come first that does in this order.
+// Returns true if the verifier accepts any dependency cycle of two or three edges at the report's
+// isolation level, assuming that writers of the same key are ordered as in `order`.
 bool any_cycle_where(const std::vector<OperationId>& order, const History& history,
                      const Report& report);
 

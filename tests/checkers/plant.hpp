@@ -4,9 +4,8 @@
 
 namespace ordeal::checkers::testing {
 
-// The good history with all events of the small one, one after the other, in the middle of it, its
-// processes under names of their own. The small one's keys and values should be others than the
-// good one's.
+// Returns `good` with all events of `small` inserted consecutively in the middle. The processes of
+// `small` are renamed. The two histories should use disjoint keys and values.
 History plant(const History& good, const History& small);
 
 }  // namespace ordeal::checkers::testing

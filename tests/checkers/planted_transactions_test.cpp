@@ -1,5 +1,6 @@
-// An anomaly of a handful of transactions is found by name among thousands of good ones, and only
-// it; and a component as large as the history is classified.
+// Tests that an anomaly of a few transactions, and nothing else, is reported among thousands of
+// valid transactions. Also tests classifying a strongly connected component as large as the
+// history.
 
 #include <doctest/doctest.h>
 
@@ -46,8 +47,8 @@ const Planted kPlanted[] = {
     {"garbage-read", true, {"r a 9"}},
 };
 
-// The anomaly is found by name, the level that forbids it is violated, and the witnesses are of
-// what was planted.
+// Injects `small` into `good`. Checks that `anomaly` is reported, that `level` is violated and that
+// the witnesses consist of injected transactions.
 void find_planted(const History& good, const History& small, const std::string& level,
                   const std::string& anomaly) {
   CAPTURE(level);
@@ -114,7 +115,7 @@ TEST_CASE("every canonical history is found by name in a large good one, and not
     find_planted(lists, transactions_of(canonical.history), canonical.weakest.front(),
                  canonical.anomaly);
   }
-  // Of registers an order of all may have to be looked for, which is what 1000 are enough for.
+  // Register histories may need a search for a total order, so keep them below 1000 transactions.
   shape.registers = true;
   shape.transactions = 900;
   const History registers = TransactionGenerator(shape, 5).run();
@@ -145,8 +146,8 @@ TEST_CASE("good histories of many seeds are valid at every level, in both models
 }
 
 TEST_CASE("a component of 20,000 transactions is classified") {
-  // Every transaction overwrites one key unseen and misses the next one's write: one great circle
-  // of anti-dependencies, as Elle's huge-scc.edn is one great component.
+  // Every transaction blindly writes one key and misses the next transaction's write. This forms
+  // one large cycle of anti-dependencies, like the single component in Elle's huge-scc.edn.
   HistoryBuilder builder;
   constexpr std::int64_t kCount = 20'000;
   ValuePool& pool = builder.values();

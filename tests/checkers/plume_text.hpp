@@ -7,9 +7,10 @@
 
 namespace ordeal::checkers::testing {
 
-/// A history of transactions on registers with integer keys, as Plume and AWDIT read it: a session
-/// for each process, before them one that writes 0 to every key, which is what a read of nil saw.
-/// Header only, because the benchmarks use it too. Requires: every operation is ok, no write of 0.
+/// Returns a history of register transactions with integer keys in the format of Plume and AWDIT.
+/// Each process becomes a session. An initial session writes 0 to every key, and a read of nil
+/// becomes a read of 0. Defined in the header because the benchmarks also use it.
+/// REQUIRES: every operation succeeded, and none writes 0.
 inline std::string plume_text(const History& history) {
   std::vector<std::string> sessions;
   std::vector<bool> known_keys;

@@ -13,12 +13,15 @@
 
 namespace ordeal::checkers::testing {
 
-// A random history of any model of linearizability: operations take effect on a real object when
-// they are over (those in doubt perhaps), and now and then one returns something else.
+// Generates random histories for any object model of the linearizability checker. Successful
+// operations take effect on a real object when they complete; some operations fail or are
+// indeterminate.
 class RandomObjects {
  public:
   RandomObjects(std::uint64_t seed, std::string_view model) : luck_(seed), model_(model) {}
 
+  // Returns a history with `operations` invocations. Each operation misbehaves, for example by
+  // returning a wrong result, with probability `wrong_percent`.
   History history(std::uint64_t operations, std::uint64_t wrong_percent) {
     HistoryBuilder builder;
     std::vector<std::int64_t> names = {0, 1, 2, 3};
@@ -107,7 +110,7 @@ class RandomObjects {
     return made;
   }
 
-  // Of a transaction on a few registers, with few values.
+  // Returns the micro-operations of a random transaction over a few registers and values.
   Value parts(ValuePool& pool) {
     std::vector<Value> all;
     for (std::uint64_t i = 0; i < 1 + luck_.below(3); ++i) {
@@ -138,7 +141,7 @@ class RandomObjects {
 
   Value small() { return Value::integer(1 + static_cast<std::int64_t>(luck_.below(4))); }
 
-  // False when the object refuses.
+  // Applies `operation` to `contents` and sets `output`. Returns false if the object rejects it.
   bool take_effect(HistoryBuilder& builder, const Operation& operation, Contents& contents,
                    bool wrong, Value& output) {
     auto& values = contents.values;

@@ -7,8 +7,8 @@
 
 namespace ordeal::checkers::testing {
 
-// Three processes and two keys; a read returns the value of any write of its key, also of a later
-// one, or nothing. Registers with unique values.
+// Returns a small random history of up to three processes and two registers with unique values. A
+// read returns nil or the value of any write to its key, including a later write.
 inline History random_sessions(Splitmix& luck) {
   HistoryBuilder builder;
   const std::size_t count = 4 + luck.below(5);

@@ -1,5 +1,5 @@
-// A good file that is cut off inside of a line is never found to be invalid: half a value is no
-// evidence.
+// Tests that a valid file truncated in the middle of a line is never reported as invalid. A partial
+// value is not evidence of a violation.
 
 #include <doctest/doctest.h>
 
@@ -47,7 +47,7 @@ TEST_CASE("half a line at the end of a good file is no evidence against it") {
     CHECK(verdict_of(whole) == Verdict::kValid);
     for (std::size_t size = 1; size < good.size(); ++size) {
       const std::string text = good.substr(0, size);
-      // A file of sessions that lacks whole lines says so nowhere.
+      // In session formats, the loss of whole lines cannot be detected.
       if (!ends_inside_of_a_line(text)) continue;
       CAPTURE(text);
       HistoryFile file = read_text(text, whole.format);

@@ -1,5 +1,5 @@
-// Good files with one event lost, doubled or out of its place: an error, or nobody says more than
-// unknown. And files damaged at random in the hands of every checker, made for them or not.
+// Tests that a valid file with one event dropped, duplicated or misplaced yields a parse error or
+// an unknown verdict. Also passes randomly corrupted files to every checker, applicable or not.
 
 #include <doctest/doctest.h>
 
@@ -14,7 +14,7 @@
 namespace ordeal::checkers::testing {
 namespace {
 
-// Whether reading it, or judging what was read by every checker that fits, comes to no verdict.
+// Returns true if `file` fails to parse or no applicable checker reaches a verdict.
 bool is_no_verdict(const EventFile& file) {
   const HistoryFile read = read_text(file.text(), file.format);
   if (!read.history) return read.error.line > 0 && !read.error.message.empty();
@@ -37,7 +37,7 @@ void check_no_verdict(const EventFile& file, const char* damage, std::size_t lin
 
 std::ptrdiff_t signed_of(std::size_t index) { return static_cast<std::ptrdiff_t>(index); }
 
-// Every single event lost, doubled or put on the wrong side of its other half.
+// For each event in turn, drops it, duplicates it or swaps the order of invocation and completion.
 void damage_each_event(const History& history, const EventFile& good) {
   for (std::size_t i = 0; i < good.lines.size(); ++i) {
     EventFile doubled = good;
@@ -83,7 +83,7 @@ void damage_at_random(EventFile& file, Splitmix& luck) {
         text.erase(luck.below(text.size()), 1 + luck.below(3));
         break;
       default: {
-        // One piece of a value in the place of another.
+        // Copy a fragment of the text to another position.
         const std::size_t from = luck.below(text.size());
         text.insert(luck.below(text.size()), text.substr(from, 1 + luck.below(6)));
       }

@@ -1,5 +1,5 @@
-// What EDN has beside the plain: each notation of Clojure's is read as the value that Clojure
-// reads, or refused at its place.
+// Tests the less common EDN syntax. Each Clojure notation must parse to the same value as in
+// Clojure or be rejected at the right location.
 
 #include <doctest/doctest.h>
 
@@ -19,7 +19,8 @@ std::string write_of(const std::string& value) {
   return "{:index 0 :process 0 :type :invoke :f :write :value " + value + " :time 5}\n";
 }
 
-// The value as it was read; with the same in a vector, where other code may read it.
+// Parses `value` and returns it as text. Also checks it inside a vector, which may take a different
+// code path.
 std::string read_as(const std::string& value) {
   const History history = history_read(write_of(value), "jepsen-edn");
   const History inside = history_read(write_of('[' + value + " 7 " + value + ']'), "jepsen-edn");
@@ -65,7 +66,8 @@ TEST_CASE("characters are what Clojure reads, however they are written") {
     CAPTURE(one.written);
     CHECK(read_as(one.written) == '"' + one.read + '"');
   }
-  // One is the same value as another notation of it, and its line counts where it is a newline.
+  // Different notations of a character are equal, and a literal newline character advances the line
+  // number.
   CHECK(read_as("[\\a\\u0061 \\( \\)]") == "[\"a\" \"a\" \"(\" \")\"]");
   CHECK(error_read("{:value \\\n :index @)}", "jepsen-edn") == "expected a value, found ')}'");
 }
@@ -171,7 +173,7 @@ TEST_CASE("what is no form of EDN is refused at its place") {
                    "jepsen-json") == "this map has the key \"a\" twice");
 }
 
-// The smallest window has its end in the middle of each.
+// With the smallest read buffer, a buffer boundary falls inside every token.
 TEST_CASE("notations are read the same where a window ends inside of them") {
   const std::string all =
       "[\\u0041 \\newline \\o101 \\( \\\n \\space 0x1F 2r101 -7N 14/2 +15e-1 1.50M 100.0 "

@@ -1,5 +1,5 @@
-// Ways to spoil a file of somebody else's format, with the place and the words of the error. Those
-// of our own format are in read_jsonl_errors_test.cpp.
+// Tests the error location and message for malformed files in third-party formats. Our own format
+// is covered in read_jsonl_errors_test.cpp.
 
 #include <doctest/doctest.h>
 

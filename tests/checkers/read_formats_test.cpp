@@ -1,4 +1,4 @@
-// A small file of every format, and what it is read as.
+// Tests parsing a small file in every format.
 
 #include <doctest/doctest.h>
 
@@ -115,7 +115,7 @@ TEST_CASE("Porcupine: get, put and append per key; initially the empty string") 
   REQUIRE(file.history);
   CHECK(file.history->value_text(file.semantics.initial) == "\"\"");
   CHECK(operations_read(text) ==
-        "c9 append 0 \"x 9 0 y\" = nil\n"  // it returned what it was asked with: nothing
+        "c9 append 0 \"x 9 0 y\" = nil\n"  // an echoed argument is not a result
         "c1 read 0 = \"x 9 0 y\"\n"
         "c1 write 1 \"a\n\"b\xc3\xa9\" ?\n");
 }
@@ -159,8 +159,8 @@ TEST_CASE("Plume: transactions in sessions that have no real-time order") {
   CHECK(read_text(text).format == "plume");
   const History history = history_read(text);
   CHECK_FALSE(history.has_real_time());
-  // What is about real time is not chosen for such a history, and nothing claims what it cannot
-  // know; but a read of what nobody wrote is one too many in any order.
+  // Real-time checkers are not selected for such a history, and no report claims a real-time model.
+  // A read of a value that was never written is still invalid in any order.
   CHECK_FALSE(find_checker("strict-serializable")->fits(history));
   CHECK(find_checker("strict-serializable")->check(history, {}).verdict == Verdict::kInvalid);
   CHECK(find_checker("linearizable")->check(history, {}).verdict == Verdict::kUnknown);
@@ -189,7 +189,7 @@ TEST_CASE("a window's end falls anywhere: long files read as short ones do") {
     REQUIRE(history.values().text_of(history.operation(id).input) ==
             "v\xc3\xa9 " + std::to_string(id) + '\n');
   }
-  // The line and the column of an error far behind the first window.
+  // Check the line and column of an error far beyond the first read buffer.
   CHECK(error_read(text + "{:type :invoke, :f :write, :process 1 :value \"\xc3\xa9\" @7}]") ==
         "expected a member of the event such as :type, found '7}]'");
 }
@@ -219,14 +219,14 @@ TEST_CASE("what transactions saw is read as it was written, lists that disagree 
     const History history = TransactionGenerator(shape, seed).run();
     std::string text = edn_text(history);
     for (int wrongs = 0; wrongs < 40;
-         ++wrongs) {  // another element here and there in what was read
+         ++wrongs) {  // corrupt random elements of the lists read
       const std::size_t at = std::min(text.find(":r ", luck.below(text.size())), text.size());
       const std::size_t end = std::min(text.find(']', at), text.size());
       const std::size_t list = text.find(" [", at);
       const std::size_t digit = list < end ? list + 2 + 2 * luck.below(4) : end;
       if (digit < end && text[digit] != ' ') text[digit] = static_cast<char>('1' + luck.below(9));
     }
-    // The same with commas in place of blanks, which nobody reads in a hurry.
+    // Replace spaces with commas, which bypasses the parser's fast path.
     std::string with_commas = text;
     for (std::size_t i = 1; i < text.size(); ++i) {
       const bool is_inside = text[i] == ' ' && text[i - 1] != ':' && text[i - 1] != '}';

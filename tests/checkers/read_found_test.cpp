@@ -1,5 +1,5 @@
-// What the fuzzers of tests/fuzz found in readers, each by a name. The promises themselves are in
-// reader_promises.hpp.
+// Regression tests for parser bugs found by the fuzzers in tests/fuzz. The invariants are defined
+// in reader_promises.hpp.
 
 #include <doctest/doctest.h>
 #include <malloc.h>
@@ -15,7 +15,7 @@
 namespace ordeal::checkers::testing {
 namespace {
 
-// What is wrong with what this text is read as; it must be read.
+// Parses `text`, which must succeed, and returns the violated invariant or an empty string.
 std::string problem_of(const std::string& text, std::string_view format) {
   const HistoryFile file = read_text(text, format);
   REQUIRE_MESSAGE(file.history, file.error.text());
@@ -30,7 +30,7 @@ std::string write_in_json(const std::string& value) {
   return R"({"process":0,"type":"invoke","f":"write","value":)" + value + "}\n";
 }
 
-// Looks how much memory the process has mapped each time it is asked for more.
+// A stream that samples the process's mapped memory on every read and records the maximum.
 class MeasuredFile : public GrowingFile {
  public:
   using GrowingFile::GrowingFile;
@@ -56,7 +56,7 @@ TEST_CASE("bytes that are no text are refused, for nobody could write them down 
   CHECK(error_read("{:process 0 :type :invoke :f @:\xA1}") == "this word is not UTF-8");
   CHECK(error_read("# @object atomic-queue\n@[1] call add(\xA1)\n") == "the line is not UTF-8");
   CHECK(problem_of(write_of("[\"\xC3\xA9\xE2\x82\xAC\xF0\x9F\x98\x80\" \xC3\xA9]"), "") == "");
-  // Nobody reads a comment.
+  // The contents of comments are not validated.
   CHECK(problem_of("; \xE9\n" + write_of("7"), "knossos-edn") == "");
 }
 
@@ -135,7 +135,8 @@ TEST_CASE("names of processes that go on after operations in doubt do not grow w
   CHECK(history.process_text(ProcessId{19'999}) == "c3'19999");
 }
 
-// The process of every operation, of reads that these begin and, behind a !, end in doubt.
+// Builds a history of reads and returns the process name of each operation. A plain entry invokes a
+// read, and an entry prefixed with "!" completes it as `info`.
 std::string processes_of(std::initializer_list<std::string> processes) {
   std::string text;
   for (const std::string& process : processes) {
@@ -157,7 +158,7 @@ TEST_CASE("nobody has the name that a process goes on with, be it told before or
   CHECK(processes_of({"3", "!3", "3", "\"c3'\""}) == "c3 c3' c3'' ");
   CHECK(processes_of({"3", "!3", "3", "\"c3'\"", "!\"c3'\"", "\"c3'\"", "!3", "3"}) ==
         "c3 c3' c3'' c3''' c3'4 ");
-  // Both are called c3 by us, and 3 is not "c3".
+  // Both processes are displayed as c3, but 3 and "c3" are distinct.
   CHECK(processes_of({"3", "\"c3\"", "!3", "!\"c3\"", "3", "\"c3\""}) == "c3 c3 c3' c3'' ");
   CHECK(processes_of({"\"c3''\"", "\"c3'''\"", "\"c3'4\"", "3", "!3", "3", "!3", "3"}) ==
         "c3'' c3''' c3'4 c3 c3' c3'5 ");
@@ -165,7 +166,7 @@ TEST_CASE("nobody has the name that a process goes on with, be it told before or
 
 TEST_CASE("a file in which every operation is of another kind is none") {
   std::string text;
-  for (int i = 0; i < 1023; ++i) {  // and the reader knows transfers
+  for (int i = 0; i < 1023; ++i) {  // the parser also predefines `transfer`
     text.append("{:process ").append(std::to_string(i)).append(" :type :invoke :f :f");
     text.append(std::to_string(i)).append("}\n");
   }

@@ -1,4 +1,4 @@
-// Every way we know to spoil a history file, with the place and the words of the error.
+// Tests the error location and message for every known kind of malformed JSON Lines history.
 
 #include <doctest/doctest.h>
 
@@ -14,8 +14,8 @@ namespace {
 
 const std::string kHeader = "{\"format\":\"sim-history\",\"version\":1}\n";
 
-// The message of the error in a text in which '@' marks the place that must be blamed (and is
-// taken out before reading). Without a mark the input as a whole must be.
+// Parses `text` and returns the error message. An '@' marks the expected error location and is
+// removed before parsing. Without a marker, the error must refer to the whole input.
 std::string error_of(std::string text) {
   std::uint64_t line = 0;
   std::uint64_t column = 0;
@@ -33,7 +33,7 @@ std::string error_of(std::string text) {
   return file.history ? "no error" : file.error.message;
 }
 
-// The error of a file with a good header and these lines.
+// Returns the error for a file with a valid header followed by `lines`.
 std::string error_in(const std::string& lines) { return error_of(kHeader + lines); }
 
 std::string event(int index, const std::string& rest, int process = 1, std::int64_t time = -1) {
@@ -225,7 +225,8 @@ TEST_CASE("no truncation of a good file is read as another history") {
       CHECK_FALSE(file.error.message.empty());
       continue;
     }
-    // Completions alone may be missing: those operations are pending, which claims less.
+    // Only completions may be missing. Their operations become pending, which is a weaker
+    // constraint.
     CHECK(file.history->operations().size() == 2);
     ++read;
   }

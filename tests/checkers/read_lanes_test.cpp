@@ -1,4 +1,4 @@
-// Small histories as people type them.
+// Tests the `lanes` format, a compact notation for handwritten histories.
 
 #include <doctest/doctest.h>
 

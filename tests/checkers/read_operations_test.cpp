@@ -1,5 +1,5 @@
-// Operations told whole, as people's own recorders write them: each shape here is one that somebody
-// would come with, and what a newcomer gets.
+// Tests parsing of ad hoc formats that record whole operations, as users' own recorders write them.
+// Each sample is a format that a new user might plausibly bring.
 
 #include <doctest/doctest.h>
 
@@ -12,46 +12,47 @@
 namespace ordeal::checkers::testing {
 namespace {
 
-// Two clients, of whom the second read what the first had replaced: whatever the notation.
+// The history that every sample below encodes: client 2 reads a value that client 1 had
+// overwritten.
 constexpr const char* kStale =
     "c1 write x 1 = nil\n"
     "c1 write x 2 = nil\n"
     "c2 read x = 1\n";
 
 constexpr const char* kShapes[] = {
-    // As docs/reference/operations.md has it.
+    // The format of docs/reference/operations.md.
     R"({"client":1,"call":1.5,"return":1.6,"op":"write","key":"x","input":1,"outcome":"ok"}
 {"client":1,"call":1.7,"return":1.8,"op":"write","key":"x","input":2,"output":null,"outcome":"ok"}
 {"client":2,"call":1.9,"return":2,"op":"read","key":"x","output":1,"outcome":"ok"}
 )",
-    // Porcupine's Operation, as Go's encoding/json prints it.
+    // Porcupine's `Operation`, as serialized by Go's encoding/json.
     R"({"ClientId":1,"Input":{"Op":1,"Key":"x","Value":1},"Call":15,"Output":{},"Return":16}
 {"ClientId":1,"Input":{"Op":1,"Key":"x","Value":2},"Call":17,"Output":{},"Return":18}
 {"ClientId":2,"Input":{"Op":0,"Key":"x","Value":0},"Call":19,"Output":{"Value":1},"Return":20}
 )",
-    // One list of a whole run, over many lines.
+    // A whole run as one multi-line array.
     R"({"seed": 7, "operations": [
   {"thread": 1, "start_ms": 1500, "end_ms": 1600, "f": "PUT", "k": "x", "value": 1, "ok": true},
   {"thread": 1, "start_ms": 1700, "end_ms": 1800, "f": "PUT", "k": "x", "value": 2, "ok": true},
   {"thread": 2, "start_ms": 1900, "end_ms": 2000, "f": "GET", "k": "x", "value": 1, "ok": true}
 ]}
 )",
-    // Dates, and how long it took.
+    // Dates as start times, with durations.
     R"([{"process":1,"start":"2026-12-18T17:40:24.5Z","latency_ms":9,"cmd":"set","args":["x",1]},
 {"process":1,"start":"2026-12-18T18:40:24.7+01:00","latency_ms":9,"cmd":"set","args":["x",2]},
 {"process":2,"start":"2026-12-18 17:40:24.9","latency_ms":9,"cmd":"get","args":["x"],"result":1}]
 )",
-    // Rust's enums.
+    // Serialized Rust enums.
     R"({"client":1,"op":{"Write":{"key":"x","value":1}},"start":15,"end":16,"ret":{"Ok":null}}
 {"client":1,"op":{"Write":["x",2]},"start":17,"end":18,"ret":{"Ok":null}}
 {"client":2,"op":{"Read":"x"},"start":19,"end":20,"ret":{"Ok":1}}
 )",
-    // Tables.
+    // CSV and TSV.
     "client,call,return,op,key,input,output,outcome\n"
     "1,1.5,1.6,write,x,1,,ok\n1,1.7,1.8,write,x,2,None,ok\n2,1.9,2.0,read,x,,1,ok\n",
     "start\tend\tworker\toperation\tkey\tvalue\tstatus\n"
     "15\t16\t1\tput\tx\t1\t200\n17\t18\t1\tput\tx\t2\t200\n19\t20\t2\tget\tx\t1\t200",
-    // A call and a return a line.
+    // Separate lines for call and return.
     R"({"ts":1.5,"client":1,"event":"call","op":"write","key":"x","value":1}
 {"ts":1.6,"client":1,"event":"return","op":"write","key":"x","result":"ok"}
 {"ts":1.7,"client":1,"event":"call","op":"write","key":"x","value":2}
@@ -94,7 +95,7 @@ TEST_CASE("times order the operations, whatever the lines' order") {
 }
 
 TEST_CASE("numbers with and without a fraction are of one clock") {
-  // As JavaScript writes 12.0.
+  // JavaScript prints 12.0 as 12.
   const std::string text =
       "{\"op\":\"write\",\"input\":1,\"client\":0,\"call\":11,\"return\":12}\n"
       "{\"op\":\"write\",\"input\":2,\"client\":0,\"call\":12.25,\"return\":13}\n"
@@ -109,7 +110,7 @@ TEST_CASE("what ends in the moment in which another begins overlaps it") {
       "{\"op\":\"write\",\"input\":1,\"client\":0,\"call\":1,\"return\":5}\n"
       "{\"op\":\"read\",\"output\":null,\"client\":1,\"call\":5,\"return\":6}\n";
   CHECK(verdict_read(text) == Verdict::kValid);
-  // But a client does one thing after the other.
+  // The operations of one client are still sequential.
   const std::string alone =
       "{\"op\":\"write\",\"input\":1,\"client\":0,\"call\":5,\"return\":5}\n"
       "{\"op\":\"read\",\"output\":null,\"client\":0,\"call\":5,\"return\":5}\n";
@@ -117,7 +118,7 @@ TEST_CASE("what ends in the moment in which another begins overlaps it") {
 }
 
 TEST_CASE("clients that each go on in one moment are not ordered by it") {
-  // Either read may have come before the other's write was over.
+  // Either read may precede the completion of the other client's write.
   const std::string text =
       "{\"op\":\"write\",\"key\":1,\"input\":1,\"client\":0,\"call\":1,\"return\":5}\n"
       "{\"op\":\"read\",\"key\":2,\"output\":null,\"client\":0,\"call\":5,\"return\":6}\n"

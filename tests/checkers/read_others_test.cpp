@@ -1,5 +1,5 @@
-// What others write and how they write it: notations of Jepsen's events, who is a client, and
-// files that are no text at all.
+// Tests parsing of files from other tools: notations of Jepsen events, the identification of
+// clients, and binary input.
 
 #include <doctest/doctest.h>
 
@@ -19,7 +19,7 @@ const std::string kWriteAndRead =
     "{:index 3, :process 1, :type :ok, :f :read, :value 3}\n";
 const std::string kThose = "c0 write 3 = nil\nc1 read = 3\n";
 
-// Every event with this text before it.
+// Returns the sample history with `before` inserted ahead of every event.
 std::string each_after(const std::string& before) {
   std::string text;
   for (const char c : kWriteAndRead) text += c == '{' ? before + c : std::string(1, c);
@@ -75,7 +75,7 @@ TEST_CASE("Jepsen's events as JSON, one a line or in an array") {
   CHECK(operations_read(array + "]") == expected);
   CHECK(error_read("[{\"process\":0,\"type\":@\"done\",\"f\":\"read\"}]", "jepsen-json") ==
         "type :done is none of :invoke, :ok, :fail, :info");
-  // The string that is open where the window ends is open in the next.
+  // A string that crosses a buffer boundary continues in the next buffer.
   const std::string longer(600'000, ':');
   CHECK(operations_read("{\"process\":0,\"type\":\"invoke\",\"f\":\"write\",\"value\":\"" + longer +
                         "\"}") == "c0 write \"" + longer + "\" ?\n");
@@ -138,7 +138,7 @@ TEST_CASE("a whole test is a map that has a history") {
   CHECK(operations_read("{:name \"a test\", :nodes [\"n1\" \"n2\"], :history " + history +
                         ", :results {:valid? true}}") == kThose);
   CHECK(operations_read("{:history #jepsen.history.History " + history + "}") == kThose);
-  // An event may have such a member, too.
+  // An event may also have a `:history` field.
   CHECK(operations_read("{:process 0, :type :invoke, :f :read, :history [1 2]}") == "c0 read ?\n");
   CHECK(error_read("{:name 1, :history [{:process 0, :type @:done}]}") ==
         "type :done is none of :invoke, :ok, :fail, :info");
@@ -235,7 +235,7 @@ TEST_CASE(
         "expected `r KEY VALUE`, `w KEY VALUE`, ----- or =====");
 }
 
-// As AWDIT reads it: rules of any length, and blanks around everything.
+// Like AWDIT, accept separator lines of any length and whitespace around every token.
 TEST_CASE("AWDIT's text: rules and blanks are as its writer liked them") {
   CHECK(operations_read("  w  1\t7 \n---\n\tr 1 7\n ======== \n \nr 1 7\t\n-\nr 1 7\n") ==
         operations_read("w 1 7\n-----\nr 1 7\n=====\nr 1 7\n-----\nr 1 7\n"));

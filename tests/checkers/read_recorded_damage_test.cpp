@@ -1,5 +1,5 @@
-// Recorded sessions of a database, in dbcop's formats and in Cobra's logs, that are cut off,
-// spoiled or wrong: an error that names its place, or a history that can be judged.
+// Tests truncated, corrupted and invalid recordings in dbcop's formats and Cobra's logs. Each must
+// yield either an error with a location or a history that can be checked.
 
 #include <doctest/doctest.h>
 
@@ -29,8 +29,8 @@ void judge_if_read(const HistoryFile& file) {
   }
 }
 
-// Puts every seventh byte in the place of every other, and at night each; which ones differs from
-// place to place. How many of a hundred were refused.
+// Replaces each byte in turn with every seventh byte value (every value in nightly runs), varying
+// the values by position. Returns the percentage of mutations rejected.
 template <class Read>
 std::uint64_t percent_refused(const std::string& good, Read read) {
   const std::size_t step = std::getenv("ORDEAL_NIGHTLY") != nullptr ? 1 : 7;
@@ -120,7 +120,7 @@ TEST_CASE("what is wrong with a history of dbcop is told with its place") {
     std::string text = good;
     text[at] = byte;
     const std::string error = error_of(read_text(text, "dbcop"));
-    CHECK(error_of(read_pipe(text, "dbcop")) == error);  // which cannot tell how much is left
+    CHECK(error_of(read_pipe(text, "dbcop")) == error);  // a pipe has no known size
     return error;
   };
   CHECK(with(47, '\x70') ==

@@ -1,5 +1,5 @@
-// Formats of recorded sessions of a database: dbcop's, three of them, and Cobra's logs. One
-// history in all of them is one history: read as the same and judged the same.
+// Tests the formats for recorded database sessions: dbcop's three formats and Cobra's logs. A
+// history must parse to the same operations and get the same verdicts in each.
 
 #include <doctest/doctest.h>
 
@@ -16,7 +16,7 @@
 namespace ordeal::checkers::testing {
 namespace {
 
-// What every checker that fits says.
+// Returns the verdict of every applicable checker.
 std::map<std::string, std::string> verdicts_of(HistoryFile file) {
   REQUIRE_MESSAGE(file.history, file.error.text());
   CheckOptions options;
@@ -31,7 +31,7 @@ std::map<std::string, std::string> verdicts_of(HistoryFile file) {
   return verdicts;
 }
 
-// Small, so that about as many are good as are not.
+// Returns a random recording, small enough that about half are valid.
 Recorded recorded_at_random(Splitmix& luck) {
   Recorded recorded(2 + luck.below(2));
   std::uint64_t written = 0;
@@ -134,7 +134,7 @@ TEST_CASE("reading what failed is G1a in every format that can say so") {
   CHECK(code_of(read_logs(cobra_logs(recorded))) == code);
   recorded[0][0].is_committed = true;
   CHECK(code_of(read_text(dbcop_bincode(recorded))).empty());
-  recorded[0][0].events[0].has_succeeded = false;  // the event alone
+  recorded[0][0].events[0].has_succeeded = false;  // only the event fails
   CHECK(code_of(read_text(dbcop_bincode(recorded))) == code);
 }
 
@@ -159,7 +159,7 @@ TEST_CASE("one history is judged the same in every format it is written in") {
          {ViperNotation::kEdn, ViperNotation::kJson, ViperNotation::kObjects}) {
       REQUIRE(verdicts_of(read_viper_logs(viper_logs(recorded, notation))) == expected);
     }
-    // Who writes the 0 of every key, as AWDIT has it, in a session of its own: Plume's way.
+    // Add a session that writes 0 to every key, as AWDIT expects in Plume's format.
     recorded.push_back({{{{true, 0, 0, true}, {true, 1, 0, true}}, true}});
     REQUIRE(verdicts_of(read_text(dbcop_bincode(recorded))) ==
             verdicts_of(read_text(plume_text(recorded))));

@@ -1,4 +1,4 @@
-// Schedules as books and papers write them, with the verdicts that these give.
+// Tests schedules in the notation of textbooks and papers against their published verdicts.
 
 #include <doctest/doctest.h>
 
@@ -28,8 +28,9 @@ TEST_CASE("schedule: each transaction lasts from its first step to its end") {
         "c3 txn [[\"w\" \"x\" 5]] ?\n");
 }
 
-// Berenson, Bernstein, Gray, Melton, O'Neil and O'Neil 1995, "A critique of ANSI SQL isolation
-// levels": H1, H2, H4 and H5. x and y hold 50 at first, which only the reads tell.
+// Histories H1, H2, H4 and H5 from Berenson, Bernstein, Gray, Melton, O'Neil and O'Neil 1995, "A
+// Critique of ANSI SQL Isolation Levels". The initial value of x and y is 50, which only the reads
+// reveal.
 TEST_CASE("schedule: the histories of the critique of ANSI SQL are judged as it judges them") {
   struct Schedule {
     const char* text;

@@ -1,6 +1,7 @@
-// Files spoiled at random, by bytes, tokens and lines: reading one gives either a history that
-// keeps every promise of History, or an error that names a place in the file. Never a crash, never
-// both. What was read is also judged, so that nonsense that slips through would show in a checker.
+// Tests files with randomly corrupted bytes, tokens and lines. Parsing must never crash and must
+// yield either a history that satisfies all invariants of `History` or an error with a location in
+// the file, but not both. Parsed histories are also checked, so that a checker exposes any garbage
+// that gets through.
 
 #include <doctest/doctest.h>
 
@@ -34,7 +35,7 @@ std::string joined(const std::vector<std::string>& pieces) {
   return text;
 }
 
-// Drops, doubles or swaps some pieces, or puts one of another file there.
+// Drops, duplicates or swaps pieces, or uses a piece from another file.
 void spoil_pieces(std::vector<std::string>& pieces, const std::vector<std::string>& others,
                   Splitmix& random) {
   const std::size_t at = random.below(pieces.size());
@@ -116,8 +117,9 @@ TEST_CASE("spoiled files of every format are read, or refused at a place") {
         REQUIRE(verdict_name(checker->check(*file.history, options).verdict).size() > 0);
       }
     }
-    CHECK(read > rounds() / 100);       // spoiling is gentle enough to get past the first line
-    CHECK(read < rounds() * 99 / 100);  // and the readers are not blind
+    // The corruption is mild enough for parsing to get past the first line.
+    CHECK(read > rounds() / 100);
+    CHECK(read < rounds() * 99 / 100);  // the parsers do detect corruption
   }
 }
 
@@ -133,8 +135,8 @@ TEST_CASE("spoiled files of unknown format do no harm either") {
   }
 }
 
-// Cutting a file anywhere must not make another verdict out of it: what is read from the part is
-// the beginning of what is read from the whole.
+// Truncation must not produce a different verdict: the history parsed from a prefix of the file is
+// a prefix of the full history.
 TEST_CASE("a file cut off anywhere is an error or the beginning of the history") {
   for (const SampleFile& sample : sample_files()) {
     CAPTURE(sample.format);

@@ -7,21 +7,24 @@
 
 namespace ordeal::checkers::testing {
 
-// What reading this text comes to.
+// Parses `text` and returns the result, which may be an error.
 HistoryFile read_text(const std::string& text, std::string_view format = {});
 
-// The history of a text that must be one.
+// Parses `text` and returns its history. Fails the test on a parse error.
 History history_read(const std::string& text, std::string_view format = {});
 
-// Every operation in a line of its own: "c1 cas x 3 -> 7 ok", "c1 txn [...] = [...]",
-// with what it returned after "=", and "?" behind one in doubt, "!" behind one that failed.
+// Parses `text` and returns one line per operation, such as "c1 cas x 3 -> 7 ok" or "c1 txn [...] =
+// [...]". The result follows "=". A trailing "?" marks an indeterminate operation and "!" a failed
+// one.
 std::string operations_read(const std::string& text, std::string_view format = {});
 
-// Whether the history of a text that must be one is linearizable, by what its format means.
+// Parses `text`, which must be well formed, and returns its linearizability verdict under the
+// semantics of its format.
 Verdict verdict_read(const std::string& text);
 
-// The message of the error in a text in which the last '@' marks the place that must be blamed (and
-// is taken out before reading); without a mark the file as a whole must be.
+// Parses malformed `text` and returns the error message. The last '@' in `text` marks the expected
+// error location and is removed before parsing. Without a marker, the error must refer to the whole
+// file.
 std::string error_read(std::string text, std::string_view format = {});
 
 }  // namespace ordeal::checkers::testing

@@ -1,5 +1,5 @@
-// Recorders that write an operation's lines when it ends tell events in another order than they
-// happened: their times tell it.
+// Tests files from recorders that log an operation only when it completes. The lines are then out
+// of order, and the timestamps determine the real order.
 
 #include <doctest/doctest.h>
 
@@ -11,7 +11,7 @@
 namespace ordeal::checkers::testing {
 namespace {
 
-// A slow write of 2 that a read of 1 did not wait for; the write's lines come first.
+// A slow write of 2 overlaps a read of 1. The write's lines come first in the file.
 struct TimedEvent {
   int process;
   const char* type;

@@ -1,5 +1,5 @@
-// Viper's logs: what each operation says, ranges of keys, tables that were loaded by nobody, and
-// what is none. That they mean what others' files do is in read_recorded_test.cpp.
+// Tests parsing of Viper's logs: each operation type, key ranges, preloaded tables and malformed
+// input. Equivalence with other formats is tested in read_recorded_test.cpp.
 
 #include <doctest/doctest.h>
 
@@ -49,7 +49,7 @@ TEST_CASE("Viper: reads, writes that succeeded or not, inserts and deletes that 
   CHECK(operations_read(json) == expected);
 }
 
-// Keys that were written, sometime, and that the range did not find were not there.
+// A key in the range that is written at some time but not returned counts as read and absent.
 TEST_CASE("Viper: a range reads all keys between its ends, those that are not there as well") {
   const std::string text =
       transaction_of("[:w 1 7 true] [:w 4 8 true] [:w 9 3 true] [:w -5 2 false]") +

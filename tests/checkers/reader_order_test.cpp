@@ -1,5 +1,6 @@
-// One process after the other puts what it knows in an order, for pram and causal memory in large
-// histories: against the definitions on small ones, and by steps on large ones.
+// Tests the algorithm for PRAM and causal memory on large histories, which orders the operations
+// visible to each process in turn. Compares it with the definitions on small histories and bounds
+// its steps on large ones.
 
 #include <doctest/doctest.h>
 
@@ -25,8 +26,8 @@ constexpr std::size_t kMany = 10'000;
 constexpr std::size_t kMany = 100'000;
 #endif
 
-// What few operations of few processes, keys and messages that are late can do without anything
-// wrong; one read or another shows something else then.
+// Returns a small valid history of replicated registers with delayed messages, in which some reads
+// are then changed.
 History almost_copies(std::uint64_t seed, std::size_t operations, std::uint64_t percent_changed) {
   Splitmix luck(seed);
   CopiesPlan plan;
@@ -64,7 +65,7 @@ TEST_CASE("reader order: agrees with the definitions of pram and causal memory")
   std::uint64_t invalid = 0;
   const std::uint64_t wanted = histories_wanted(30'000);
   CheckOptions options;
-  options.shrink = false;  // what is found at first must fail alone
+  options.shrink = false;  // the unshrunk witness must be invalid on its own
   options.keep_order = true;
   for (std::uint64_t seed = 0; seed < wanted; ++seed) {
     Splitmix luck(seed);

@@ -19,7 +19,8 @@ std::string json_lines(const History& history) {
   return out.str();
 }
 
-// Of one operation, given when its process is free; "" if all is well.
+// Checks one operation. `free_from` holds the event at which each process became idle. Returns an
+// error message, or an empty string on success.
 std::string problem_with(const Operation& operation, const History& history, EventNumber latest,
                          std::map<ProcessId, EventNumber>& free_from) {
   if (operation.invoke_event < latest) return "operations are not in order of invocation";
@@ -35,7 +36,7 @@ std::string problem_with(const Operation& operation, const History& history, Eve
   return operation.completed_ns < operation.invoked_ns ? "time goes backwards" : "";
 }
 
-// What both were read as is the same.
+// Describes how two parse results differ. Empty if they are equal.
 std::string difference(const HistoryFile& a, const HistoryFile& b) {
   if (a.history.has_value() != b.history.has_value()) {
     return a.history ? "it is refused: " + b.error.text() : "it is read without " + a.error.text();
@@ -67,12 +68,12 @@ std::string problem_with(const ReadError& error, const std::string& text) {
   if (error.message.empty()) return "the error has no message";
   if (!is_utf8(error.message)) return "the message is not UTF-8";
   if (error.byte.value_or(0) > text.size()) return "the error is behind the end: " + error.text();
-  if (error.line == 0) return {};  // of the file as a whole, or of a byte
+  if (error.line == 0) return {};  // refers to the whole file or to a byte
   std::istringstream lines(text);
   std::string line;
   std::uint64_t number = 0;
   while (number < error.line && std::getline(lines, line)) ++number;
-  // One more than there are: where the next line would be, when lines are missing at the end.
+  // The line after the last one is allowed, for errors about missing lines at the end.
   if (number + 1 < error.line) return "the error is behind the last line: " + error.text();
   const std::uint64_t column_max = number < error.line ? 1 : code_points_of(line) + 1;
   const bool is_inside = error.column >= 1 && error.column <= column_max;

@@ -6,19 +6,23 @@
 
 namespace ordeal::checkers::testing {
 
-// Every function says what promise is broken, or "". Nothing here uses doctest: fuzzers ask, too.
+// These functions check the invariants of the history parsers. Each returns a description of the
+// violated invariant, or an empty string. They do not use doctest, because the fuzzers also call
+// them.
 
-// Those of History that a reader could break.
+// Checks the invariants of `History` that a parser could violate.
 std::string problem_with(const History& history);
 
-// An error has a message, and its place is in this text or right behind a line of it.
+// Checks that `error` has a message and that its location is inside `text` or just past the end of
+// a line.
 std::string problem_with(const ReadError& error, const std::string& text);
 
-// What is written as JSON lines and read back is the same history.
+// Checks that `history` survives a round trip through JSON Lines.
 std::string problem_with_json_lines(const History& history);
 
-// All of them, of what this text was read as; and the same is read, or the same error found, where
-// the window on the text is as small as can be, so that its end falls into everything.
+// Runs all of the checks above on `file`, the result of parsing `text`. Also checks that the
+// smallest possible read buffer, whose boundaries fall inside every token, yields the same history
+// or error.
 std::string problem_with_reading(const std::string& text, const HistoryFile& file);
 
 }  // namespace ordeal::checkers::testing

@@ -1,4 +1,4 @@
-// Histories recorded by others, with the verdicts they are known to have; see shared_data.hpp.
+// Tests third-party histories against their known verdicts; see shared_data.hpp.
 
 #include <doctest/doctest.h>
 
@@ -21,7 +21,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
-// The histories of a folder, sorted.
+// Returns the sorted paths of the history files in `folder`.
 std::vector<fs::path> histories_in(const std::string& folder) {
   std::vector<fs::path> files;
   if (!has_shared_data(folder)) return files;
@@ -32,7 +32,7 @@ std::vector<fs::path> histories_in(const std::string& folder) {
   return files;
 }
 
-// The rows of expected.tsv, by file name.
+// Returns the rows of expected.tsv, keyed by file name.
 std::map<std::string, std::vector<std::string>> expected_in(const std::string& folder) {
   std::map<std::string, std::vector<std::string>> rows;
   std::ifstream input(shared_data(folder) / "expected.tsv");
@@ -127,15 +127,15 @@ TEST_CASE("queues and stacks get the verdicts two monitors agree on") {
   }
 }
 
-// By the rule of each workload. bank-neg has its name from elsewhere: its one read is {0 10, 1 10,
-// 2 10}, where nothing is below zero; what is wrong with it shows when the bank's total is known.
+// Each history is checked by its workload's rule. Despite its name, bank-neg has no negative
+// balance: its only read is {0 10, 1 10, 2 10}. It is invalid only if the expected total is known.
 TEST_CASE("Jepsen's own histories get the verdict of their workload, which is recognised") {
   struct Known {
     const char* file;
     const char* checker;
     Verdict verdict;
-    const char* code;    // of what is wrong
-    bool is_recognised;  // without being told the workload
+    const char* code;  // anomaly code; empty if valid
+    bool is_recognised;  // the workload is detected automatically
   };
   const Known known[] = {{"bank.edn", "bank", Verdict::kValid, "", true},
                          {"bank-neg.edn", "bank", Verdict::kValid, "", true},
@@ -157,11 +157,11 @@ TEST_CASE("Jepsen's own histories get the verdict of their workload, which is re
   }
   const HistoryFile file = read_file(shared_data("jepsen") / "bank-neg.edn");
   CheckOptions options;
-  options.total = 100;  // what Jepsen's bank holds unless it is told otherwise
+  options.total = 100;  // the default total of Jepsen's bank workload
   CHECK(find_checker("bank")->check(*file.history, options).code == "BNK001");
 }
 
-// Longer ones take long with some of the checkers.
+// Longer histories are skipped because some checkers are slow on them.
 TEST_CASE("no certificate of a recorded history is refused, and no report contradicts itself") {
   constexpr std::size_t kOperationsMax = 200;
   for (const char* folder :

@@ -1,5 +1,5 @@
-// What the reasons of models of sessions and of logs say of who came before whom, as steps beside
-// the words.
+// Tests the ordering edges (`ReasonStep`) that accompany the textual reasons in reports of the
+// session and log checkers.
 
 #include <doctest/doctest.h>
 
@@ -41,14 +41,14 @@ Value seen_by(const Operation& operation) {
   return operation.function == Function::kCas ? operation.expected : operation.output;
 }
 
-// The history itself has what a step says.
+// Checks that the edge `told` really exists in the history.
 void check_step(const History& history, const Report& report, const ReasonStep& told) {
   const Operation& from = history.operation(told.step.from);
   const Operation& to = history.operation(told.step.to);
   REQUIRE(told.reason < report.reasons.size());
   CHECK(std::ranges::binary_search(report.witness, told.step.from));
   CHECK(std::ranges::binary_search(report.witness, told.step.to));
-  // A cas may have seen what it wrote itself.
+  // A CAS may have observed its own write.
   if (told.step.from == told.step.to) CHECK(from.function == Function::kCas);
   if (told.step.kind == kProcess) {
     CHECK(from.process == to.process);

@@ -59,7 +59,7 @@ std::string json_sessions(const Recorded& recorded, std::string (*event_text)(co
   return text + "]";
 }
 
-// Which transaction wrote a value of a key.
+// Maps each (key, value) pair to the id of the transaction that wrote it.
 std::map<std::pair<std::uint64_t, std::uint64_t>, std::uint64_t> writers_of(
     const Recorded& recorded) {
   std::map<std::pair<std::uint64_t, std::uint64_t>, std::uint64_t> writers;
@@ -75,7 +75,7 @@ std::map<std::pair<std::uint64_t, std::uint64_t>, std::uint64_t> writers_of(
   return writers;
 }
 
-// A stream that cannot tell how much is left, as a pipe cannot.
+// A non-seekable stream that, like a pipe, cannot report its remaining size.
 class Pipe : public std::stringbuf {
  public:
   explicit Pipe(const std::string& text) : std::stringbuf(text, std::ios::in) {}

@@ -9,8 +9,8 @@
 
 namespace ordeal::checkers::testing {
 
-/// What clients of a database recorded, before anybody wrote it down in a format. 0 is what every
-/// key holds at first.
+/// A read or write recorded by a database client, independent of any file format. Every key
+/// initially holds 0.
 struct RecordedEvent {
   bool is_write = false;
   std::uint64_t key = 0;
@@ -24,13 +24,15 @@ struct RecordedTransaction {
 using RecordedSession = std::vector<RecordedTransaction>;
 using Recorded = std::vector<RecordedSession>;
 
-/// A write, a failed one and a failed read; a transaction that failed; reads of those and of
-/// nothing. And the like where no event fails.
+/// Sample recordings. `kRecordedSample` has a write, a failed write, a failed read, an aborted
+/// transaction, and reads of those writes and of the initial value. `kPlainRecordedSample` is
+/// similar but has no failed event.
 extern const Recorded kRecordedSample;
 extern const Recorded kPlainRecordedSample;
 
-/// The same in the formats of several projects. Plume's and PolySI's, and dbcop's later ones, have
-/// no word for an event that failed, nor have the first two for a transaction that did.
+/// Serialize a recording in the formats of other projects. The Plume, PolySI and newer dbcop
+/// formats cannot represent a failed event. The first two cannot represent an aborted transaction
+/// either.
 std::string plume_text(const Recorded& recorded);
 std::string polysi_text(const Recorded& recorded);
 std::string dbcop_bincode(const Recorded& recorded, std::uint64_t id = 0,
@@ -39,22 +41,24 @@ std::string dbcop_json(const Recorded& recorded);
 std::string dbcop_short_json(const Recorded& recorded);
 std::string dbcop_text(const Recorded& recorded);
 
-/// A log for each session, whose transactions have numbers from 0x100 on. Values are numbers of
-/// writes. Requires: no failed event.
+/// Returns one Cobra log per session. Transaction ids start at 0x100, and values are write ids.
+/// REQUIRES: no event failed.
 std::vector<std::string> cobra_logs(const Recorded& recorded, bool has_times = false);
 
-/// Such logs of Viper: in EDN, in JSON, and in JSON with objects. Requires: all succeeded.
+/// The notations of Viper logs: EDN, JSON, and JSON with objects.
 enum class ViperNotation : std::uint8_t { kEdn, kJson, kObjects };
+/// Returns one Viper log per session.
+/// REQUIRES: every event and transaction succeeded.
 std::vector<std::string> viper_logs(const Recorded& recorded, ViperNotation notation);
 
-/// One record of such a log of Cobra: its letter and its numbers.
+/// Encodes one record of a Cobra log from its type letter and its numbers.
 std::string cobra_record(char letter, const std::vector<std::uint64_t>& numbers);
 
-/// What reading all logs of a history comes to, Cobra's or Viper's: its sessions are T0, T1, ...
+/// Parse all Cobra or Viper logs of one history. The sessions are named T0, T1, ...
 HistoryFile read_logs(const std::vector<std::string>& logs);
 HistoryFile read_viper_logs(const std::vector<std::string>& logs);
 
-/// What reading a text comes to from a stream that cannot tell how much is left.
+/// Parses `text` from a stream that, like a pipe, cannot report its remaining size.
 HistoryFile read_pipe(const std::string& text, std::string_view format = {});
 
 }  // namespace ordeal::checkers::testing

@@ -155,7 +155,7 @@ class Objects {
     if (model_ == "counter") sum_ += given.as_integer() * (slips(Slip::kDoubled) ? 2 : 1);
   }
 
-  // What a read returns.
+  // Returns the value that a read would see now.
   Value shown() {
     if (model_ == "counter") return Value::integer(sum_);
     if (model_ == "kv") return builder_.values().string(text_);
@@ -168,7 +168,7 @@ class Objects {
   const RepeatedWorkload& workload_;
   std::string_view model_;
   Splitmix& luck_;
-  std::size_t stale_by_;  // changes
+  std::size_t stale_by_;  // staleness, in updates
   HistoryBuilder builder_;
   std::uint64_t invoked_ = 0;
   bool has_slipped_ = false;

@@ -7,26 +7,29 @@
 
 namespace ordeal::checkers::testing {
 
-// What the object does wrong, once, after half of the operations.
+// A bug that the object exhibits once, after half of the operations.
 enum class Slip : std::uint8_t {
   kNone,
-  kLost,     // what changes it does nothing
-  kDoubled,  // what takes out leaves it inside; an add adds twice
-  kSwapped,  // what takes out takes the next but one
-  kStale,    // a read returns what was there a while ago; what takes out finds nothing
+  kLost,  // an update has no effect
+  kDoubled,  // a removal leaves the element in place; an add is applied twice
+  kSwapped,  // a removal takes the element after the next one
+  kStale,  // a read returns an old state; a removal finds nothing
 };
 
-// An object whose few values come again and again, and whose clients are always busy: each takes
-// effect at some moment of the operation. Without a slip it is linearizable.
+// Configures a history of one object with a few repeated values and clients that are always busy.
+// Each operation takes effect at some point during its interval, so the history is linearizable if
+// `slip` is `kNone`.
 struct RepeatedWorkload {
-  std::string_view model;  // of those that linearizability has, but for many registers
+  std::string_view model;  // any linearizability model except multi-register
   std::uint64_t operations = 1000;
   std::uint64_t clients = 5;
   std::uint64_t values = 100;
-  std::uint64_t doubt_percent = 0;  // of operations, which may then not have happened
+  // Percentage of indeterminate operations, which may not have taken effect.
+  std::uint64_t doubt_percent = 0;
   Slip slip = Slip::kNone;
 };
 
+// Returns a random history of `workload`.
 History repeated_objects(const RepeatedWorkload& workload, Splitmix& luck);
 
 }  // namespace ordeal::checkers::testing

@@ -1,5 +1,5 @@
-// Objects whose few values come again and again: against a search that knows nothing of theirs, on
-// small histories; and at a size at which that one does not end.
+// Tests objects with a few repeated values. Small histories are compared with the generic search;
+// large ones have a size at which that search does not finish.
 
 #include "tests/checkers/repeated_objects.hpp"
 
@@ -39,7 +39,7 @@ Verdict by_state(const History& history, const Semantics& semantics) {
       .verdict;
 }
 
-// As registers may have them.
+// Returns register semantics that vary with the seed.
 Semantics semantics_of(std::uint64_t seed) {
   Semantics semantics;
   if (seed % 3 == 0) semantics.failed_cas = FailedCas::kValueDiffered;
@@ -47,7 +47,7 @@ Semantics semantics_of(std::uint64_t seed) {
   return semantics;
 }
 
-// Whatever may be decided without it.
+// Returns the verdict of the generic search, even if a shortcut could decide the history.
 Verdict searched(const History& history, std::string_view model, const Semantics& semantics) {
   const auto ids = all_of(history);
   return find_model(model)->search(history.operations(), ids, semantics, {}).verdict;
@@ -103,7 +103,7 @@ struct Size {
   std::uint64_t doubt_percent;
 };
 
-// Whether each is decided in about as many steps as `steps_each` says, of an operation.
+// Checks that each history is decided in about `steps_each` steps per operation.
 void decide_large(std::string_view model, Size size, std::uint64_t steps_each) {
   for (const Slip slip : kSlips) {
     for (std::uint64_t seed = 0; seed < 3; ++seed) {
@@ -202,7 +202,7 @@ TEST_CASE("repeated values: registers of thousands of operations are decided") {
   }
 }
 
-// What a search that is less careful gets wrong, and few random histories show.
+// Cases that a less careful search gets wrong and that random histories rarely hit.
 
 TEST_CASE("repeated values: a value that a cas still expects is not seen by all already") {
   const History history = history_of(

@@ -1,6 +1,6 @@
-// Transactions on registers to which the same values are written again and again: nobody can tell
-// whom a read saw. Every level that asks for an order agrees with its definition, which tries all
-// orders, and every verdict is proved.
+// Tests register transactions with repeated values, where the reads-from relation is ambiguous.
+// Every level that requires an order must agree with its brute-force definition, and every verdict
+// must be certified.
 
 #include <doctest/doctest.h>
 
@@ -28,8 +28,8 @@ const std::vector<std::string> kExact = {
     "strong-snapshot-isolation", "strong-session-serializable",
     "strict-serializable"};
 
-// A database at read committed: each read sees the last few commits or not, and never fewer than
-// the read before it. Ten processes write 20 values to 50 keys.
+// Returns a history of a read-committed database. A read may miss the last few commits, but never
+// sees fewer than the previous read. Ten processes write 20 values to 50 keys.
 History read_committed_history(std::size_t transactions, Splitmix& luck) {
   constexpr std::size_t kKeys = 50;
   std::vector<std::vector<std::string>> states = {std::vector<std::string>(kKeys, "nil")};
@@ -65,7 +65,7 @@ TEST_CASE("repeated values: levels that ask for an order agree with their defini
       const Report report = find_checker(kExact[i])->check(history, options);
       const bool accepts = oracle_accepts(history, kExact[i]);
       ++(accepts ? valid[i] : invalid[i]);
-      // Nothing happened, so there is nothing to judge.
+      // No transaction succeeded, so there is nothing to check.
       if (accepts && report.verdict == Verdict::kUnknown && !report.exhausted) continue;
       const Verdict expected = accepts ? Verdict::kValid : Verdict::kInvalid;
       const bool is_parallel = kExact[i] == "parallel-snapshot-isolation";
@@ -107,7 +107,7 @@ TEST_CASE("where what failed may have happened, verdicts keep the order of proce
 
 TEST_CASE("repeated values: a level that allows stale reads is decided rightly, or not at all") {
   std::uint64_t refuted_by_several = 0;
-  std::uint64_t undecided = 0;  // of those that read committed allows
+  std::uint64_t undecided = 0;  // among histories valid under read committed
   for (std::uint64_t seed = 0; seed < histories_wanted(10'000); ++seed) {
     CAPTURE(seed);
     const History history = SmallTransactions(seed, 2 + seed % 3).history();
@@ -132,7 +132,7 @@ TEST_CASE("repeated values: a level that allows stale reads is decided rightly, 
 }
 
 TEST_CASE("repeated values: a stale read may have seen an older write of its value") {
-  // The lost update keeps all stronger levels out.
+  // The lost update rules out all stronger levels.
   const std::string writes =
       "4 0 1: r z nil, w z 1\n5 2 3: r z nil, w z 2\n1 4 5: w x 1\n1 6 7: w x 1, w y 2\n";
   const History history = transactions_of(writes + "2 8 9: r x 1, r y nil\n");
@@ -195,7 +195,7 @@ TEST_CASE("a value that comes again does not hide the name of what is wrong else
 }
 
 TEST_CASE("a witness does not take a value for unique whose other writer it left out") {
-  // Without the third, the second and the fourth would lose an update, too.
+  // Without the third transaction, the second and fourth would also form a lost update.
   const History history = transactions_of(
       "1 0 1: w x 1\n2 2 3: r x 1, w x 2\n3 4 5: w x 1\n4 6 7: r x 1, w x 3\n"
       "5 8 10: r y nil, w y 1\n6 9 11: r y nil, w y 2\n");

@@ -7,18 +7,20 @@
 
 namespace ordeal::checkers::testing {
 
-// Registers of which a value is written again and again, and the initial one too: up to three
-// processes, one or two keys, two or three values; a cas in doubt now and then. One after the
-// other.
+// Returns a random sequential register history in which values, including the initial one, are
+// written repeatedly. It has up to three processes, one or two keys, two or three values and an
+// occasional indeterminate CAS.
 History random_repeated(Splitmix& luck);
 
-// So many operations of four processes that each write one of four values to their copies of two
-// registers, and hear of what the others wrote in its order, sooner or later: pram.
+// Returns a PRAM-consistent history of `operations` operations. Four processes each write one of
+// four values to their own replicas of two registers, and apply each other process's writes in
+// order after some delay.
 History late_news(Splitmix& luck, std::size_t operations);
 
-// Whether such a history has that model for some choice of the write that each read saw: every
-// choice is tried, the values told apart by it, and oracle_of_sessions asked. Not its own write of
-// later on, unless there is no other. A dozen operations at most.
+// Returns true if `history` satisfies `model` for some assignment of reads to writes. Tries every
+// assignment, makes the values unique accordingly and calls oracle_of_sessions(). A read is
+// assigned a later write of its own process only if there is no other candidate. Use it for at most
+// a dozen operations.
 bool oracle_of_repeated(const History& history, const std::string& model, Value initial = {});
 
 }  // namespace ordeal::checkers::testing

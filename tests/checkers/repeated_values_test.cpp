@@ -1,5 +1,5 @@
-// Sessions of registers of which a value is written more than once: each model holds if it does for
-// some choice of what the reads saw. Against that definition, on small histories.
+// Tests session models on registers with repeated values. A model holds if it holds for some
+// assignment of reads to writes; small histories are compared with that definition.
 
 #include "tests/checkers/repeated_values.hpp"
 
@@ -25,7 +25,7 @@ const std::vector<std::string> kModels = {
 
 Verdict verdict_of(bool accepts) { return accepts ? Verdict::kValid : Verdict::kInvalid; }
 
-// The certificate is verified, and an invalid verdict has words.
+// Checks that the certificate is verified and that an invalid verdict has an explanation.
 bool check_certificate(const History& history, const CheckOptions& options, const Report& report) {
   const std::string problem = problem_with(history, options, report);
   if (problem.empty() && (report.verdict == Verdict::kValid || !report.reasons.empty()))
@@ -103,7 +103,7 @@ TEST_CASE("repeated values: a later write of the reader's own explains nothing, 
   const std::string stale = "1 write 1 0 1\n1 write 2 2 3\n1 read 1 4 5\n";
   CHECK(judged(stale, "read-your-writes") == Verdict::kInvalid);
   CHECK(judged(stale + "1 write 1 6 7\n", "read-your-writes") == Verdict::kInvalid);
-  // Real time means nothing to processes: another may have written it by then.
+  // Session models ignore real time, so the read may have seen another process's later write.
   CHECK(judged(stale + "2 write 1 6 7\n", "read-your-writes") == Verdict::kValid);
   CHECK(judged(stale + "2 write 1 6 7\n", "causal-memory") == Verdict::kValid);
 }
@@ -118,7 +118,7 @@ TEST_CASE("repeated values: what failed and may have happened is refused where i
   CHECK(find_checker("pram")->check(history, {}).verdict == Verdict::kValid);
 }
 
-// Whichever 1 it was, its process had gone on to 3.
+// Whichever write of 1 was read, its process later wrote 3, which the reader had already seen.
 const char* const kOlder =
     "1 write 1 0 1\n1 write 2 2 3\n1 write 1 4 5\n1 write 3 6 7\n2 read 3 8 9\n2 read 1 10 11\n";
 
@@ -135,7 +135,7 @@ TEST_CASE("repeated values: what is wrong is told case by case") {
       report.reasons.front().starts_with("What the read of x by c2 (operation 5) saw, nobody can"));
   CHECK(std::ranges::count(report.reasons, "Suppose that operation 5 saw operation 2.") == 1);
   CHECK(std::ranges::count(report.reasons, "Suppose that operation 5 saw operation 0.") == 1);
-  // Of somebody else it may be as old as it likes.
+  // If another process also wrote 1, that write is unordered with the others and may be read.
   const History other = history_of(std::string(kOlder) + "3 write 1 12 13\n");
   CHECK(find_checker("monotonic-reads")->check(other, {}).verdict == Verdict::kValid);
 }
@@ -156,7 +156,7 @@ TEST_CASE("repeated values: what runs out is named") {
 }
 
 TEST_CASE("repeated values: processes that go their own ways are judged among a hundred writes") {
-  // Each holds values of its own and hears of the others' in their order, late.
+  // Each process has its own replica and receives the others' writes late but in order.
   for (std::uint64_t seed = 0; seed < histories_wanted(20); ++seed) {
     CAPTURE(seed);
     Splitmix luck(seed);

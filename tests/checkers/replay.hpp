@@ -1,6 +1,6 @@
 #pragma once
-// Histories made again event by event, with other processes or other results. Header only, because
-// the tests of the tools use it too.
+// Rebuilds histories event by event, optionally with different processes or results. Header-only
+// because the tests of the tools also use it.
 
 #include <cstdint>
 #include <functional>
@@ -14,13 +14,13 @@
 
 namespace ordeal::checkers::testing {
 
-// One event of a history.
+// One event of a history: the invocation or the completion of an operation.
 struct Step {
   OperationId id = 0;
   bool is_invocation = false;
 };
 
-// What happened in a history, in order of the events.
+// Returns the events of `history` in order.
 inline std::vector<Step> steps_of(const History& history) {
   std::vector<Step> by_event(history.event_end(), Step{history.event_end(), false});
   for (OperationId id = 0; id < history.operations().size(); ++id) {
@@ -32,15 +32,18 @@ inline std::vector<Step> steps_of(const History& history) {
   return by_event;
 }
 
-// Performs events of histories on a builder, with values of its own and times that only rise.
+// Copies events from histories into a builder. Values are copied to the builder's pool, and times
+// are replaced by an increasing counter.
 class Replay {
  public:
-  // May change how an operation ends; its values are of the builder's pool.
+  // A callback that may modify an operation's completion. Its values belong to the builder's pool.
   using Change = std::function<void(OperationId, Conclusion&)>;
 
   explicit Replay(HistoryBuilder& builder, Change change = {})
       : builder_(builder), change_(std::move(change)) {}
 
+  // Appends `step` of `history`, prepending `prefix` to the process name. Throws
+  // std::invalid_argument if the builder rejects the event.
   void perform(const History& history, const std::string& prefix, const Step& step) {
     const Operation& operation = history.operation(step.id);
     const Value process =

@@ -11,8 +11,8 @@
 
 namespace ordeal::checkers::testing {
 
-// The models that the last reason of a violation blames: "G0 is forbidden by A, B and everything
-// stronger".
+// Returns the models named in the report's last reason, which has the form "G0 is forbidden by A, B
+// and everything stronger". Empty if it has another form.
 inline std::vector<std::string> blamed_in(const Report& report) {
   const std::string said = report.reasons.empty() ? std::string() : report.reasons.back();
   const std::string_view before = " is forbidden by ";
@@ -27,8 +27,9 @@ inline std::vector<std::string> blamed_in(const Report& report) {
   return models;
 }
 
-// Where a report contradicts itself, or "": it blames a model, or says that one is violated, which
-// a model that it calls satisfied implies. Ask it of any report, with its border or without.
+// Checks that no model that `report` blames or lists as violated is implied by a model that it
+// lists as satisfied. Returns a description of the contradiction, or an empty string. Works on any
+// report, whether or not it lists the strongest satisfied and weakest violated models.
 inline std::string contradiction_in(const Report& report) {
   const bool sessions = std::ranges::any_of(report.switches, [](const auto& shown) {
     return shown.first == "sessions" && shown.second == "bind-every-level";

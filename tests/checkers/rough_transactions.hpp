@@ -10,15 +10,16 @@
 
 namespace ordeal::checkers::testing {
 
-// Random transactions of a database that does everything wrong, as text for transactions_of(). They
-// are longer than those of SmallTransactions, read old states, fail and happen all the same; and
-// reads are changed anywhere: an element comes twice, is missing, or changes its place. No oracle
-// can follow that, but the verifier and the lattice can.
+// Generates random transactions of a badly broken database, as text for transactions_of(). The
+// transactions are longer than those of `SmallTransactions`, read stale states and may take effect
+// despite failing. Reads are then corrupted by duplicating, dropping or moving elements. No oracle
+// handles such histories, but the verifier and the model lattice can still cross-check the
+// verdicts.
 class RoughTransactions {
  public:
   struct Shape {
     bool has_lists = false;
-    bool repeats_values = false;  // 0, 1 and 2; a register may be deleted
+    bool repeats_values = false;  // write only 0, 1 and 2; registers may be deleted
     std::uint64_t count_max = 6;
   };
 
@@ -46,11 +47,11 @@ class RoughTransactions {
   struct Step {
     bool is_read = false;
     std::size_t key = 0;
-    Values values;  // a list that was read; otherwise one value, or none for nil
+    Values values;  // the list read; otherwise one value, or empty for nil
   };
   struct Txn {
     std::vector<Step> steps;
-    std::string outcome;  // empty for ok
+    std::string outcome;  // empty for `ok`
   };
 
   template <class Item>
@@ -74,7 +75,7 @@ class RoughTransactions {
     }
   }
 
-  // Fills in the reads.
+  // Executes the transactions to compute the results of their reads.
   void play() {
     const bool is_shuffled = luck_.chance(50);
     const std::uint64_t stale_percent = luck_.chance(50) ? 40 : 0;
@@ -116,11 +117,12 @@ class RoughTransactions {
     return kind + "xyz"[step.key] + ' ' + (values.empty() ? "nil" : values);
   }
 
-  // Times are ticks, with room in each to tell all invocations and completions apart.
+  // Renders the transactions as text. Each tick is subdivided so that all invocations and
+  // completions get distinct times.
   std::string lines() {
     const std::size_t room = txns_.size();
     std::vector<std::uint64_t> busy_until(kProcesses);
-    std::vector<std::size_t> doubts(kProcesses);  // each gives the client a new process
+    std::vector<std::size_t> doubts(kProcesses);  // `info` count; each starts a new process
     std::uint64_t now = 0;
     std::string text;
     for (std::size_t id = 0; id < txns_.size(); ++id) {

@@ -1,5 +1,5 @@
-// Registers: the anomalies of a history whose order of versions nobody observed, each in its
-// smallest form, with the levels that it violates and satisfies.
+// Tests the anomalies of register histories, whose version order is not observed. Each has a
+// minimal history with the levels that it violates and satisfies.
 
 #include <doctest/doctest.h>
 
@@ -61,7 +61,7 @@ TEST_CASE("who reads one failed write twice does not contradict itself") {
 TEST_CASE("a budget that runs out is an honest unknown, and names what would help") {
   CheckOptions options;
   options.steps_max = 1;
-  // Which no order explains in which one comes after the other.
+  // No serial order explains this history.
   const History history = transactions_of("1 0 2: r x nil, w y 1\n2 1 3: r y nil, w x 1\n");
   const Report report = find_checker("snapshot-isolation")->check(history, options);
   CHECK(report.verdict == Verdict::kUnknown);
@@ -71,11 +71,13 @@ TEST_CASE("a budget that runs out is an honest unknown, and names what would hel
 }
 
 TEST_CASE("parallel snapshots may fork, and miss nobody they know of by what they overwrite") {
-  // A long fork, without initial versions: of no snapshots but parallel ones.
+  // A long fork without initial versions. Parallel snapshot isolation allows it, but snapshot
+  // isolation does not.
   const History forked = transactions_of(
       "1 0 1: w x 1, w y 1\n2 2 6: w x 2\n3 3 7: w y 2\n4 4 8: r x 2, r y 1\n"
       "5 5 9: r y 2, r x 1\n");
-  // Who sees y and not x puts the first x after the second, so that its writer had to see that.
+  // Reading y = 1 with x = 1 orders the write of x = 1 after that of x = 2, so the first
+  // transaction should have seen x = 2.
   const History blind = transactions_of(
       "1 0 5: r x nil, w x 1\n2 1 2: w x 2, w y 1\n"
       "2 3 4: r x 1, r y 1\n");

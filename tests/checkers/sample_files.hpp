@@ -10,8 +10,9 @@ struct SampleFile {
   std::string text;
 };
 
-// A small good file of every format, with what is rare in it: comments, tags, escapes, a nemesis.
-// In the order of history_formats() they are what damage begins with.
+// Returns a small valid file in every format, including rare features such as comments, tags,
+// escapes and nemesis events. The files are in the order of history_formats() and serve as seeds
+// for corruption tests.
 std::vector<SampleFile> sample_files();
 
 }  // namespace ordeal::checkers::testing

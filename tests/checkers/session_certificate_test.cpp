@@ -1,5 +1,5 @@
-// Certificates of what processes did to registers one thing after the other: those that are made
-// are verified, and of those that were tampered with none is that proves what is not so.
+// Tests certificates of the session models on registers. Generated certificates must be verified,
+// and no tampered certificate may prove a false verdict.
 
 #include <doctest/doctest.h>
 
@@ -40,7 +40,8 @@ bool is_accepted(const History& history, const std::string& model, Verdict verdi
   return verify_sessions(history, claim, certificate).outcome == Outcome::kVerified;
 }
 
-// Any few operations, and all of them: none may be found to fail alone in a good history.
+// Returns true if the whole history or a random subset is accepted as proof of a violation. This
+// must not happen for a valid history.
 bool any_part(const History& history, const std::string& model, Splitmix& luck) {
   const auto count = static_cast<OperationId>(history.operations().size());
   for (int turn = 0; turn < 12; ++turn) {
@@ -57,7 +58,7 @@ void swap_two(std::vector<OperationId>& order, Splitmix& luck) {
   std::swap(order[luck.below(order.size())], order[luck.below(order.size())]);
 }
 
-// Whom each read may be said to be from, whether that is possible or not.
+// Returns a random reads-from assignment, which need not be feasible.
 std::vector<std::pair<OperationId, OperationId>> any_sources(const History& history,
                                                              Splitmix& luck) {
   std::vector<std::pair<OperationId, OperationId>> sources;
@@ -70,7 +71,8 @@ std::vector<std::pair<OperationId, OperationId>> any_sources(const History& hist
   return sources;
 }
 
-// Orders of a bad history: of all operations, and made of what the same order is for each process.
+// Returns true if a random order is accepted as proof of validity, either as one total order or as
+// the same order for each process. This must not happen for an invalid history.
 bool any_orders(const History& history, const std::string& model, Splitmix& luck) {
   for (int turn = 0; turn < 8; ++turn) {
     Certificate by_definition;
@@ -104,8 +106,8 @@ bool any_orders(const History& history, const std::string& model, Splitmix& luck
   return false;
 }
 
-// What is tampered with is refused, or proves the same all the same; what is proved is so, whatever
-// is changed, as the oracle knows.
+// Checks that a tampered certificate is either rejected or still proves the verdict that the oracle
+// gives.
 void tamper(const History& history, const std::string& model, Verdict verdict,
             const Certificate& good, Splitmix& luck) {
   CHECK_FALSE(is_accepted(history, model, Verdict::kValid,
@@ -135,7 +137,7 @@ void tamper(const History& history, const std::string& model, Verdict verdict,
     bad = good;
     bad.orders[which].push_back(taken);
     CHECK_FALSE(is_accepted(history, model, verdict, bad));
-    // Two of one process change places.
+    // Swap two operations of the same process.
     bad = good;
     auto& other = bad.orders[which];
     for (std::size_t i = 1; i < other.size(); ++i) {
@@ -226,7 +228,8 @@ TEST_CASE("sessions: a cas that failed is in no certificate, unless it was seen"
           CHECK(report.verdict == Verdict::kInvalid);
           CHECK(problem_with(seen, options, report) == "");
         } else {
-          // It may have happened, so the read is no garbage. Only a search of states tells when.
+          // The write may have taken effect, so the read is not garbage. Only a state-space search
+          // can determine when.
           const bool is_searched = model == "sequential-consistency";
           CHECK(report.verdict == (is_searched ? Verdict::kValid : Verdict::kUnknown));
         }

@@ -14,9 +14,9 @@ struct Step {
   std::size_t process = 0;
   std::uint32_t key = 0;
   bool is_write = false;
-  bool is_glued = false;  // a cas: nothing comes between it and the step before
+  bool is_glued = false;  // CAS: must directly follow the previous step
   Value value = {};
-  std::size_t source = kNoOne;  // of a read
+  std::size_t source = kNoOne;  // for a read, the write that it saw
 };
 
 class SessionOracle {
@@ -59,7 +59,8 @@ class SessionOracle {
   using Relation = std::vector<std::vector<bool>>;
   using Some = std::vector<bool>;
 
-  // Ok, or in doubt and its value was read by somebody who did.
+  // Returns the operations that took effect: successful operations, and indeterminate ones whose
+  // value was read by an operation that took effect.
   static Some all_that_happened(const History& history) {
     Some happened(history.operations().size());
     const auto saw = [&](OperationId reader, const Operation& write) {
@@ -122,7 +123,8 @@ class SessionOracle {
     return before;
   }
 
-  // Some order of these steps that keeps `before` and explains the judged reads.
+  // Returns true if some order of the `chosen` steps respects `before` and explains the reads in
+  // `judged`.
   bool exists_order(const Some& chosen, const Relation& before, const Some& judged, bool glue) {
     Some placed(steps_.size());
     std::map<std::uint32_t, Value> current;
@@ -187,8 +189,8 @@ class SessionOracle {
     return true;
   }
 
-  // Some order of all writes that keeps what causes what, and of what each read knows it saw the
-  // last of its key.
+  // Returns true if some total order of the writes respects `causes` and has each read return the
+  // last write to its key in its causal past.
   bool converges(const Relation& causes) {
     std::vector<std::size_t> writes;
     for (std::size_t i = 0; i < steps_.size(); ++i) {
@@ -214,7 +216,7 @@ class SessionOracle {
     return false;
   }
 
-  // Whether what read `i` saw is older than write `w`.
+  // Returns true if read `i` saw a value older than write `w`.
   bool is_older(std::size_t i, std::size_t w) const {
     if (w == kNoOne || !steps_[w].is_write || steps_[w].key != steps_[i].key) return false;
     const std::size_t seen = steps_[i].source;

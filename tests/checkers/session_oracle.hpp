@@ -6,9 +6,10 @@
 
 namespace ordeal::checkers::testing {
 
-// Whether a history of registers with unique values has that model ("causal", "pram",
-// "monotonic-reads", ...), by its definition: every order is tried, every pair and triple looked
-// at. Shares nothing with the checkers but the history. A dozen operations at most.
+// Returns true if a register history with unique values satisfies `model` ("causal", "pram",
+// "monotonic-reads", ...). Applies the definition directly, trying every order and examining every
+// pair and triple of operations. Shares only the history type with the checkers. Use it for at most
+// a dozen operations.
 bool oracle_of_sessions(const History& history, const std::string& model);
 
 }  // namespace ordeal::checkers::testing

@@ -1,5 +1,5 @@
-// Transactions on registers where the order of a process binds causal, the strong-session and the
-// strong levels alone, as Adya and Elle have it: the switch --sessions.
+// Tests the `--sessions` setting under which, as in Adya and Elle, process order constrains
+// register transactions only at the causal, strong-session and strong levels.
 
 #include <doctest/doctest.h>
 
@@ -35,7 +35,7 @@ Report judge(const History& history, std::string_view level) {
   return find_checker(level)->check(history, options_of_elle());
 }
 
-// The same lines with a process of its own for each transaction.
+// Returns `history` with each transaction on its own process.
 History with_processes_apart(const History& history) {
   constexpr std::string_view kProcess = "\"process\":";
   std::istringstream lines(text_of(history));
@@ -64,7 +64,7 @@ TEST_CASE("processes bind their own levels alone: to the others each transaction
     const char* definition;
     std::uint64_t valid = 0;
     std::uint64_t invalid = 0;
-    std::uint64_t freed = 0;  // which the order of processes forbids
+    std::uint64_t freed = 0;  // valid only if process order is ignored
   };
   Row rows[] = {{"read-atomic", "read-atomic"},
                 {"prefix-consistency", "prefix-consistency"},
@@ -158,7 +158,7 @@ TEST_CASE("processes bind their own levels alone: what a process wrote may be mi
     CAPTURE(level);
     CHECK(judge(missed, level).verdict == Verdict::kInvalid);
   }
-  // An earlier read binds a later one from monotonic atomic view on.
+  // An earlier read constrains a later one only at monotonic atomic view and above.
   const History skewed = transactions_of("1 0 3: w x 1, w y 1\n2 1 2: r x 1, r y nil\n");
   for (const char* level : {"read-committed", "cursor-stability"}) {
     CAPTURE(level);

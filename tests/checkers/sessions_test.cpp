@@ -1,5 +1,5 @@
-// The models of sessions against their definitions on small random histories; a canonical history
-// of each anomaly; and good histories, large and small, in which nothing may be found.
+// Tests the session models against their definitions on small random histories, on a canonical
+// history of each anomaly, and on small and large valid histories.
 
 #include <doctest/doctest.h>
 
@@ -144,7 +144,7 @@ TEST_CASE("registers: each anomaly is found when it is planted in a large good h
   for (const Canonical& one : canonical_in_time()) {
     CAPTURE(one.checker);
     CAPTURE(one.history);
-    // A good history on other keys, then the anomaly by processes of its own.
+    // Build a valid history on other keys, followed by the anomaly on separate processes.
     std::string text;
     for (int i = 0; i < 1500; ++i) {
       const std::string from = std::to_string(2 * i);

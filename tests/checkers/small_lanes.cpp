@@ -30,8 +30,8 @@ void SmallLanes::choose_step(std::size_t at) {
   }
 }
 
-// Longer lanes first, and of equal ones an order by who reads: the same with lanes exchanged comes
-// seldom again.
+// Breaks symmetry: longer lanes must come first, and lanes of equal length are sorted by their
+// pattern of reads. Permutations of the same lanes are therefore rarely repeated.
 bool SmallLanes::are_lanes_in_order() const {
   std::string last(steps_.size() + 1, '~');
   std::string lane;
@@ -72,7 +72,7 @@ void SmallLanes::choose_values(std::size_t at) {
   steps_[at].value = 0;
 }
 
-// Takes away whoever depends on nothing that is left, until nothing is or nobody can go.
+// Detects a cycle by repeatedly removing the steps that have no remaining dependencies.
 bool SmallLanes::depends_on_itself() const {
   std::vector<bool> is_gone(steps_.size());
   for (std::size_t round = 0; round < steps_.size(); ++round) {
@@ -91,9 +91,10 @@ bool SmallLanes::is_read(std::size_t writer) const {
       steps_, [&](const Step& step) { return step.is_read && step.value == writer + 1; });
 }
 
-// Such transactions can come before or after everything.
+// Returns true if a lane starts or ends with a transaction that can be ordered before or after all
+// others.
 bool SmallLanes::has_idle_end() const {
-  bool reads_nothing = true;  // so far in this transaction
+  bool reads_nothing = true;  // so far in the current transaction
   bool writes_for_nobody = true;
   std::size_t begin = 0;
   for (std::size_t i = 0; i < steps_.size(); ++i) {

@@ -7,18 +7,21 @@
 
 namespace ordeal::checkers::testing {
 
-// All small histories of registers, in the notation of the format `lanes`, but for the names of
-// processes, registers and values, of which each is written once. Left out is what makes no
-// difference to any model: registers that nobody reads or nobody writes, unless several
-// transactions write them; processes that begin with reads of initial values alone, or end with
-// writes that nobody reads. Left out, too, are reads that depend on themselves, through what was
-// read from whom and the order of processes.
+// Enumerates all small register histories in the `lanes` format, up to renaming of processes,
+// registers and values. Each value is written once. Omits histories with parts that affect no
+// model:
+// - a register that is never read or never written, unless several transactions write it;
+// - a process that begins with only reads of initial values, or ends with writes that are never
+//   read.
+//
+// Also omits histories in which a read depends on itself through reads-from and process order.
 class SmallLanes {
  public:
-  // With `transactions`, every division of the operations into transactions.
+  // If `transactions` is true, also enumerates every grouping of the operations into transactions.
   SmallLanes(std::size_t operations, bool transactions)
       : transactions_(transactions), steps_(operations) {}
 
+  // Calls `tell` with the text of each history.
   void for_each(const std::function<void(const std::string& lanes)>& tell);
 
  private:
@@ -27,7 +30,7 @@ class SmallLanes {
     bool begins_lane = false;
     bool begins_transaction = false;
     std::size_t key = 0;
-    std::size_t value = 0;  // the writer's place, counted from 1; 0: the initial value
+    std::size_t value = 0;  // 1-based position of the write; 0 for the initial value
   };
 
   void choose_step(std::size_t at);

@@ -8,13 +8,14 @@
 
 namespace ordeal::checkers::testing {
 
-// A random history of at most five transactions of three processes on two or three keys. Often what
-// was read comes from a random order of the transactions, with a read or two changed, so that valid
-// histories and near misses are as frequent as nonsense.
+// Generates a random history of at most five transactions, three processes and three keys. Read
+// results come from executing the transactions in a random order, after which up to two reads are
+// changed. This makes valid histories and near misses as frequent as grossly invalid ones.
 class SmallTransactions {
  public:
   SmallTransactions(std::uint64_t seed, bool registers) : luck_(seed), registers_(registers) {}
-  // Transactions on registers write only so many different values, so values come again.
+  // Generates register transactions that write only `values` distinct values, so that values
+  // repeat.
   SmallTransactions(std::uint64_t seed, std::uint64_t values)
       : luck_(seed), registers_(true), values_(values) {}
 
@@ -52,8 +53,8 @@ class SmallTransactions {
   struct Step {
     bool is_read = false;
     std::int64_t key = 0;
-    std::int64_t value = 0;              // written
-    std::vector<std::int64_t> elements;  // read; of a register one or none
+    std::int64_t value = 0;  // the value written
+    std::vector<std::int64_t> elements;  // the values read; at most one for a register
   };
   struct Txn {
     std::int64_t process = 0;

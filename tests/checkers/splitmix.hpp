@@ -4,7 +4,8 @@
 
 namespace ordeal::checkers::testing {
 
-// Splitmix64 (Steele, Lea and Flood 2014): the tests' own source of numbers, the same everywhere.
+// The SplitMix64 generator (Steele, Lea and Flood 2014). Gives the tests the same random numbers on
+// every platform.
 class Splitmix {
  public:
   explicit Splitmix(std::uint64_t seed) : state_(seed) {}
@@ -17,7 +18,8 @@ class Splitmix {
     return word ^ (word >> 31);
   }
 
-  // A number in [0, bound); bound > 0.
+  // Returns a number in [0, bound).
+  // REQUIRES: bound > 0.
   std::uint64_t below(std::uint64_t bound) { return next() % bound; }
   bool chance(std::uint64_t percent) { return below(100) < percent; }
 

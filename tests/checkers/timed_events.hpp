@@ -1,5 +1,5 @@
 #pragma once
-// Events of a history in any order, as mini-notations come by them, put in order of time.
+// Builds a history from unordered, timestamped events, as produced by the tests' compact notations.
 
 #include <algorithm>
 #include <cstdint>
@@ -12,6 +12,7 @@ namespace ordeal::checkers::testing {
 
 inline constexpr std::int64_t kSecond = 1'000'000'000;
 
+/// An invocation or a completion, as selected by `is_invocation`.
 struct Event {
   std::int64_t time_ns = 0;
   bool is_invocation = false;
@@ -19,8 +20,8 @@ struct Event {
   Conclusion conclusion;
 };
 
-/// The history of these events by time; those of one instant keep their order. Throws
-/// std::invalid_argument where they are none.
+/// Returns the history of `events` sorted by time. Simultaneous events keep their order. Throws
+/// std::invalid_argument if the events do not form a well-formed history.
 inline History history_of_events(HistoryBuilder& builder, std::vector<Event> events) {
   std::stable_sort(events.begin(), events.end(),
                    [](const Event& a, const Event& b) { return a.time_ns < b.time_ns; });

@@ -1,5 +1,6 @@
-// Certificates of transactions: those that are made are verified, and in small histories all orders
-// and cycles there could be are tried, so that none proves what is not so.
+// Tests certificates for transactional histories. Generated certificates must be verified. For
+// small histories, all possible orders and cycles are tried to show that none proves a false
+// verdict.
 
 #include <doctest/doctest.h>
 
@@ -37,7 +38,8 @@ bool is_accepted(const History& history, const Report& report, Verdict verdict,
   return verify_isolation(history, claim, certificate).outcome == Outcome::kVerified;
 }
 
-// Whether any order of the transactions is accepted, each once or each twice, or of their commits.
+// Returns true if the verifier accepts any order of the transactions. With `twice`, each
+// transaction appears twice (snapshot and commit). With `commits`, the order is a commit order.
 bool any_order(const History& history, const Report& report, bool twice, bool commits = false) {
   Certificate certificate;
   certificate.has_snapshots = twice;
@@ -53,7 +55,8 @@ bool any_order(const History& history, const Report& report, bool twice, bool co
   return false;
 }
 
-// Whether any cycle of two steps is accepted, or one of some of three.
+// Returns true if the verifier accepts any cycle of two edges, or any of a sample of cycles of
+// three.
 bool any_cycle(const History& history, const Report& report, Splitmix& luck) {
   const auto count = static_cast<OperationId>(history.operations().size());
   Certificate certificate;
@@ -80,8 +83,8 @@ bool any_cycle(const History& history, const Report& report, Splitmix& luck) {
   return false;
 }
 
-// The name of an anomaly that is accepted, shows without a cycle and is of any two transactions; or
-// empty.
+// Returns the name of a non-cyclic anomaly that the verifier accepts for some pair of transactions,
+// or an empty string.
 std::string any_anomaly(const History& history, const Report& report) {
   const auto count = static_cast<OperationId>(history.operations().size());
   Certificate certificate;
@@ -98,7 +101,7 @@ std::string any_anomaly(const History& history, const Report& report) {
   return {};
 }
 
-// Of transactions with two moments the order in which they write.
+// Returns the commit order from a certificate that lists each transaction's snapshot and commit.
 std::vector<OperationId> order_of_writing(const Certificate& certificate) {
   std::vector<OperationId> latest_first;
   const std::vector<OperationId>& order = certificate.orders.front();
@@ -108,8 +111,8 @@ std::vector<OperationId> order_of_writing(const Certificate& certificate) {
   return {latest_first.rbegin(), latest_first.rend()};
 }
 
-// That the history fails by cases is refused at levels it does not fail at, and of what is left of
-// it without one transaction where that does not fail.
+// Checks that a proof by cases is rejected at the levels that the history satisfies, and for any
+// valid history obtained by removing one transaction.
 void check_cases(const History& history, const Report& report, const Certificate& made) {
   for (const LevelRow& row : levels()) {
     Report other = check_level(history, {}, row.level);
@@ -165,8 +168,8 @@ void examine(const History& history, Level level, Splitmix& luck, Counts& counts
   if (!is_made) ++counts.none;
   if (report.verdict == Verdict::kValid) {
     counts.orders += is_made;
-    // Where reads contradict each other, or somebody himself, there is no order of versions: what
-    // shows that by its own name shows much else.
+    // If reads contradict each other or a transaction contradicts itself, there is no version
+    // order. Such a history has its own anomaly name but also exhibits many other anomalies.
     const bool has_versions = std::ranges::none_of(report.anomalies, [](const auto& anomaly) {
       return anomaly.name == "incompatible-order" || anomaly.name == "internal" ||
              anomaly.name == "garbage-read";
@@ -231,8 +234,9 @@ TEST_CASE("a list that shows its reader's earlier append in a wrong place is no 
   }
 }
 
-// Lists at odds of which one shows the later append of somebody without the earlier; a list that
-// its reader had alone, since another wrote before it committed.
+// Covers two cases: incompatible lists, one of which shows a transaction's later append without its
+// earlier one; and a list that only its reader saw, because another transaction wrote before the
+// reader committed.
 TEST_CASE("an order of versions or of snapshots has what no read contradicts") {
   const char* const kHalf =
       "1 0 2: r x [2]\n"
@@ -259,7 +263,9 @@ TEST_CASE("what can be ordered in no way is not accepted in any, and what can is
     const History history = SmallTransactions(seed, registers).history();
     const bool has_doubt = std::ranges::any_of(history.operations(),
                                                [](const Operation& txn) { return txn.is_info(); });
-    if (has_doubt) continue;  // may be left out, and is always there above
+    // Indeterminate transactions may be omitted from an order, but any_order() always includes
+    // them.
+    if (has_doubt) continue;
     for (const Level level : {Level::kSerializable, Level::kStrictSerializable}) {
       const Report report = check_level(history, {}, level);
       if (report.verdict == Verdict::kUnknown) continue;
@@ -268,8 +274,8 @@ TEST_CASE("what can be ordered in no way is not accepted in any, and what can is
   }
 }
 
-// A long fork: who reads in parallel may disagree about the order of two writes; about those of one
-// key nobody may.
+// A long fork: under parallel snapshot isolation, readers may disagree about the order of two
+// writes, but not of writes to the same key.
 TEST_CASE("parallel snapshots: the order of commits is the certificate, and no other will do") {
   const char* const kForked =
       "1 0 1: append x 1\n"
@@ -290,7 +296,8 @@ TEST_CASE("parallel snapshots: the order of commits is the certificate, and no o
   }
 }
 
-// Two whose appends nobody saw: only one order of them has nobody miss what he overwrites.
+// Two transactions have unobserved appends. In only one of their orders does neither miss a write
+// that it overwrites.
 TEST_CASE("parallel snapshots: who missed a write nobody saw comes before it") {
   for (const bool is_turned : {false, true}) {
     const std::string forked =

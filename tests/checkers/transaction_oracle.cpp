@@ -26,7 +26,7 @@ class TransactionOracle {
     }
   }
 
-  // Whether some choice of the doubtful ones makes `accepts` true.
+  // Returns true if `accepts` holds for some subset of the indeterminate transactions.
   bool for_some_choice(const std::function<bool()>& accepts) {
     for (std::uint32_t mask = 0; mask < (1U << doubtful_.size()); ++mask) {
       txns_ = ok_;
@@ -51,14 +51,14 @@ class TransactionOracle {
     });
   }
 
-  // Serializable, as there are no predicates.
+  // Without predicate reads, repeatable read is equivalent to serializability.
   bool repeatable() {
     sessions_ = !is_list_;
     return serializable(false);
   }
 
-  // Snapshots, and two that write one key may overlap.
-  // The order of a process binds lists only where a level says so.
+  // Like snapshot isolation, except that two writers of the same key may overlap. For lists,
+  // process order applies only if the level requires it.
   bool prefix_consistent() {
     exclusive_ = false;
     sessions_ = !is_list_;
@@ -87,7 +87,8 @@ class TransactionOracle {
     });
   }
 
-  // level: 0 read committed, 1 read atomic, 2 causal, 3 parallel snapshots
+  // `level` is 0 for read committed, 1 for read atomic, 2 for causal and 3 for parallel snapshot
+  // isolation.
   bool weak(int level) { return link_reads(level) && weak_for_some_sources(level, 0); }
 
  private:
@@ -161,7 +162,7 @@ class TransactionOracle {
     return true;
   }
 
-  // Where several can have written what was read, some choice of them will do.
+  // Tries every choice of writer for the reads that have several candidates.
   bool weak_for_some_sources(int level, std::size_t next) {
     if (next == links_.size()) return weak_as_linked(level);
     for (const auto& source : std::vector(links_[next].sources)) {
@@ -243,7 +244,7 @@ class TransactionOracle {
     });
   }
 
-  // stage: 0 not begun, 1 begun, 2 over.
+  // `stage` holds, per transaction, 0 (not started), 1 (started) or 2 (finished).
   bool snapshot_step(std::vector<int>& stage, const Database& database,
                      std::vector<Database>& snapshots, bool realtime) {
     bool all_over = true;
@@ -274,7 +275,7 @@ class TransactionOracle {
     return all_over;
   }
 
-  // Who was read from; false when a read makes no sense at the level.
+  // Finds the candidate writers of each read. Returns false if a read is impossible at `level`.
   bool link_reads(int level) {
     links_.clear();
     for (std::size_t t = 0; t < txns_.size(); ++t) {
@@ -325,7 +326,8 @@ class TransactionOracle {
     close(causal_);
   }
 
-  // Who writes what another has written knows of it.
+  // Computes visibility for parallel snapshot isolation: a transaction sees every earlier
+  // transaction that wrote one of its keys.
   void close_parallel(const std::vector<std::size_t>& place) {
     parallel_ = direct_;
     for (std::size_t a = 0; a < txns_.size(); ++a) {

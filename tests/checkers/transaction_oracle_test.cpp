@@ -1,4 +1,5 @@
-// Small random histories of transactions, judged by our checkers and by trying every order.
+// Compares the isolation checkers with a brute-force oracle on small random transactional
+// histories.
 
 #include "tests/checkers/transaction_oracle.hpp"
 
@@ -23,7 +24,7 @@ struct Tally {
   std::uint64_t invalid = 0;
 };
 
-// Counts what the oracle says; fails when the checker says otherwise.
+// Tallies the oracle's verdict. Fails the test if the checker disagrees.
 bool agree(const History& history, const std::string& level, Tally& tally, std::uint64_t seed,
            bool (*by)(const History&, const std::string&) = &oracle_accepts) {
   CheckOptions options;
@@ -33,7 +34,7 @@ bool agree(const History& history, const std::string& level, Tally& tally, std::
   ++(accepts ? tally.valid : tally.invalid);
   const Verdict expected = accepts ? Verdict::kValid : Verdict::kInvalid;
   if (report.verdict == expected) return true;
-  // Nothing happened, so there is nothing to judge.
+  // No transaction succeeded, so there is nothing to check.
   if (accepts && report.verdict == Verdict::kUnknown && !report.exhausted) return true;
   CAPTURE(seed);
   CAPTURE(level);
@@ -46,8 +47,9 @@ bool agree(const History& history, const std::string& level, Tally& tally, std::
   return false;
 }
 
-// What a transaction reads after it appended to a list is a version to us, as it is to Elle: nobody
-// else's append comes between. By definition it may, where updates may be lost.
+// Returns true if a transaction reads a list after appending to it. Like Elle, the checker treats
+// that read as a version, so no other append may come in between. The definition allows such an
+// append at levels that permit lost updates.
 bool reads_own_appends(const History& history) {
   const ValuePool& pool = history.values();
   for (const Operation& operation : history.operations()) {

@@ -1,5 +1,5 @@
-// What is shown as the reason why a history of transactions violates a level violates it by
-// itself: the whole chain by which somebody knew of a write is there.
+// Tests that the witness of an isolation violation violates the level on its own. It must include
+// the whole dependency chain that made a write visible.
 
 #include <doctest/doctest.h>
 
@@ -20,7 +20,8 @@ Report judge(const History& history, const std::string& level) {
   return find_checker(level)->check(history, {});
 }
 
-// Whether it takes cases to refute these transactions, as no read shows the order of their appends.
+// Returns true if refuting the witness needs a proof by cases, because no read reveals the order of
+// its appends.
 bool takes_cases(const History& history, const std::string& level, const Report& report) {
   if (report.model != "list-append") return false;
   CheckOptions options;
@@ -29,8 +30,9 @@ bool takes_cases(const History& history, const std::string& level, const Report&
   return alone.proof != nullptr && !alone.proof->cases.empty();
 }
 
-// The witness is invalid alone for the same reason, and not without any one of its transactions. It
-// keeps a reader that shows an order of appends, even if the other order would be wrong too.
+// Checks that the witness is invalid on its own for the same reason, and that no transaction can be
+// removed from it. A reader that reveals an order of appends is kept, even if the opposite order is
+// also invalid.
 void check_witness(const History& history, const std::string& level, const Report& report) {
   CAPTURE(level);
   CAPTURE(report.code);
@@ -52,7 +54,8 @@ void check_witness(const History& history, const std::string& level, const Repor
 }  // namespace
 
 TEST_CASE("the reads by which a process knew of a write are in the witness") {
-  // T4 knows of the first write by way of two others; what it read was older.
+  // The write of x = 2 is visible to T4 through two other transactions, but T4 reads the older
+  // value.
   const History history = transactions_of(
       "1 0 1: w x 1\n"
       "1 2 3: w x 2, w a 1\n"

@@ -1,5 +1,5 @@
-// Appends that no read shows came in some order all the same: where a level forbids whichever it
-// was, the history is not of that level, and the cases prove it.
+// Tests appends whose order no read reveals. If a level forbids every possible order, the history
+// violates it, and a proof by cases certifies that.
 
 #include <doctest/doctest.h>
 
@@ -20,14 +20,14 @@ namespace {
 
 using Outcome = Verification::Outcome;
 
-// Write skew of two that both append to x, too, which nobody reads.
+// A write skew between two transactions that also both append to x, which is never read.
 const char* const kSkew =
     "1 0 5: r y [], append x 1\n"
     "2 1 6: r z [], append x 2, append y 3\n"
     "3 7 8: append z 4\n";
 
-// A handful of transactions that read what others appended to two keys, or nothing, and append to
-// a third that nobody reads.
+// Returns a few random transactions. They read two keys, seeing either another transaction's append
+// or nothing, and append to a third key that is never read.
 std::string draw(Splitmix& luck) {
   const std::uint64_t count = 2 + luck.below(3);
   std::vector<std::vector<std::string>> micros(count);
@@ -40,7 +40,7 @@ std::string draw(Splitmix& luck) {
       if (!luck.chance(40)) continue;
       const int element = ++value;
       micros[txn].push_back("append " + key + ' ' + std::to_string(element));
-      // One list of each key that is read: what this one appended, or nothing.
+      // Each reader reads a key at most once and sees either this append or an empty list.
       for (std::uint64_t reader = 0; reader < count; ++reader) {
         if (reader == txn || !luck.chance(50)) continue;
         const std::string list = luck.chance(30) ? '[' + std::to_string(element) + ']' : "[]";
@@ -70,7 +70,8 @@ Verification verify(const History& history, const std::string& level, Verdict ve
   return verify_isolation(history, {level, "list-append", {}, verdict}, certificate);
 }
 
-// Whether some order is accepted as one of parallel snapshots: that is what they are defined by.
+// Returns true if the verifier accepts some commit order, which is the definition of parallel
+// snapshot isolation.
 bool has_parallel_order(const History& history) {
   Certificate certificate;
   certificate.is_commit_order = true;
@@ -86,7 +87,7 @@ bool has_parallel_order(const History& history) {
   return false;
 }
 
-// No proof by cases is accepted when a line of it is left out, told twice or turned.
+// Checks that a proof by cases is rejected if one of its cases is omitted, duplicated or reversed.
 void spoil(const History& history, const std::string& level, const Certificate& good) {
   const auto accepts = [&](const Certificate& bad) {
     return verify(history, level, Verdict::kInvalid, bad).outcome == Outcome::kVerified;
@@ -117,7 +118,8 @@ void spoil(const History& history, const std::string& level, const Certificate& 
 TEST_CASE("write skew of two that append to one unseen list is none that snapshots allow") {
   const History history = transactions_of(kSkew);
   const Report report = find_checker("snapshot-isolation")->check(history, {});
-  CHECK(report.verdict == Verdict::kValid);  // T2 missed nothing: z is appended to by another
+  // Valid because z is appended to by a third transaction, so T2 missed nothing.
+  CHECK(report.verdict == Verdict::kValid);
   const History skewed = transactions_of(
       "1 0 5: r y [], append x 1, append z 4\n"
       "2 1 6: r z [], append x 2, append y 3\n");

@@ -1,5 +1,5 @@
-// The rules by which a certificate is refused, one by one: beside each certificate that proves its
-// verdict stands one that breaks a single rule.
+// Tests each rule by which the verifier rejects a certificate. Every valid certificate is paired
+// with one that violates a single rule.
 
 #include <doctest/doctest.h>
 
@@ -160,7 +160,7 @@ TEST_CASE("read uncommitted: the versions of each key are in the order that anyb
   CHECK(say(lists + "4 8 9: r x [2 2]\n", {1, 0, 2, 4}) == "operation 4 read an element twice");
   CHECK(say(lists + "4 8 9: append x 2\n", {1, 0, 2, 4}) ==
         "nobody can tell who appended an element");
-  // Where two reads are at odds nobody knows what came after what is in the longer.
+  // If two reads are incompatible, the order of appends beyond the longer list is unknown.
   CHECK(say(lists + "4 8 9: r x [9 1]\n", {1, 0, 2, 4}) == "verified");
   CHECK(say(lists + "4 8 9: r x [9 1]\n", {0, 1, 2, 4}) == "verified");
   CHECK(say("1 0 1: append x 1, append x 2\n2 2 3: r x [2]\n", {0, 1}) == other);
@@ -257,8 +257,8 @@ TEST_CASE("a read that goes back on an earlier one saw of somebody what it then 
                    showing("non-monotonic-read", {1, 0})) == "the level allows non-monotonic-read");
 }
 
-// Who reads both writes of one key, and of another what only one of them wrote, says nothing of
-// which was first; two such readers do.
+// One reader that sees different writers' values on two keys does not prove a violation, because
+// either write may be first. Two readers with opposite views do.
 TEST_CASE("of two that wrote one register one was first, and either case has a cycle") {
   const char* const kForced =
       "1 0 9: w x 1, w y 1\n2 1 9: w x 2, w y 2\n3 2 9: r x 1, r y 2\n4 3 9: r x 2, r y 1\n";
@@ -268,8 +268,9 @@ TEST_CASE("of two that wrote one register one was first, and either case has a c
     return level_says(kForced, level, Verdict::kInvalid, proof);
   };
   const CertifiedCase either{0, 1, {}};
-  const CertifiedCase if_first{0, 0, {{2, 1, kRw}, {1, 2, kWr}}};   // read 1, and of 2
-  const CertifiedCase if_second{0, 0, {{3, 0, kRw}, {0, 3, kWr}}};  // read 2, and of 1
+  const CertifiedCase if_first{0, 0, {{2, 1, kRw}, {1, 2, kWr}}};  // read x from writer 1, y from 2
+  // read x from writer 2, y from 1
+  const CertifiedCase if_second{0, 0, {{3, 0, kRw}, {0, 3, kWr}}};
   for (const char* level : {"read-atomic", "transactional-causal", "parallel-snapshot-isolation",
                             "prefix-consistency", "snapshot-isolation", "serializable"}) {
     CAPTURE(level);
@@ -285,13 +286,13 @@ TEST_CASE("of two that wrote one register one was first, and either case has a c
     CHECK(say(level, {{2, 1, {}}, if_first, if_second}) == "two of a case wrote no key in common");
     CHECK(say(level, {{7, 1, {}}, if_first, if_second}) == "two of a case wrote no key in common");
   }
-  // It is the later read that must not go back on the earlier one.
+  // Read committed only forbids a later read from returning an older version than an earlier read.
   CHECK(say("read-committed", {either, if_first, if_second}) == "the level allows such a cycle");
   CHECK(say("read-uncommitted", {either, if_first, if_second}) == "the level allows such a cycle");
 }
 
-// What is assumed of keys is not verified: then an order proves nothing, and a cycle what it proves
-// anyway.
+// Per-key ordering assumptions are not verified. With them, an order proves nothing, and a cycle
+// proves only as much as it would without them.
 TEST_CASE("an order need not keep what is assumed of keys") {
   const char* const kSeen = "1 0 1: w x 1\n2 2 3: r x 1, r x nil\n";
   for (Assumed Semantics::*const assumed :
@@ -324,7 +325,7 @@ TEST_CASE("what one must not miss one knows of by an earlier read, any read, or 
   CHECK(say("1 2 3: r y nil\n", "read-atomic", by_process) == "verified");
   CHECK(say("1 2 3: r y nil\n", "read-committed", by_process) == allows);
   CHECK(say("2 2 3: r y nil\n", "read-atomic", {0, 1, Dependency::kRealtime}) == allows);
-  // Of lists an earlier read binds nobody below monotonic atomic view.
+  // For lists, an earlier read does not constrain a later one below monotonic atomic view.
   CHECK(level_says("1 0 1: r y [], append x 1, append y 1\n2 2 3: r x [1], r y []\n",
                    "read-committed", Verdict::kInvalid,
                    of_cycle({{1, 0, kRw}, by_read})) == allows);

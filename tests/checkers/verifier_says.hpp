@@ -9,7 +9,8 @@
 #include "tests/checkers/history_text.hpp"
 #include "tests/checkers/transaction_text.hpp"
 
-// What the verifier says of certificates written by hand: "verified", or why not.
+// Helpers that build certificates by hand and run the verifier on them. The functions that run the
+// verifier return "verified" or the reason for the rejection.
 namespace ordeal::checkers::testing {
 
 inline std::string said(const Verification& verification) {
@@ -17,17 +18,21 @@ inline std::string said(const Verification& verification) {
   return verification.why;
 }
 
+// Verifies a linearizability certificate for a register history in the notation of history_of().
 inline std::string registers_say(const std::string& history, Verdict verdict,
                                  const Certificate& proof) {
   return said(verify_linearizability(history_of(history), {"linearizable", "register", {}, verdict},
                                      proof));
 }
 
+// Verifies a certificate for the session model `model`.
 inline std::string sessions_say(const std::string& history, std::string_view model, Verdict verdict,
                                 const Certificate& proof, Semantics switches = {}) {
   return said(verify_sessions(history_of(history), {model, "register", switches, verdict}, proof));
 }
 
+// Verifies a certificate for an isolation level. Treats `transactions` as list-append unless the
+// text contains a 'w'.
 inline std::string level_says(const std::string& transactions, std::string_view level,
                               Verdict verdict, const Certificate& proof, Semantics switches = {}) {
   const History history = transactions_of(transactions);

@@ -1,5 +1,5 @@
-// Who can have written what was read, and what can have happened: the rules that all verifiers of
-// registers, lists and sessions share.
+// Tests the rules shared by the register, list and session verifiers: which writes a read may have
+// seen, and which operations may have taken effect.
 
 #include <doctest/doctest.h>
 
@@ -19,7 +19,8 @@ TEST_CASE("a value that several wrote, or that was there besides, tells nobody w
   };
   const std::string untold = "nobody can tell who wrote what operation ";
   CHECK(say("1 write 3  0 1\n2 write 4  2 3\n3 read 3  4 5\n", {0, 2, 1}) == "verified");
-  // An order of everything tells, for it is the last ahead of the read. Otherwise it must be said.
+  // A total order identifies the source as the last write before the read. Other certificates must
+  // name the source.
   const char* const kTwice = "1 write 3  0 1\n2 write 3  2 3\n3 read 3  4 5\n";
   CHECK(say(kTwice, {0, 2, 1}) == "verified");
   const auto of_causes = [&](std::vector<std::pair<OperationId, OperationId>> sources) {
@@ -48,14 +49,14 @@ TEST_CASE("a value that several wrote, or that was there besides, tells nobody w
   CHECK(cycle(flow) == "verified");
   CHECK(cycle(flow + "3 4 5: w x 1\n") == "operation 0 need not come before operation 1");
   CHECK(cycle(flow + "3 4 5 fail: w x 1\n") == "verified");
-  // A transaction may have read the initial value, or the write of the same.
+  // The transaction may have read the initial value or a write of the same value.
   const auto commits = [&](const char* level, std::vector<OperationId> order) {
     return level_says("1 0 1: w x 0\n2 2 3: r x 0\n", level, Verdict::kValid,
                       of_commits(std::move(order)), from_zero);
   };
   CHECK(commits("read-committed", {0, 1}) == "verified");
   CHECK(commits("read-committed", {1, 0}) == "verified");
-  // Where that binds others, it is taken to be the write.
+  // If the choice constrains other transactions, the write is taken as the source.
   CHECK(commits("transactional-causal", {1, 0}) == "operation 1 comes before what it read");
   CHECK(level_says("1 0 1 fail: w x 1\n2 2 3: w x 1\n3 4 5: r x 1\n", "read-committed",
                    Verdict::kValid, of_commits({1, 2})) == "verified");

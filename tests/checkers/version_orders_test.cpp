@@ -1,5 +1,5 @@
-// What is assumed of each key of registers: the order of versions that follows, and what it rules
-// out.
+// Tests per-key ordering assumptions for registers: the version orders that they imply and the
+// histories that they rule out.
 
 #include <doctest/doctest.h>
 
@@ -24,11 +24,11 @@ Report judge(const std::string& text, const std::string& level, const CheckOptio
   return find_checker(level)->check(transactions_of(text), options);
 }
 
-// A process wrote 1 and then 2, and somebody saw 2 and then 1.
+// One process writes 1 and then 2; another reads 2 and then 1.
 const char* const kBack = "1 0 1: w x 1\n1 2 3: w x 2\n2 4 5: r x 2\n2 6 7: r x 1\n";
-// The same by real time alone.
+// The same operations, ordered only by real time.
 const char* const kBackInTime = "1 0 1: w x 1\n2 2 3: w x 2\n3 4 5: r x 2\n4 6 7: r x 1\n";
-// Write skew on one key's old version, which only the order of a process shows to be old.
+// A write skew on an old version of a key. Only process order shows that the version is old.
 const char* const kSkewOfRegisters =
     "1 0 1: w x 1, w y 1\n"
     "1 2 9: w x 2\n"

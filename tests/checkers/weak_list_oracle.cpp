@@ -15,7 +15,7 @@ struct Micro {
   bool appends = false;
   Value key;
   Value element;
-  List list;  // read
+  List list;  // the result of a read
 };
 
 struct Txn {
@@ -23,7 +23,7 @@ struct Txn {
   std::vector<Micro> micro;
 };
 
-// What a transaction saw of the others in a list: without its own elements.
+// A list read, without the reader's own elements.
 struct Look {
   std::size_t reader = 0;
   std::size_t at = 0;
@@ -81,8 +81,8 @@ class WeakListOracle {
     return txn;
   }
 
-  // False when a transaction misses its own appends, or, where the level forbids that, reads a list
-  // two ways.
+  // Collects all list reads. Returns false if a transaction misses its own appends, or has
+  // non-repeatable reads at a level that forbids them.
   bool gather_looks() {
     looks_.clear();
     for (std::size_t t = 0; t < txns_.size(); ++t) {
@@ -116,7 +116,7 @@ class WeakListOracle {
     return all;
   }
 
-  // How many of a transaction's elements are in the list.
+  // Returns how many of `elements` occur in `list`.
   static std::size_t count_in(const List& list, const List& elements) {
     return static_cast<std::size_t>(std::count_if(elements.begin(), elements.end(), [&](Value e) {
       return std::find(list.begin(), list.end(), e) != list.end();
@@ -160,8 +160,8 @@ class WeakListOracle {
     });
   }
 
-  // Nobody sees a part of what a transaction appended to a list, his own before he appends it, or
-  // none of what he knows of.
+  // Returns true if no read sees only part of a transaction's appends to a list, sees its own
+  // transaction's later appends, or misses the appends of a visible transaction.
   bool misses_nothing() const {
     return std::all_of(looks_.begin(), looks_.end(), [&](const Look& look) {
       for (std::size_t w = 0; w < txns_.size(); ++w) {

@@ -6,11 +6,15 @@
 
 namespace ordeal::checkers::testing {
 
-// Whether a small history of transactions on lists satisfies read-committed, monotonic-atomic-view,
-// read-atomic or causal, by definition: some order of the transactions has every list that was read
-// as a beginning of what was appended to it, agrees with who knows of whom, and nobody misses an
-// append that they know of. Whoever reads a list knows of the writers of all its elements.
-// Everybody sees his own appends; that he reads one list two ways is for the last two to forbid.
+// Returns true if a small list-append history satisfies `level`, which is `read-committed`,
+// `monotonic-atomic-view`, `read-atomic` or `causal`. Following the definition, searches for an
+// order of the transactions in which:
+// - every list read is a prefix of the appends to that list;
+// - every transaction follows the transactions visible to it;
+// - no transaction misses an append that is visible to it.
+//
+// Reading a list makes the writers of all its elements visible. A transaction always sees its own
+// appends. Only the last two levels forbid non-repeatable reads of a list.
 bool weak_list_oracle_accepts(const History& history, const std::string& level);
 
 }  // namespace ordeal::checkers::testing

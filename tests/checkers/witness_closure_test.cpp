@@ -1,4 +1,5 @@
-// What of an object proves something only together, and what is left of a history that is wrong.
+// Tests `WitnessClosure`, which groups the operations on an object that must stay together in a
+// witness, and the witnesses that remain of invalid histories.
 
 #include "checkers/linearizability/witness_closure.hpp"
 
@@ -36,7 +37,7 @@ void erase_at(std::vector<OperationId>& ids, std::size_t at) {
   ids.erase(ids.begin() + static_cast<std::ptrdiff_t>(at));
 }
 
-// Parts that are called a proof, of a history that has an order, have one.
+// Checks that the closed sub-histories of a linearizable history are also linearizable.
 void try_parts(const History& history, const ModelRow& model, const Semantics& semantics,
                const std::vector<OperationId>& all, Splitmix& luck) {
   const WitnessClosure closure(history, model, semantics, all);
@@ -87,7 +88,7 @@ TEST_CASE("every object: parts prove what they say, witnesses are minimal") {
       if (luck.chance(30)) options.semantics.initial = Value::integer(1);
       const Report report = check_linearizable(history, options, model);
       if (history.by_key().size() == 0 || !report.refusal.empty()) continue;
-      // Of the object that is wrong, or any.
+      // Use the object with the violation, or any object if there is none.
       const OperationId some = report.witness.empty() ? 0 : report.witness.front();
       const auto keys = history.by_key();
       const auto all = *std::ranges::find_if(
@@ -146,8 +147,8 @@ TEST_CASE("a transaction that read what nobody had written, or what was long rep
   CHECK(report.witness == std::vector<OperationId>{298, 299, 301});
 }
 
-// It read 4 after 2 was written, or else 3 after 4 was: who wrote the 2 is read by nobody, and
-// needed.
+// Either 4 was read after 2 was written, or 3 after 4 was written. The write of 2 is never read,
+// but the witness needs it.
 TEST_CASE("a transaction that only replaces what others read is of the witness") {
   const History history = history_read(
       "0 :invoke :txn [[:w :x 4]]\n0 :ok :txn [[:w :x 4]]\n"

@@ -1,5 +1,5 @@
-// Queues, locks and forks: the checkers against their definitions, written out in full, on small
-// random histories.
+// Compares the queue, lock and long-fork checkers with direct implementations of their definitions,
+// on small random histories.
 
 #include <doctest/doctest.h>
 
@@ -14,7 +14,7 @@
 namespace ordeal::checkers::testing {
 namespace {
 
-// Values 1 to 4 go in and come out, often and at random.
+// Returns a history that enqueues and dequeues the values 1 to 4 repeatedly and at random.
 History random_queue(Splitmix& luck) {
   const auto ask = [&](HistoryBuilder&) {
     Invocation invocation;
@@ -36,7 +36,8 @@ History random_queue(Splitmix& luck) {
   return interleave(luck, 3, 3 + luck.below(6), ask, answer);
 }
 
-// By value: is it lost, unexpected, failed, duplicated, from the future?
+// Counts the values that are lost, unexpected, dequeued despite a failed enqueue, duplicated or
+// dequeued before their enqueue.
 Counts queue_oracle(const History& history, bool total, const Semantics& semantics) {
   Counts found;
   std::uint64_t missing = 0;
@@ -69,7 +70,7 @@ Counts queue_oracle(const History& history, bool total, const Semantics& semanti
       ++found["QUE004"];
     } else {
       bool future = false;
-      // At each end of a dequeue no more came out than began to go in.
+      // When a dequeue completes, the completed dequeues must not outnumber the invoked enqueues.
       for (const EventNumber end : out) {
         const auto before = [&](EventNumber event) { return event <= end; };
         future = future || std::count_if(out.begin(), out.end(), before) >
@@ -102,7 +103,7 @@ History random_lock(Splitmix& luck, bool tokens) {
   return interleave(luck, 3, 3 + luck.below(6), ask, answer);
 }
 
-// From when a lock is held for certain, until its process begins to release it.
+// An interval in which a lock is certainly held. It ends when the holder invokes its release.
 struct Held {
   const Operation* acquire = nullptr;
   EventNumber from = 0;
@@ -148,7 +149,7 @@ Counts lock_oracle(const History& history) {
   return found;
 }
 
-// The codes that are compared, with what the oracle says of them.
+// Returns the entries of `expected` for the given codes.
 Counts only(const std::vector<std::string>& codes, Counts expected) {
   Counts kept;
   for (const std::string& code : codes) kept[code] = expected[code];

@@ -1,4 +1,4 @@
-// Logs with offsets: the checker against its definitions, written out in full, on small random
+// Compares the Kafka log checker with a direct implementation of its definitions, on small random
 // histories.
 
 #include <doctest/doctest.h>
@@ -16,7 +16,8 @@
 namespace ordeal::checkers::testing {
 namespace {
 
-// Two logs that lose, double, reorder and invent messages now and then; consumers that jump.
+// Generates histories of two logs that occasionally lose, duplicate, reorder and invent messages,
+// with consumers that jump between offsets.
 class RandomLogs {
  public:
   explicit RandomLogs(Splitmix& luck) : luck_(luck) {}
@@ -109,14 +110,14 @@ class RandomLogs {
   std::int64_t latest_value_ = 0;
 };
 
-// A message one operation sent or polled, in the order of the file.
+// A message sent or polled by one operation. Messages are kept in file order.
 struct Message {
   const Operation* by = nullptr;
   bool is_poll = false;
   std::int64_t key = 0;
   std::int64_t value = 0;
-  std::optional<std::int64_t> told;    // where it was, to the operation itself
-  std::optional<std::int64_t> offset;  // where it is, by all that is believed
+  std::optional<std::int64_t> told;  // offset reported to this operation
+  std::optional<std::int64_t> offset;  // offset according to all trusted reports
 
   bool is_same_as(const Message& other) const { return key == other.key && value == other.value; }
 };
@@ -128,7 +129,7 @@ std::vector<std::int64_t> numbers_of(const History& history, Value list) {
   return numbers;
 }
 
-// What the definitions say of a history of logs, by looking at all pairs of all there is.
+// Evaluates the definitions of the log anomalies by examining all pairs of messages.
 class LogOracle {
  public:
   explicit LogOracle(const History& history) : history_(history) {
@@ -241,7 +242,8 @@ class LogOracle {
     }
   }
 
-  // An ok poll has a message all of whose places are beyond all places of this one.
+  // Returns true if a successful poll returned a message whose offsets all exceed every offset of
+  // `one`.
   bool is_passed(const Message& one) const {
     return any([&](const Message& poll) {
       if (!poll.is_poll || !poll.by->is_ok() || poll.key != one.key) return false;
@@ -259,7 +261,8 @@ class LogOracle {
     });
   }
 
-  // Between the two the process was moved to other logs than this.
+  // Returns true if, between the two messages, the process was assigned to logs that exclude this
+  // one.
   bool is_moved(const Message& from, const Message& to) const {
     return std::any_of(
         history_.operations().begin(), history_.operations().end(), [&](const Operation& other) {

@@ -1,5 +1,5 @@
-// Queues, locks, logs, ids, decisions and forks: a canonical history of every anomaly, and what is
-// planted in large good histories.
+// Tests the queue, lock, log, unique-id, atomic-commit and long-fork checkers on a canonical
+// history of every anomaly, alone and injected into large valid histories.
 
 #include <doctest/doctest.h>
 
@@ -19,7 +19,7 @@ struct NotBad {
   const char* history;
 };
 
-// Which look wrong and are not, or cannot be told.
+// Borderline histories, most of which look invalid but are valid or undecidable.
 const NotBad kNotBad[] = {
     {"total-queue", "unknown", "0 enqueue nil 1 1 ok\n1 dequeue nil nil nil info\n"},
     {"total-queue", "valid", "0 enqueue nil 1 1 info\n1 dequeue nil nil 1 ok\n"},
@@ -27,14 +27,15 @@ const NotBad kNotBad[] = {
     {"mutex", "valid", "0 acquire nil nil nil info\n1 acquire nil nil nil ok\n"},
     {"mutex", "valid",
      "0 acquire nil nil nil ok\n0 release nil nil nil info\n1 acquire nil nil nil ok\n"},
-    // A lease ran out.
+    // A lease expired.
     {"mutex", "valid",
      "0 acquire nil nil 1 ok\n1 acquire nil nil 2 ok\n0 release nil nil nil ok\n"},
     {"kafka", "valid",
      "0 send nil [[:send_1_7]] [[:send_1_[0_7]]] ok\n1 poll nil [[:poll]] [[:poll_{1_[[0_7]]}]] "
      "ok\n"
      "1 subscribe nil [1] [1] ok\n1 poll nil [[:poll]] [[:poll_{1_[[0_7]]}]] ok\n"},
-    // Who subscribes may be moved back without having asked; who assigns may not.
+    // A consumer that uses `subscribe` may be rewound without requesting it. One that uses `assign`
+    // may not.
     {"kafka", "valid",
      "1 subscribe nil [1] [1] ok\n0 send nil [[:send_1_7]] [[:send_1_[0_7]]] ok\n"
      "1 poll nil [[:poll]] [[:poll_{1_[[0_7]]}]] ok\n"
@@ -43,7 +44,7 @@ const NotBad kNotBad[] = {
      "1 assign nil [1] [1] ok\n0 send nil [[:send_1_7]] [[:send_1_[0_7]]] ok\n"
      "1 poll nil [[:poll]] [[:poll_{1_[[0_7]]}]] ok\n"
      "1 poll nil [[:poll]] [[:poll_{1_[[0_7]]}]] ok\n"},
-    // Transactions of sends and polls, as Jepsen's workload of that name has them.
+    // Transactions of sends and polls, as in Jepsen's Kafka workload.
     {"kafka", "valid",
      "0 txn nil [[:send_1_7]_[:poll]] [[:send_1_[0_7]]_[:poll_{2_[]}]] ok\n"
      "1 txn nil [[:poll]_[:send_1_8]] nil info\n2 txn nil [[:poll]] [[:poll_{1_[[0_7]_[5_8]]}]] "
@@ -51,11 +52,12 @@ const NotBad kNotBad[] = {
     {"kafka", "unknown", "0 send nil [[:send_1_7]] [[:send_1_[0_7]]] ok\n"},
     {"atomic-commit", "valid", "0 vote 1 \"no\" nil ok\n1 decide 1 nil \"abort\" ok\n"},
     {"causal-reverse", "unknown", "0 write nil 1 nil ok\n1 read nil nil [1] ok\n"},
-    // The one that is missing was in doubt, or in a table of its own.
+    // The missing write is indeterminate or belongs to a different table.
     {"causal-reverse", "valid",
      "0 write nil 1 nil ok\n1 write nil 2 nil info\n1 write 7 5 nil ok\n2 write nil 3 nil ok\n"
      "3 read nil nil [3_1_99] ok\n"},
-    // What failed was tried again, when 2 was over; the other way round 2 was not.
+    // The failed write of 1 is retried after the write of 2 completed, so the read must also see 2.
+    // In the opposite order, it need not.
     {"causal-reverse", "invalid",
      "0 write nil 1 nil fail\n1 write nil 2 nil ok\n0 write nil 1 nil ok\n3 read nil nil [1] ok\n"},
     {"causal-reverse", "unknown",
@@ -70,7 +72,8 @@ const NotBad kNotBad[] = {
      "0 insert nil [5_[1_nil]] [5_[1_nil]] ok\n1 insert nil [5_[nil_2]] [5_[nil_2]] fail\n"},
 };
 
-// A large good history of the workload, on other keys and by other processes than the small ones.
+// Returns a large valid history for `checker`. Its keys and processes differ from those of the
+// small histories.
 std::string good_history(const std::string& checker) {
   std::string text;
   const auto line = [&](int process, const std::string& rest) {
@@ -145,7 +148,7 @@ TEST_CASE("workloads: the canonical history of each anomaly is found by name, wi
     CAPTURE(report.refusal);
     REQUIRE(anomaly_of(report, one.code) != nullptr);
     CHECK(checker_that_fits(history) != nullptr);
-    if (!anomaly_of(report, one.code)->is_forbidden) continue;  // told, and allowed
+    if (!anomaly_of(report, one.code)->is_forbidden) continue;  // reported but allowed
     CHECK(report.verdict == Verdict::kInvalid);
     CHECK_FALSE(report.reasons.empty());
   }

@@ -1,5 +1,5 @@
-// Decisions, ids, pairs and banks: the checkers against their definitions, written out in full, on
-// small random histories.
+// Compares the atomic-commit, unique-id, write-skew and bank checkers with direct implementations
+// of their definitions, on small random histories.
 
 #include <doctest/doctest.h>
 
@@ -16,7 +16,7 @@
 namespace ordeal::checkers::testing {
 namespace {
 
-// Decisions, ids, pairs --------------------------------------------------------------------------
+// Atomic commit, unique ids and write skew
 
 History random_decisions(Splitmix& luck) {
   const auto ask = [&](HistoryBuilder& builder) {
@@ -130,9 +130,9 @@ Counts pair_oracle(const History& history) {
   return found;
 }
 
-// Banks ------------------------------------------------------------------------------------------
+// Bank
 
-// Two accounts that hold 10 together, and reads that are wrong now and then.
+// Returns a history of two accounts with a total of 10, in which some reads are wrong.
 History random_bank(Splitmix& luck) {
   const auto number = [&](std::int64_t from, std::uint64_t size) {
     return Value::integer(from + static_cast<std::int64_t>(luck.below(size)));
@@ -192,7 +192,7 @@ Counts bank_oracle(const History& history, std::optional<std::int64_t> told) {
   std::map<std::int64_t, std::uint64_t> votes;
   for (const BalanceRead& read : reads) votes[read.total] += read.is_whole;
   std::int64_t total = told.value_or(0);
-  const BalanceRead* model = nullptr;  // the earliest that has the total
+  const BalanceRead* model = nullptr;  // earliest read with the chosen total
   for (const BalanceRead& read : reads) {
     if (!read.is_whole || (told && read.total != *told)) continue;
     if (model == nullptr || votes[read.total] > votes[model->total]) model = &read;

@@ -1,5 +1,6 @@
-// Rows that are inserted, causal-reverse and sequential-inserts: the checkers against their
-// definitions, written out in full, on small random histories, and as Jepsen writes them down.
+// Tests the row-insertion workloads `causal-reverse` and `sequential-inserts`. Compares the
+// checkers with direct implementations of their definitions on small random histories, and tests
+// Jepsen's notation for them.
 
 #include <doctest/doctest.h>
 
@@ -20,7 +21,7 @@ std::vector<Value> elements(const History& history, Value list) {
   return {inside.begin(), inside.end()};
 }
 
-// Writes of two keys, each another value, and reads of some of what may be there.
+// Returns a history of unique writes to two keys and reads that return a random subset of them.
 History random_inserts(Splitmix& luck) {
   std::int64_t written = 0;
   const auto ask = [&](HistoryBuilder&) {
@@ -38,7 +39,7 @@ History random_inserts(Splitmix& luck) {
     for (std::int64_t value = 1; value <= written; ++value) {
       if (luck.chance(80)) seen.push_back(Value::integer(value));
     }
-    if (luck.chance(10)) seen.push_back(Value::integer(99));  // nobody wrote it
+    if (luck.chance(10)) seen.push_back(Value::integer(99));  // never written
     if (luck.chance(10) && !seen.empty()) seen.push_back(seen.front());
     if (luck.chance(30)) std::ranges::reverse(seen);
     end.output = luck.chance(95) ? builder.values().list(seen) : Value::nil();
@@ -47,7 +48,7 @@ History random_inserts(Splitmix& luck) {
   return interleave(luck, 3, 3 + luck.below(8), ask, answer);
 }
 
-// Reads that saw a write and missed one that was over before it began.
+// Counts the reads that saw a write but missed another write that completed before it began.
 std::uint64_t reversed_reads(const History& history) {
   std::uint64_t found = 0;
   for (const Operation& read : history.operations()) {
@@ -103,7 +104,7 @@ History random_sequences(Splitmix& luck) {
   return interleave(luck, 3, 2 + luck.below(5), ask, answer);
 }
 
-// Reads in which some row is there and one that was asked for later is not.
+// Counts the reads in which a row is present but a row queried later is missing.
 std::uint64_t torn_reads(const History& history) {
   std::uint64_t found = 0;
   for (const Operation& read : history.operations()) {
@@ -173,7 +174,7 @@ TEST_CASE("sequential-inserts: reads are wrong by definition, and no others") {
   check_all_seen(seen);
 }
 
-// jepsen.independent has the key in the value.
+// jepsen.independent stores the key inside the value.
 TEST_CASE("causal-reverse: of two failed writes of a value, the first may have been seen") {
   const History history = one_by_one(
       "0 write nil 1 nil fail\n1 write nil 2 nil ok\n0 write nil 1 nil fail\n3 read nil nil [1] "
@@ -196,7 +197,7 @@ TEST_CASE("causal-reverse as Jepsen writes it down is known by what it holds") {
   CHECK(report.witness.size() == 3);
   const History good = history_read(writes + event(2, ":type :ok, :f :read, :value [5 #{1 2}]"));
   CHECK(checker_that_fits(good)->check(good, {}).verdict == Verdict::kValid);
-  // Nothing was over before the only write that was seen began.
+  // No write completed before the only observed write began.
   const History thin = history_read(writes + event(2, ":type :ok, :f :read, :value [5 #{1}]"));
   CHECK(checker_that_fits(thin)->check(thin, {}).verdict == Verdict::kUnknown);
   const History twice = history_read(writes + event(2, ":type :ok, :f :read, :value [5 #{1}]") +

@@ -1,5 +1,6 @@
-// set-full, set, counter and bank against their definitions, written out in full, on small random
-// histories; and what is planted in large good ones.
+// Compares the `set-full`, `set`, `counter` and `bank` checkers with direct implementations of
+// their definitions on small random histories. Also tests anomalies injected into large valid
+// histories.
 
 #include <doctest/doctest.h>
 
@@ -19,11 +20,12 @@ bool contains(const History& history, const Operation& read, Value element) {
   return std::find(elements.begin(), elements.end(), element) != elements.end();
 }
 
-// Clients add 1, 2, ...; reads return what was added, sometimes less, more, or twice.
+// Configures a history in which clients add 1, 2, ... Reads return the added elements, sometimes
+// with missing, extra or duplicate elements.
 struct SetShape {
   std::size_t clients = 3;
   std::size_t operations = 7;
-  std::uint64_t forget_percent = 15;  // an element, in one read
+  std::uint64_t forget_percent = 15;  // chance that a read omits an element
   std::uint64_t nonsense_percent = 3;
 };
 
@@ -65,7 +67,8 @@ History random_set(Splitmix& luck, const SetShape& shape) {
   return interleave(luck, shape.clients, shape.operations, ask, answer);
 }
 
-// What the definitions say of one element, read by read, in a history of one key.
+// The state of one element according to the definitions, computed read by read for a single-key
+// history.
 struct ElementOracle {
   EventNumber begun = kNever;
   EventNumber known = kNever;
@@ -102,7 +105,7 @@ struct ElementOracle {
   }
 };
 
-// How many elements each code is about.
+// Returns the number of affected elements for each anomaly code.
 std::map<std::string, std::uint64_t> set_oracle(const History& history, bool last_read_only,
                                                 bool failed_in_doubt) {
   std::map<std::string, std::uint64_t> found;
@@ -169,7 +172,7 @@ void compare_sets(const std::string& checker, std::uint64_t seed,
     REQUIRE(report.code == "shown by its witness");
 }
 
-// A counter that is sometimes read wrong; numbers go both ways.
+// Returns a history of a counter with positive and negative increments and occasional wrong reads.
 History random_counter(Splitmix& luck, std::size_t operations, std::uint64_t wrong_percent,
                        std::int64_t wrong_by = 4) {
   std::int64_t count = 0;
@@ -198,7 +201,7 @@ History random_counter(Splitmix& luck, std::size_t operations, std::uint64_t wro
 }
 
 std::pair<std::uint64_t, std::uint64_t> counter_oracle(const History& history) {
-  std::pair<std::uint64_t, std::uint64_t> found;  // too low, too high
+  std::pair<std::uint64_t, std::uint64_t> found;  // (reads too low, reads too high)
   for (const Operation& read : history.operations()) {
     if (read.function != Function::kRead || !read.is_ok()) continue;
     std::int64_t lower = 0;
@@ -222,7 +225,8 @@ std::uint64_t count_of(const Report& report, const std::string& code) {
   return anomaly == nullptr ? 0 : anomaly->count;
 }
 
-// Three accounts of 10 each; `wrong` reads see something else.
+// Returns a history of three accounts that start with 10 each. Some reads return the incorrect
+// values in `wrong`.
 History bank_history(Splitmix& luck, std::size_t operations, const std::vector<Value>& wrong) {
   std::vector<std::int64_t> balances = {10, 10, 10};
   std::size_t completed = 0;
@@ -369,7 +373,7 @@ TEST_CASE("bank: reads of all accounts are of a bank though no transfer was aske
   const History history = one_by_one("0 read nil nil [[1_10]_[2_10]] ok\n");
   CHECK(checker_that_fits(history) == find_checker("bank"));
   CHECK_FALSE(find_checker("linearizable")->fits(history));
-  // What such lists are of, nobody can tell.
+  // The type of object cannot be inferred from list reads alone.
   CHECK_FALSE(find_checker("linearizable")->fits(one_by_one("0 read nil nil [1_2] ok\n")));
 }
 

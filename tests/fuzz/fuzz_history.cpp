@@ -1,6 +1,6 @@
-// The readers of histories, and the checkers behind them, before inputs that libFuzzer makes, who
-// is told what code they reach. `--format=NAME` says which reader; it is an argument and no macro,
-// for linking takes longer than compiling.
+// Fuzzes the history parsers and the checkers with coverage-guided inputs from libFuzzer.
+// `--format=NAME` selects the parser. It is a run-time argument rather than a macro, because
+// linking a binary per format takes longer than compiling it.
 
 #include <cstdio>
 #include <cstdlib>
@@ -15,14 +15,16 @@ namespace {
 
 using namespace ordeal::checkers;
 
-constexpr std::size_t kJudgedMax = 64;  // operations; more take too long to be done a million times
-constexpr std::size_t kJudgedOf = 4;    // a report costs ten times what reading does
+// Histories with more operations are too slow to check a million times.
+constexpr std::size_t kJudgedMax = 64;
+// Check one input in four, because checking costs ten times as much as parsing.
+constexpr std::size_t kJudgedOf = 4;
 constexpr std::uint64_t kSteps = 5'000;
 constexpr std::uint64_t kMemory = std::uint64_t{8} << 20;
 
 std::string_view format;
 
-// The input is written to a file by libFuzzer.
+// Aborts if `problem` is not empty. libFuzzer then saves the input to a file.
 void demand(const std::string& problem) {
   if (problem.empty()) return;
   std::fprintf(stderr, "BROKEN PROMISE: %s\n", problem.c_str());
@@ -35,8 +37,8 @@ std::string problem_with_report(const Report& report) {
   return report.code.empty() || report.reasons.empty() ? "invalid without a reason" : "";
 }
 
-// By the checker that fits, and by one that need not: whether and which follows from the size of
-// the input, so that an input always does the same.
+// Runs the checker that fits the history and one arbitrary checker. The input size determines
+// whether to check and which checker to use, so that an input always behaves the same way.
 void judge(const HistoryFile& file, std::size_t size) {
   if (size % kJudgedOf != 0 || file.history->operations().size() > kJudgedMax) return;
   CheckOptions options;

@@ -1,5 +1,5 @@
-// The reader of scenarios before inputs that libFuzzer makes: either a scenario, which written down
-// with every default and read again is the same, or something that is wrong with it, at a place.
+// Fuzzes the scenario parser with libFuzzer. Every input must yield either an error with a source
+// location, or a scenario that is unchanged after being printed with all defaults and parsed again.
 
 #include <algorithm>
 #include <cstdio>
@@ -16,7 +16,7 @@ namespace {
 
 using namespace ordeal::tools;
 
-// The input is written to a file by libFuzzer.
+// Aborts unless `holds` is true. libFuzzer then saves the input to a file.
 void demand(bool holds, const std::string& promise, const std::string& shown = {}) {
   if (holds) return;
   std::fprintf(stderr, "BROKEN PROMISE: %s\n%s\n", promise.c_str(), shown.c_str());

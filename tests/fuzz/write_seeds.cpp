@@ -1,5 +1,6 @@
-// write_seeds FOLDER: a folder for each reader, in which are the small good files that tests have
-// for it. What the fuzzers begin with; without FOLDER the readers' names.
+// Writes the initial fuzzing corpus. `write_seeds FOLDER` creates one subdirectory per parser and
+// fills it with the small valid files from the tests. Without an argument, it prints the names of
+// the parsers.
 
 #define DOCTEST_CONFIG_IMPLEMENT
 #include <doctest/doctest.h>
@@ -25,7 +26,7 @@ namespace {
 using namespace ordeal::checkers;
 using namespace ordeal::checkers::testing;
 
-// The formats of histories, and what is no history.
+// Returns the names of all history formats, plus "scenario".
 std::vector<std::string> readers() {
   std::vector<std::string> names;
   for (const HistoryFormat& row : history_formats()) names.emplace_back(row.name);
@@ -42,7 +43,7 @@ class SeedFolder {
   void add(const std::string& format, const std::string& text) {
     std::ofstream(root_ / format / ("seed" + std::to_string(count_++))) << text;
   }
-  // In every notation that can hold it.
+  // Adds the history in every format that can represent it.
   void add(const History& history) {
     for (const EventFile& file : files_of(history)) add(file.format, file.text());
   }

@@ -7,7 +7,8 @@
 
 namespace ordeal::tests {
 
-// What went wrong in a run: that it broke, or the first property that is violated; "" if nothing.
+// Returns a description of the simulation failure or of the first violated property, or an empty
+// string if there is neither.
 inline std::string complaint_of(const sim::World& world, const protocols::Properties& properties) {
   if (world.failure()) return world.failure()->text();
   for (const protocols::Property& property : properties.all()) {

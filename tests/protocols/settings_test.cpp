@@ -1,4 +1,5 @@
-// What scenarios may say to a room, and what the list of rooms holds.
+// Tests the settings that scenarios may pass to a protocol, and the contents of the protocol
+// registry.
 #include "protocols/common/settings.hpp"
 
 #include <doctest/doctest.h>
@@ -115,14 +116,15 @@ TEST_CASE("what Raft's settings are by default is what the room says") {
   CHECK(a.batch_max == b.batch_max);
 }
 
-// Rules are flags, and nothing else is among them.
+// Returns the number of disabled rules.
+// REQUIRES: `Rules` consists only of bool members.
 template <class Rules>
 std::ptrdiff_t rules_left_out(const Rules& rules) {
   const auto flags = std::bit_cast<std::array<bool, sizeof rules>>(rules);
   return std::count(flags.begin(), flags.end(), false);
 }
 
-// The scenarios of a room that expect something to break.
+// Returns the concatenated text of the protocol's scenarios that expect a violation.
 std::string red_scenarios(const Room& room) {
   std::string red;
   for (const auto& file : std::filesystem::directory_iterator("scenarios/" + room.name)) {
@@ -143,7 +145,8 @@ void check_rules(const Room& room, Options (*options_of)(const Cluster&)) {
     CAPTURE(row.name);
     CHECK(rules_left_out(options_of({world, {sim::NodeId{0}}, row.name, {}}).rules) == 1);
     const std::string file = "scenarios/" + room.name + "/" + row.name + ".yaml";
-    CHECK((std::filesystem::exists(file) || row.name == "unlock_after_write"));  // dirty_write
+    // The scenario for `unlock_after_write` is named `dirty_write`.
+    CHECK((std::filesystem::exists(file) || row.name == "unlock_after_write"));
     CHECK(red.find("variant: " + row.name) != std::string::npos);
   }
 }

@@ -1,4 +1,4 @@
-// A room in few lines, and what is told of a program that lacks something.
+// Tests defining a protocol in a few lines, and the diagnostics for an incomplete node program.
 #include "protocols/common/simple_room.hpp"
 
 #include <doctest/doctest.h>
@@ -29,7 +29,7 @@ BOOST_DESCRIBE_STRUCT(Forget, (), ())
 
 class Adder {
  public:
-  using Handles = sim::Handles<Add>;  // and not Forget, though there is a handler
+  using Handles = sim::Handles<Add>;  // omits Forget, although it has a handler
   explicit Adder(sim::Node& /*node*/) {}
   Sum on(const Add& asked, sim::NodeId /*from*/) { return sum_ = {sum_.value + asked.value}; }
   Sum on(const Forget& /*asked*/, sim::NodeId /*from*/) { return sum_ = {}; }

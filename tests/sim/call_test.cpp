@@ -1,4 +1,5 @@
-// Calls: answers in time, late, doubled, from nobody; and sends to oneself.
+// Tests RPC calls with timely, late, duplicated and missing responses, and messages from a node to
+// itself.
 
 #include <doctest/doctest.h>
 
@@ -7,7 +8,7 @@
 namespace ordeal::sim::tests {
 namespace {
 
-/// Answers after as many milliseconds as the number says; not at all to an odd one.
+/// Responds after `ping.number` milliseconds, or never if the number is odd.
 class Slow {
  public:
   using Handles = sim::Handles<Ping>;
@@ -48,7 +49,7 @@ TEST_CASE("a call returns with its answer, when it comes") {
   });
   REQUIRE(pair.world.run_for(10s));
   CHECK(returned == Time{6ms});
-  CHECK(pair.world.kernel().queue().size() == 0);  // the deadline went with the call
+  CHECK(pair.world.kernel().queue().size() == 0);  // The call's timeout was cancelled.
 }
 
 TEST_CASE("a call without an answer returns at its timeout, and the other side has acted") {
@@ -68,7 +69,7 @@ TEST_CASE("a late answer is nobody's, though the next call waits in the same pla
   bool done = false;
   pair.client.spawn("calls", [&] {
     CHECK_FALSE(pair.call(20, 5ms).has_value());
-    const auto pong = pair.call(40, 1s);  // the answer to the first comes meanwhile
+    const auto pong = pair.call(40, 1s);  // The first response arrives during this call.
     REQUIRE(pong.has_value());
     CHECK(pong->number == 40);
     done = true;
@@ -154,7 +155,7 @@ TEST_CASE("a call with no time at all times out at once") {
   CHECK(returned == 1);
 }
 
-// Two rooms, one word.
+// Two protocols define a message type with the same name.
 namespace room_a {
 struct Vote {
   std::uint64_t term = 0;

@@ -1,4 +1,4 @@
-// The trace: what is in an event, and what caused it.
+// Tests the contents of trace events and the causal links between them.
 
 #include <doctest/doctest.h>
 
@@ -11,7 +11,8 @@ const TraceEvent& at(const World& world, std::uint64_t index) {
   return world.trace().events()[index - 1];
 }
 
-// The index of the first event of that kind after `after`; fails if there is none.
+// Returns the index of the first event of `kind` on `node` after index `after`. Fails the test if
+// there is none.
 std::uint64_t next(const World& world, EventKind kind, NodeId node, std::uint64_t after = 0) {
   for (std::uint64_t i = after + 1; i <= world.trace().count(); ++i) {
     if (at(world, i).kind == kind && at(world, i).node == node) return i;
@@ -75,7 +76,7 @@ TEST_CASE(
   const std::uint64_t answer = next(world, EventKind::send, n2.id());
   const std::uint64_t answered = next(world, EventKind::deliver, n1.id());
   const std::uint64_t note = next(world, EventKind::note, n1.id());
-  CHECK(at(world, timer).cause == wake);  // the sleep was begun by the fiber that woke
+  CHECK(at(world, timer).cause == wake);  // The woken fiber started the sleep.
   CHECK(at(world, send).cause == timer);
   CHECK(at(world, deliver).cause == send);
   CHECK(at(world, answer).cause == deliver);

@@ -143,9 +143,9 @@ TEST_CASE("timers that run already end by the new rate when a clock's rate chang
   n1.after(10s, [&] { fired.push_back(world.now()); });
   n2.after(10s, [&] { fired.push_back(world.now()); });
   REQUIRE(world.run_until(Time{5s}));
-  world.set_drift(n1.id(), -500'000);  // half speed: the other 5 s take 10
+  world.set_drift(n1.id(), -500'000);  // Half speed: the remaining 5 s take 10 s.
   REQUIRE(world.run_until(Time{9s}));
-  world.set_drift(n1.id(), 500'000);  // 3 s are left, at one and a half speed
+  world.set_drift(n1.id(), 500'000);  // 3 s remain, at 1.5 times normal speed.
   REQUIRE(world.run_for(1h));
   REQUIRE(fired.size() == 2);
   CHECK(fired[0] >= Time{10s});
@@ -153,8 +153,8 @@ TEST_CASE("timers that run already end by the new rate when a clock's rate chang
   CHECK(fired[1] <= Time{11s + 10ns});
 }
 
-// Sleeps of random spans on a clock to which everything happens: none may end early on that clock,
-// or late by more than roundings.
+// Sleeps for random durations while the clock suffers every kind of fault. By that clock, no sleep
+// may end early, or late by more than rounding error.
 TEST_CASE("no sleep ends early on its own clock, over random drifts, freezes and steps") {
   for (std::uint64_t seed = 0; seed < 60; ++seed) {
     CAPTURE(seed);
@@ -169,7 +169,7 @@ TEST_CASE("no sleep ends early on its own clock, over random drifts, freezes and
           n1.sleep(span);
           const Duration slept = n1.clock().monotonic() - began;
           CHECK(slept >= span);
-          CHECK(slept <= span + 50ms);  // the longest pause with running clocks
+          CHECK(slept <= span + 50ms);  // The longest pause with running clocks.
           ++sleeps;
         }
       });
@@ -206,12 +206,12 @@ TEST_CASE("the drift may change while the clock is frozen: the rest of each time
   n1.after(9s, [&] { fired.push_back(world.now()); });
   REQUIRE(world.run_until(Time{1s}));
   world.pause(n1.id(), ClocksInPause::freeze);
-  REQUIRE(world.run_until(Time{5s}));  // the first came due, and is held
+  REQUIRE(world.run_until(Time{5s}));  // The first timer is due but deferred.
   world.set_drift(n1.id(), -500'000);
   REQUIRE(world.run_until(Time{6s}));
   world.resume(n1.id());
   REQUIRE(world.run_for(1h));
-  REQUIRE(fired.size() == 2);  // 2 s and 8 s were left, at half speed, from 6 s on
+  REQUIRE(fired.size() == 2);  // At 6 s, 2 s and 8 s remained, at half speed.
   CHECK(fired[0] >= Time{10s});
   CHECK(fired[0] <= Time{10s + 10ns});
   CHECK(fired[1] >= Time{22s});

@@ -95,14 +95,16 @@ TEST_CASE("each bit of a name or a seed moves each bit of its value half of the 
     for (unsigned out = 0; out < 64; ++out) {
       CAPTURE(in);
       CAPTURE(out);
-      // Six standard deviations of a fair coin: about one false alarm in 10^5 runs of this test.
+      // Allow six standard deviations of a fair coin, which gives about one false alarm in 10^5
+      // runs of this test.
       REQUIRE(std::abs(flipped[out] - rounds / 2) < 6 * 32);
       REQUIRE(std::abs(flipped_by_seed[out] - rounds / 2) < 6 * 32);
     }
   }
 }
 
-// Uniform pairs fall evenly into 64 x 64 cells: Pearson's chi squared, 4095 degrees of freedom.
+// Returns Pearson's chi-squared statistic for pairs of values binned into 64 x 64 cells (4095
+// degrees of freedom). Independent uniform values fill the cells evenly.
 template <class First, class Second>
 double chi_squared(First first, Second second) {
   constexpr std::uint64_t draws = 4096 * 64;
@@ -124,7 +126,7 @@ TEST_CASE("names that differ by one character, number or seed are not correlated
   };
   const Name n1("n1");
   const Name n2("n2");
-  const double limit = 4095 + 6 * 90.5;  // six standard deviations
+  const double limit = 4095 + 6 * 90.5;  // Six standard deviations.
   CHECK(chi_squared(value(one, n1, "delay"), value(one, n2, "delay")) < limit);
   CHECK(chi_squared(value(one, n1, "delay"), value(one, n1, "delaz")) < limit);
   CHECK(chi_squared(value(one, n1, "delay"), value(two, n1, "delay")) < limit);

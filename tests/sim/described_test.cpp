@@ -136,7 +136,7 @@ TEST_CASE("garbage is decoded or refused, without harm") {
       }
     } else {
       for (std::uint64_t n = words.below(80); n > 0; --n) {
-        // Small numbers get further in.
+        // Prefer small bytes, which get further into the decoder.
         bytes += static_cast<char>(words.below(4) == 0 ? words.bits() : words.below(3));
       }
     }
@@ -254,7 +254,7 @@ TEST_CASE("every field and every order reaches the hash") {
         hash_of(std::vector<std::string>{"a", "bc"}));
   CHECK(hash_of(std::optional<int>{}) != hash_of(std::optional<int>{0}));
   CHECK(hash_of(std::vector<int>{1, 2}) != hash_of(std::vector<int>{2, 1}));
-  CHECK(hash_of(Point{1, 2}) == 4771848779166627792U);  // pinned: it is in every digest
+  CHECK(hash_of(Point{1, 2}) == 4771848779166627792U);  // Pinned: every digest depends on it.
 }
 
 TEST_CASE("a payload is shared by its holders and destroyed with the last") {

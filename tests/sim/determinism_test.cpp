@@ -1,4 +1,5 @@
-// A run is a pure function of its seed and overrides; and a change moves only what it touches.
+// Tests that a run is a pure function of its seed and overrides, and that a change leaves unrelated
+// decisions intact.
 
 #include <doctest/doctest.h>
 
@@ -22,7 +23,8 @@ std::uint64_t digest_of(std::uint64_t seed, const std::function<void(WorldOption
 }
 
 TEST_CASE("the digests of five small worlds are pinned") {
-  // A change here changes what every seed ever found means. If it is meant, say so in the commit.
+  // Changing these digests changes the meaning of every recorded seed. If that is intended, say so
+  // in the commit message.
   CHECK(digest_text(digest_of(1)) == "a570ae09fd95d4a4");
   CHECK(digest_text(digest_of(2)) == "1cccbba10b234478");
   CHECK(digest_text(digest_of(3, [](WorldOptions& o) { o.network.fifo = true; })) ==
@@ -114,13 +116,13 @@ Listed listed(std::uint64_t seed, const std::function<void(WorldOptions&)>& chan
   Listed all;
   for (const AskedDecision& asked : gossip.world->decisions().asked()) {
     const auto [place, fresh] = all.values.emplace(asked.name, asked.value);
-    CHECK(place->second == asked.value);  // asked twice: the same
+    CHECK(place->second == asked.value);  // A repeated decision has the same value.
   }
   all.events = gossip.world->trace().events();
   return all;
 }
 
-// Every decision that both runs ask has one value.
+// Checks that every decision made in both runs has the same value in both.
 void check_same_values(const Listed& one, const Listed& other, std::size_t in_common_at_least) {
   std::size_t in_common = 0;
   for (const auto& [name, value] : one.values) {
@@ -164,7 +166,7 @@ TEST_CASE("adding a node, a client, a timer or a fault leaves every other decisi
     added([](World& world) { world.node(NodeId{2}).after(7ms, [] {}); });
     const Listed faulty = added(
         [](World& world) { world.kernel().at(Time{100ms}, [&world] { world.crash(NodeId{3}); }); });
-    // And nothing at all happened otherwise before it.
+    // The traces are identical up to the crash.
     const std::size_t same = common_prefix(base, faulty);
     REQUIRE(same < faulty.events.size());
     CHECK(faulty.events[same].kind == EventKind::crash);
@@ -191,15 +193,16 @@ TEST_CASE("overriding one decision leaves the trace up to its first effect ident
       const Listed other = listed(seed, [&](WorldOptions& o) { o.overrides = {{name, value}}; });
       REQUIRE(other.values.at(name) == value);
       const std::size_t same = common_prefix(base, other);
-      // The first event that differs cannot be before the run knew the name: for a message, before
-      // that message was sent.
-      CHECK(same >= 4);  // the starts
+      // The traces cannot diverge before the overridden decision is made. For a message, that is
+      // when it is sent.
+      CHECK(same >= 4);  // The four node starts.
       for (std::size_t e = 0; e < same; ++e) {
         REQUIRE(base.events[e].kind == other.events[e].kind);
         REQUIRE(base.events[e].time == other.events[e].time);
       }
       if (name.starts_with("net/")) {
-        // net/n1>n3/Rumour/17/...: all 17 of them were sent alike.
+        // For net/n1>n3/Rumour/17/..., the first 17 such messages must be sent in the common
+        // prefix.
         const std::size_t type_at = name.find('/', 4) + 1;
         const std::size_t number_at = name.find('/', type_at) + 1;
         const std::string type = name.substr(type_at, number_at - 1 - type_at);

@@ -1,4 +1,4 @@
-// Disks that stall, fail, tear writes, lose a bit or everything: what becomes of files, and of
+// Tests how disk stalls, I/O failures, torn writes, bit flips and total data loss affect files and
 // nodes.
 
 #include <doctest/doctest.h>
@@ -12,7 +12,7 @@
 namespace ordeal::sim::tests {
 namespace {
 
-/// Writes a line to a file each 10 ms, and counts those that are durable.
+/// Appends a line to a file every 10 ms and counts the lines that have been synced.
 class Writer {
  public:
   using Handles = sim::Handles<>;

@@ -1,5 +1,5 @@
-// The disk against a model that knows nothing of undoing: it remembers every operation and, after a
-// crash, replays the ones that survive.
+// Compares the disk with a reference model. Instead of undoing operations, the model logs all of
+// them and replays the survivors after a crash.
 
 #include <doctest/doctest.h>
 
@@ -63,7 +63,7 @@ class Model {
 
   void crash(UnsyncedWrites rule) {
     std::vector<Operation> survive;
-    std::vector<std::string> involved;  // in a rename that was lost
+    std::vector<std::string> involved;  // Names involved in a lost rename.
     for (Operation& operation : operations_) {
       switch (operation.what) {
         case What::rename:
@@ -78,7 +78,7 @@ class Model {
             continue;
           break;
         default:
-          // Of a file that no name leads to any more nobody asks.
+          // Files without a name need no special case, because they are never read.
           if (!kept(operation, rule)) continue;
       }
       operation.durable = true;

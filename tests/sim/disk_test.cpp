@@ -13,7 +13,7 @@ struct Machine {
   Node& node = add_machine(world, "n1");
   Disk& disk = node.disk();
 
-  /// Runs `body` on a fiber to its end.
+  /// Runs `body` to completion on a fiber.
   void run(Task body) {
     node.spawn("disk", std::move(body));
     REQUIRE(world.run_for(1s));
@@ -192,7 +192,7 @@ TEST_CASE("a sync follows its file through a rename") {
   m.disk.rename("log", "log.1");
   REQUIRE(m.world.run_for(1s));
   m.crash(UnsyncedWrites::lose);
-  CHECK(m.disk.read("log") == "x");  // the rename was lost, the bytes were not
+  CHECK(m.disk.read("log") == "x");  // The rename was lost, but the data survived.
   CHECK_FALSE(m.disk.exists("log.1"));
 }
 

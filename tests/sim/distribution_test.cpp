@@ -16,7 +16,7 @@ struct Moments {
   double deviation = 0;
 };
 
-// The tests may use libm: it judges here, it makes nothing.
+// Tests may use libm, because it only checks values here and does not produce them.
 template <class Draw>
 Moments moments(int count, Draw draw) {
   double sum = 0;
@@ -32,7 +32,8 @@ Moments moments(int count, Draw draw) {
 
 double ms(Duration span) { return static_cast<double>(span.count()) / 1e6; }
 
-// The share of draws below each quantile that mathematics gives must be that quantile.
+// Checks that, for each pair (p, x) of a probability and its theoretical quantile, a fraction p of
+// the samples lies below x.
 void check_quantiles(const Distribution& distribution,
                      const std::vector<std::pair<double, double>>& at) {
   constexpr int count = 200'000;
@@ -73,7 +74,7 @@ TEST_CASE("draws are pinned for ever: they are part of what a seed means") {
 
 TEST_CASE("the integer logarithm is right to 2^-30, over the whole range") {
   CHECK(minus_ln_q32(1) == static_cast<std::uint64_t>(64 * 0.693147180559945309 * 4294967296.0));
-  for (std::uint64_t i = 0; i < 4096; ++i) CHECK(minus_ln_q32(~i) == 0);  // never below nothing
+  for (std::uint64_t i = 0; i < 4096; ++i) CHECK(minus_ln_q32(~i) == 0);  // Must not underflow.
   for (std::uint64_t i = 0; i < 200'000; ++i) {
     const std::uint64_t x = (word(5, i) >> (i % 64)) | 1;
     const long double exact = -(std::log(static_cast<long double>(x)) - 64 * std::log(2.0L));

@@ -12,8 +12,8 @@
 namespace ordeal::sim::tests {
 namespace {
 
-// Every event here: number names it, words[0] points to the count of discards, words[1] is its
-// rank.
+// The event type of these tests. `number` identifies the event, `words[0]` points to the discard
+// counter, and `words[1]` is the tie-breaking rank.
 const EventType kPlain = {
     [](Kernel&, Event&) {},
     [](Event& event) {
@@ -45,7 +45,7 @@ struct Queue {
   }
 };
 
-// The oracle: everything pending, in order.
+// An entry of the reference model, which is a sorted set of all pending events.
 struct Pending {
   std::int64_t when;
   std::uint64_t rank;
@@ -94,7 +94,7 @@ class Script {
       case 0:
         return 0;
       case 1:
-        return static_cast<std::int64_t>(words_.below(4)) * 1000;  // ties
+        return static_cast<std::int64_t>(words_.below(4)) * 1000;  // Produces ties.
       case 2:
         return static_cast<std::int64_t>(words_.below(100));
       case 3:
@@ -132,7 +132,7 @@ class Script {
   }
   void cancel() {
     if (under_test_.pushed == 0) return;
-    // Mostly a recent one; often one that has gone already.
+    // Usually pick a recent event, often one that has already left the queue.
     const std::uint64_t back =
         words_.below(1 + (words_.bits() >> words_.below(64)) % under_test_.pushed);
     const std::uint64_t number = under_test_.pushed - back;
@@ -183,7 +183,7 @@ class Script {
   }
 
   Words words_;
-  std::uint64_t style_;  // from few pending to many, and only ties
+  std::uint64_t style_;  // Selects the queue size; style 3 also favors ties.
   Queue under_test_;
   std::set<Pending> pending_;
   std::map<std::uint64_t, std::int64_t> aside_;
@@ -239,14 +239,14 @@ TEST_CASE("events of one instant go by rank, whenever in that instant they were 
 TEST_CASE("of a crowd at one instant most are cancelled: the others go by rank still") {
   Queue queue;
   std::vector<EventHandle> handles;
-  std::map<std::uint64_t, std::uint64_t> left;  // by rank
+  std::map<std::uint64_t, std::uint64_t> left;  // Event numbers by rank.
   for (std::uint64_t i = 0; i < 2000; ++i) {
     handles.push_back(queue.push(50, word(3, i)));
     left[word(3, i)] = i + 1;
   }
   std::int64_t when = 0;
   std::uint64_t number = 0;
-  REQUIRE(queue.pop(when, number));  // from here on they are ranked
+  REQUIRE(queue.pop(when, number));  // The first pop ranks the tied events.
   left.erase(left.begin());
   for (std::uint64_t i = 0; i < 2000; ++i) {
     if (i % 10 != 0 && queue.queue.cancel(handles[i])) left.erase(word(3, i));
@@ -270,7 +270,7 @@ TEST_CASE("the last instant there is can be queued and popped") {
   CHECK(when == kEndOfTime.time_since_epoch().count());
 }
 
-// An event whose discard acts on the queue, as a task's captured guard may.
+// An event whose discard handler modifies the queue, as a guard captured by a task might.
 const EventType kCancelsAnother = {
     [](Kernel&, Event&) {},
     [](Event& event) {
@@ -286,11 +286,11 @@ TEST_CASE("what a discarded event owned may cancel and push as it goes") {
   for (std::uint64_t i = 0; i < 10; ++i) {
     Event event;
     event.type = &kCancelsAnother;
-    event.words = {reinterpret_cast<std::uintptr_t>(&queue), (i + 1) % 10, 0};  // slots are 0..9
+    event.words = {reinterpret_cast<std::uintptr_t>(&queue), (i + 1) % 10, 0};  // Slots are 0..9.
     queue.queue.push(Time{Duration{500}}, event);
   }
   CHECK(queue.queue.cancel({3, 1}));
-  CHECK(queue.discarded == 10);  // a ring: each took the next with it, none twice
+  CHECK(queue.discarded == 10);  // Each event in the ring cancelled the next, exactly once.
   CHECK(queue.queue.size() == 30);
 }
 

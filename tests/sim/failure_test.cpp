@@ -16,7 +16,7 @@ WorldOptions with_limits(std::uint64_t events, std::uint64_t per_instant) {
   return options;
 }
 
-// The second fiber of n2 breaks; the failure has to name it.
+// Runs `breaks` on one of two fibers of n2 and returns the failure, which must name that fiber.
 Failure failure_of(Task breaks, WorldOptions options = with_limits(1'000'000, 1000)) {
   World world(std::move(options));
   add_machine(world, "n1");
@@ -35,7 +35,8 @@ Failure failure_of(Task breaks, WorldOptions options = with_limits(1'000'000, 10
 
 void check_place(const Failure& failure) {
   CHECK(failure.node == "n2");
-  CHECK((failure.fiber == "guilty #1" || failure.fiber == "guilty #2"));  // they begin in any order
+  // The fibers may start in either order.
+  CHECK((failure.fiber == "guilty #1" || failure.fiber == "guilty #2"));
   CHECK(failure.seed == 77);
   CHECK(failure.time == Time{3ms});
   CHECK(failure.event > 0);

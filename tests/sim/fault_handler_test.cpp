@@ -13,11 +13,11 @@ namespace ordeal::sim::tests {
 namespace {
 
 struct Ended {
-  int code = 0;      ///< of exit, or -signal
-  std::string said;  ///< on stderr
+  int code = 0;  ///< Exit code, or the negated signal number.
+  std::string said;  ///< Output on stderr.
 };
 
-// Runs `child` in a process of its own and waits for its end.
+// Runs `child` in a child process and waits for it to exit.
 Ended in_a_process(const std::function<void()>& child) {
   int ends[2];
   REQUIRE(pipe(ends) == 0);
@@ -27,7 +27,7 @@ Ended in_a_process(const std::function<void()>& child) {
     close(ends[0]);
     dup2(ends[1], STDERR_FILENO);
     for (const int signal : {SIGSEGV, SIGBUS, SIGABRT}) {
-      std::signal(signal, SIG_DFL);  // not the test runner's
+      std::signal(signal, SIG_DFL);  // Remove the test runner's handlers.
     }
     child();
     _exit(0);
@@ -45,12 +45,12 @@ Ended in_a_process(const std::function<void()>& child) {
   return ended;
 }
 
-// Frames smaller than a page, so that the guard page cannot be stepped over.
+// Overflows the stack. Frames are smaller than a page, so they cannot skip the guard page.
 __attribute__((noinline)) int recurse(int depth) {
   volatile char frame[256];
   frame[0] = static_cast<char>(depth);
   if (depth == 1'000'000) return 0;
-  return recurse(depth + 1) + frame[0];  // not a tail call: the frame is needed after it
+  return recurse(depth + 1) + frame[0];  // Using `frame` prevents a tail call.
 }
 
 void overflow_on_n2(bool handled, std::size_t stack_size = StackPool::kDefaultSize) {

@@ -1,5 +1,5 @@
-// Messages picked by type and link: they wait at the end of their link until somebody lets them
-// through, or are lost there.
+// Tests faults that select messages by type and link, and either hold them at the receiving end
+// until they are released or drop them there.
 
 #include <doctest/doctest.h>
 
@@ -19,7 +19,7 @@ using std::chrono::seconds;
 const Target kOne = Target::of_node("n1");
 const Target kTwo = Target::of_node("n2");
 
-// Waits on links that keep their order, and on others.
+// A three-node fixture for holding messages, with FIFO or unordered links.
 struct Line {
   WorldOptions options;
   std::unique_ptr<World> world;
@@ -38,7 +38,7 @@ struct Line {
   void send(std::uint32_t from, std::uint32_t to, std::uint64_t number) {
     world->node(NodeId{from}).send(NodeId{to}, Ping{number});
   }
-  /// The numbers of the pings that were delivered, or dropped, in order.
+  /// Returns the numbers of the pings in events of `kind` (delivered or dropped), in order.
   std::vector<std::uint64_t> told(EventKind kind) const {
     std::vector<std::uint64_t> numbers;
     for (const TraceEvent& event : world->trace().events()) {
@@ -63,7 +63,7 @@ TEST_CASE("a hold keeps what comes until it ends, and then lets it through in th
   REQUIRE(cluster.run(seconds(6)));
   CHECK(cluster.heard("n1", "n2", 0, 2) >= 18);
   CHECK(cluster.heard("n1", "n2", 2, 4) == 0);
-  CHECK(cluster.heard("n1", "n2", 4, 6) >= 38);  // its own twenty and those that waited
+  CHECK(cluster.heard("n1", "n2", 4, 6) >= 38);  // Twenty new pings plus the held ones.
   CHECK(cluster.heard("n2", "n1", 2, 4) >= 18);
   CHECK(cluster.heard("n1", "n3", 2, 4) >= 18);
   CHECK(cluster.records()[0].text == "hold every Ping from n1 to n2");
@@ -139,7 +139,7 @@ TEST_CASE("on a fifo link what comes behind waits too, and only the foremost can
   CHECK(waiting(line) == 3);
   CHECK(waiting(line, Waiting::foremost) == 1);
   CHECK(network.held_texts() == std::vector<std::string>{"Ping n1>n2", "Ping n1>n2", "Ping n1>n2"});
-  network.lose_held(kPings, 2);  // any of them can be lost
+  network.lose_held(kPings, 2);  // Any held message can be dropped.
   network.let_through(kPings, 1);
   line.world->run_for(milliseconds(1));
   CHECK(line.told(EventKind::deliver) == Numbers{10, 1, 3});
@@ -168,7 +168,7 @@ TEST_CASE("a message that was let through meets what every message meets") {
   line.send(0, 1, 1);
   line.send(0, 2, 2);
   line.send(2, 1, 3);
-  line.send(1, 1, 4);  // to itself: never held
+  line.send(1, 1, 4);  // A message to the sender itself is never held.
   line.world->run_for(seconds(1));
   CHECK(line.told(EventKind::deliver) == Numbers{4});
   line.world->crash(NodeId{1});

@@ -1,4 +1,4 @@
-// Each fault there can be at the marks, alone and in pairs.
+// Tests the enumeration of all possible faults at failpoints, singly and in pairs.
 #include <doctest/doctest.h>
 
 #include <set>

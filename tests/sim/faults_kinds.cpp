@@ -1,4 +1,4 @@
-// Each kind of fault, shown and mended.
+// Tests that each kind of fault takes effect and heals.
 
 #include <doctest/doctest.h>
 
@@ -29,7 +29,8 @@ using std::chrono::milliseconds;
 using std::chrono::seconds;
 using Names = std::vector<std::string>;
 
-// Ten pings a second cross a good link, up to the one that is under way at the edge.
+// A healthy link carries ten pings per second, give or take those in flight at the ends of the
+// interval.
 bool is_good(std::size_t pings_in_two_seconds) {
   return pings_in_two_seconds >= 18 && pings_in_two_seconds <= 22;
 }
@@ -132,7 +133,7 @@ TEST_CASE("a crash ends a life and the restart begins another") {
   REQUIRE(cluster.run(seconds(3)));
   CHECK(cluster.world().is_up(NodeId{1}));
   CHECK(cluster.world().kernel().machine(NodeId{1}).life == 2);
-  CHECK(cluster.heard("n2", "n1", 2, 4) <= 1);  // what was under way still arrives
+  CHECK(cluster.heard("n2", "n1", 2, 4) <= 1);  // A message in flight still arrives.
   CHECK(cluster.heard("n1", "n2", 2, 4) == 0);
   CHECK(is_good(cluster.heard("n2", "n1", 4, 6)));
   CHECK(cluster.records()[0].text == "crash n2, unsynced writes lost");
@@ -177,7 +178,8 @@ TEST_CASE("a pause that outlives its machine's life does not end another pause")
   CHECK_FALSE(cluster.world().is_paused(NodeId{0}));
 }
 
-// How long the messages of a link took, by the trace's sends and deliveries.
+// Returns the latencies of the delivered messages that were sent in [begin, end), taken from the
+// trace.
 std::vector<Duration> delays(Cluster& cluster, Time begin, Time end) {
   std::vector<Duration> found;
   const auto& events = cluster.world().trace().events();

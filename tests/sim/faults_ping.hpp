@@ -1,6 +1,7 @@
 #pragma once
-// A tiny cluster for the tests of faults: every node pings every other one each 100 ms, handles a
-// ping by noting it, writes it down, and is "leader" of the term that the test says.
+// Defines a small cluster for fault tests. Every 100 ms, each node pings all others and appends to
+// a file. It emits a trace event for each ping it receives. The first node is "leader" and the
+// others are "follower".
 
 #include <boost/describe.hpp>
 #include <cstdint>
@@ -51,7 +52,7 @@ class Pinger {
   std::uint64_t number_ = 0;
 };
 
-/// What was heard when: {from, to} to the times.
+/// Maps {from, to} to the times at which pings were received.
 using HeardAt = std::map<std::pair<std::string, std::string>, std::vector<Time>>;
 
 class Cluster {
@@ -70,7 +71,7 @@ class Cluster {
   FaultDriver& driver() { return driver_; }
   const std::vector<FaultRecord>& records() const { return driver_.records(); }
   bool run(Duration span) { return world_.run_for(span); }
-  /// Pings from `from` that `to` heard in [begin, end) seconds.
+  /// Returns the number of pings from `from` that `to` received in [begin, end) seconds.
   std::size_t heard(const std::string& from, const std::string& to, int begin, int end) {
     std::size_t count = 0;
     for (const Time when : heard_[{from, to}]) {
@@ -102,7 +103,7 @@ class Cluster {
   HeardAt heard_;
 };
 
-/// A fault from `at` on for `lasts` seconds.
+/// Returns a fault that starts at `at` seconds and lasts `lasts` seconds.
 template <class F>
 PlannedFault planned(const std::string& id, int at, int lasts, F fault) {
   PlannedFault result;

@@ -1,4 +1,5 @@
-// The plan: times, marks, targets, and what one fault more or less leaves as it was.
+// Tests the fault plan: timing, failpoints, targets, and which parts of a run stay the same when a
+// fault is added or removed.
 
 #include <doctest/doctest.h>
 
@@ -23,7 +24,7 @@ std::vector<PlannedFault> three_faults() {
           planned("3", 6, 1, Loss(Probability::per_million(300'000), Links::all()))};
 }
 
-// The events before `until`, by their chain.
+// Returns the chained hashes of the events before `until`.
 std::vector<std::uint64_t> chains_before(Cluster& cluster, Time until) {
   std::vector<std::uint64_t> chains;
   for (const TraceEvent& event : cluster.world().trace().events()) {
@@ -122,7 +123,7 @@ TEST_CASE("faults of one instant: first the ends, then the beginnings, in the or
 }
 
 TEST_CASE("a fault acts before everything else of its instant, and causes what it does") {
-  // Nodes wake at every full tenth of a second, this one included.
+  // The nodes wake at every multiple of 100 ms, including the instant of the fault.
   Cluster cluster(3, {planned("1", 2, 1, Crash(Target::of_node("n1")))});
   REQUIRE(cluster.run(seconds(4)));
   const auto& events = cluster.world().trace().events();
@@ -216,7 +217,7 @@ PlannedFault at_mark(const std::string& mark, std::uint64_t count, Target target
 }
 
 TEST_CASE("a fault at a mark begins when the mark is reached for that time, once") {
-  // Two nodes reach it every tenth of a second: the seventh time is in the fourth.
+  // Two nodes reach the failpoint every 100 ms, so the seventh hit is at 400 ms.
   Cluster cluster(2, {at_mark("pinged", 7, Target::of_node("n1"))});
   REQUIRE(cluster.run(seconds(5)));
   REQUIRE(cluster.records().size() == 1);
@@ -244,7 +245,7 @@ TEST_CASE("a mark that is never reached begins nothing; watching for it changes 
   CHECK(watched.world().trace().digest() == plain.world().trace().digest());
 }
 
-// From the second second on.
+// Returns an event-triggered crash that is armed at 2 s.
 PlannedFault at_moment(Moment moment, std::optional<Duration> patience) {
   PlannedFault fault = planned("1", 2, 1, Crash({Target::Kind::whoever, ""}));
   fault.moment = std::move(moment);

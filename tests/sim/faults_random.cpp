@@ -1,4 +1,5 @@
-// The generator: what it promises about minorities, and about leaving other faults as they were.
+// Tests the random fault generator: it takes at most a minority of nodes out of service, and
+// changing one fault leaves the others intact.
 
 #include <doctest/doctest.h>
 
@@ -42,7 +43,7 @@ std::vector<PlannedFault> drawn(std::uint64_t seed, std::size_t nodes,
   return draw_faults(decisions, nodes_named(nodes), generators, seconds(60));
 }
 
-// A fault as text, with its times.
+// Formats a fault with its start time and duration.
 std::string line(const PlannedFault& planned) {
   std::string text = planned.id + " at " + duration_text(planned.at->time_since_epoch()) + " for " +
                      duration_text(*planned.lasts);
@@ -56,8 +57,8 @@ std::map<std::string, std::string> by_id(const std::vector<PlannedFault>& plan) 
   return lines;
 }
 
-// The nodes a drawn fault takes out of service, read from its words: not the generator's own
-// account.
+// Returns the nodes that a generated fault takes out of service. Parses the fault's description so
+// as not to rely on the generator's own bookkeeping.
 std::set<std::string> out_of_service(const PlannedFault& planned, std::size_t nodes) {
   const auto words = planned.fault->words();
   const std::string& kind = words[0].first;
@@ -81,7 +82,7 @@ std::set<std::string> out_of_service(const PlannedFault& planned, std::size_t no
   return {fewer.begin(), fewer.end()};
 }
 
-// Out of service when that fault begins.
+// Returns the nodes that are out of service when the fault `begins` starts.
 std::set<std::string> out_at(const PlannedFault& begins, const std::vector<PlannedFault>& plan,
                              std::size_t count) {
   std::set<std::string> out;
@@ -137,7 +138,7 @@ TEST_CASE("whoever has the moment, never more than a minority is down, over 100 
     });
     REQUIRE(cluster.run(seconds(20)));
     for (const FaultRecord& record : cluster.records()) {
-      // Everybody pings at full tenths of a second, as long as no clock is wrong.
+      // Unless a clock is skewed, all nodes ping at multiples of 100 ms.
       if (record.began.time_since_epoch() % milliseconds(100) == Duration{}) ++at_moments;
     }
   }
@@ -152,8 +153,8 @@ TEST_CASE("a generator that aims draws few kinds in most runs, and faster than w
     const auto plan = drawn(seed, 5, {aimed("a")});
     std::set<std::string> kinds;
     for (const PlannedFault& planned : plan) kinds.insert(planned.fault->kind());
-    if (kinds.size() <= 4) ++of_few_kinds;  // "partition" is four shapes
-    if (plan.size() > 120) ++fast;          // one each half second, at the pace that is written
+    if (kinds.size() <= 4) ++of_few_kinds;  // "partition" has four shapes.
+    if (plan.size() > 120) ++fast;  // The configured rate is one fault per 500 ms.
   }
   CHECK(of_few_kinds > 100);
   CHECK(fast > 50);
@@ -225,7 +226,8 @@ TEST_CASE("overriding one drawn fault leaves the others' decisions as they were"
     const auto plan = by_id(drawn(seed, 5, {generator("a")}));
     const auto changed = by_id(drawn(
         seed, 5, {generator("a")}, {{"faults/a/3/kind", "clock"}, {"faults/a/3/drift", "10000"}}));
-    // The third no longer takes anybody out, so only a target that had to stand in may move.
+    // The third fault no longer takes a node out of service, so only targets that were chosen as
+    // substitutes may change.
     std::size_t same = 0;
     for (const auto& [id, text] : plan) {
       if (id == "a/3") continue;

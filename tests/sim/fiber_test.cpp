@@ -63,7 +63,8 @@ TEST_CASE("an exception that leaves the task is handed to the hub, once") {
   CHECK(pool.failure == nullptr);
 }
 
-// Throws its own name and rethrows it after the others have had their turns.
+// Throws `name`, parks `parks` times inside the handler so that other fibers run, then rethrows.
+// Returns the message that is finally caught.
 std::string rethrown_after_parks(FiberPool& fibers, const std::string& name, int parks) {
   try {
     try {
@@ -279,7 +280,7 @@ TEST_CASE("two pools on one thread do not notice each other") {
 TEST_CASE("a hundred thousand fibers can be parked at once, guarded or not") {
   Pool pool;
 #ifdef ORDEAL_SANITIZED
-  constexpr std::size_t count = 20'000;  // each has a fake stack besides
+  constexpr std::size_t count = 20'000;  // Each fiber also has a sanitizer fake stack.
 #else
   constexpr std::size_t count = 100'000;
 #endif
@@ -297,9 +298,9 @@ TEST_CASE("a hundred thousand fibers can be parked at once, guarded or not") {
   CHECK(pool.failure == nullptr);
 }
 
-#ifndef ORDEAL_SANITIZED  // which does not let us look below our own frame
-// What an overrun does, without its harm to the neighbour: finds the lowest word of this stack,
-// which holds the canary, and writes over it.
+#ifndef ORDEAL_SANITIZED  // Sanitizers forbid access below the current frame.
+// Simulates a stack overflow without corrupting the adjacent stack, by overwriting only the canary
+// in the lowest word of this stack.
 void spoil_lowest_word() {
   constexpr std::uint64_t canary = 0x0fda1ca9a2ef1be5ULL;
   std::uint64_t here = 0;

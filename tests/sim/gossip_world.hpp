@@ -1,6 +1,7 @@
 #pragma once
-// A world in which a little of everything happens, for tests of the trace as a whole: nodes that
-// call, gossip, write and draw; and faults of every kind, done by the harness at fixed times.
+// Defines a world that exercises most of the simulator, for tests of whole traces. The nodes make
+// calls, gossip, write to disk and draw random values, while the harness injects faults of every
+// kind at fixed times.
 
 #include <memory>
 #include <string>
@@ -21,8 +22,8 @@ struct Heard {
 };
 BOOST_DESCRIBE_STRUCT(Heard, (), (count))
 
-/// Tells its peers what it knows every few milliseconds, keeps it on disk, and asks one of them now
-/// and then.
+/// Sends a rumor to a random peer every few milliseconds, stores received rumors on disk, and
+/// occasionally calls a peer.
 class Gossip {
  public:
   using Handles = sim::Handles<Rumour, Ping>;
@@ -57,7 +58,7 @@ class Gossip {
   Timer timer_;
 };
 
-/// n1 .. n`size`, up, with the harness's faults scheduled if asked for.
+/// Starts the nodes n1 to n`size` and, if `faults` is true, schedules the faults.
 struct GossipWorld {
   GossipWorld(std::uint32_t size, WorldOptions options, bool faults = true)
       : world(std::make_unique<World>(std::move(options))) {
@@ -97,7 +98,7 @@ struct GossipWorld {
   std::uint32_t cut_ = 0;
 };
 
-/// A network that does everything, as far as `seed` goes.
+/// Returns options for a network with random latency, loss, duplication and reordering.
 inline WorldOptions rough(std::uint64_t seed) {
   WorldOptions options;
   options.seed = seed;

@@ -1,4 +1,5 @@
-// Lives: what a crash ends, and that nothing of a dead life acts again.
+// Tests node incarnations: a crash ends the incarnation, and none of its code affects the world
+// afterwards.
 
 #include <doctest/doctest.h>
 
@@ -10,7 +11,7 @@
 namespace ordeal::sim::tests {
 namespace {
 
-/// Asks everything there is of its node when it is destroyed.
+/// Calls every operation of its node from its destructor.
 class Busybody {
  public:
   Busybody(Node& node, NodeId peer, int& destroyed)
@@ -45,7 +46,7 @@ struct Counts {
   int ticks = 0;
 };
 
-/// Has a Busybody in every place where a life can have one.
+/// Keeps a `Busybody` in every place where an incarnation can own an object.
 class Nosy {
  public:
   using Handles = sim::Handles<Ping>;
@@ -117,7 +118,7 @@ TEST_CASE("nothing of a dead life acts again, wherever its destructors are") {
   }
   CHECK(crash == 1);
 
-  // A second life begins afresh, and the first does not act in it either.
+  // The second incarnation starts from scratch, and the first stays inactive.
   world.start(n2.id());
   REQUIRE(world.run_for(5ms));
   CHECK(counts.begun == 2);
@@ -146,7 +147,7 @@ TEST_CASE("a crash drops the timers of the life with all they hold, before its p
     explicit Holder(Node& node) : mutex(node) {
       node.after(1h, [lock = std::make_shared<std::unique_lock<Mutex>>(mutex)] {});
     }
-    Mutex mutex;  // unlocked by the timer's capture: it must be there still
+    Mutex mutex;  // Must outlive the timer's capture, which unlocks it.
   };
   World world(constant_latency(1ms));
   Node& n1 = world.add_node("n1", runs<Holder>());
@@ -187,7 +188,7 @@ TEST_CASE("messages of a dead life still arrive, replies to its calls find nobod
   world.crash(n2.id());
   world.start(n2.id());
   bool answered = false;
-  n2.spawn("asks again", [&] {  // takes the very slot of the call that died
+  n2.spawn("asks again", [&] {  // Reuses the slot of the aborted call.
     const auto pong = n2.call(n1.id(), Ping{3}, 1s);
     REQUIRE(pong.has_value());
     CHECK(pong->number == 3);
@@ -217,7 +218,7 @@ TEST_CASE("a message to a machine that is down is dropped, also if it held it wh
   n2.send(n1.id(), Ping{2});
   REQUIRE(world.run_for(5ms));
   world.crash(n1.id());
-  world.start(n1.id());  // at the same instant: what the dead life had not read is gone
+  world.start(n1.id());  // Even an instant restart loses the unread messages.
   REQUIRE(world.run_for(5ms));
   CHECK(heard.empty());
   int dropped = 0;

@@ -11,12 +11,12 @@ namespace ordeal::sim::tests {
 namespace {
 
 struct Arrival {
-  std::string link;  ///< "n1>n2"
+  std::string link;  ///< For example, "n1>n2".
   std::uint64_t number;
   Time time;
 };
 
-/// n1, n2, ...: each keeps all Pings it hears.
+/// Records every message that its node receives.
 class Listener {
  public:
   using Handles = sim::Handles<Ping, Pong>;
@@ -51,7 +51,7 @@ struct Cluster {
       }
     }
   }
-  /// The links that a message crosses now: "n1>n2 n2>n1 ".
+  /// Returns the links that currently deliver messages, such as "n1>n2 n2>n1 ".
   std::string open_links() {
     arrivals.clear();
     send_everywhere(1);
@@ -196,7 +196,7 @@ TEST_CASE("cuts of every shape stop what they say, nest, and are mended one by o
   CHECK(cluster.open_links() == "n3>n4 n4>n3 ");
   network.lift_rule(halves);
   CHECK(cluster.open_links() == "n2>n3 n2>n4 n3>n2 n3>n4 n4>n2 n4>n3 ");
-  network.lift_rule(halves);  // again: no effect
+  network.lift_rule(halves);  // Lifting a rule twice has no effect.
   network.lift_rule(alone);
   CHECK(cluster.open_links() == all);
 
@@ -204,7 +204,7 @@ TEST_CASE("cuts of every shape stop what they say, nest, and are mended one by o
   CHECK(cluster.open_links() == "n1>n4 n2>n1 n2>n3 n2>n4 n3>n1 n3>n2 n3>n4 n4>n1 n4>n2 n4>n3 ");
   network.lift_rule(one_way);
 
-  // Three groups, and n4 in none: its links stand.
+  // n4 is in none of the three groups, so its links stay up.
   const auto three = network.add_rule(cut(LinkSet::between({{n[0]}, {n[1]}, {n[2]}})));
   CHECK(cluster.open_links() == "n1>n4 n2>n4 n3>n4 n4>n1 n4>n2 n4>n3 ");
   network.lift_rule(three);
@@ -249,7 +249,7 @@ TEST_CASE("what is under way when its link is cut is lost or arrives, as the sce
     n1.send(cluster.ids[1], Ping{1});
     cluster.world.run_for(5ms);
     const auto handle = cluster.world.network().add_rule(cut(LinkSet::all()));
-    n1.send(cluster.ids[1], Ping{2});  // lost in any case
+    n1.send(cluster.ids[1], Ping{2});  // Lost under either policy.
     cluster.world.run_for(20ms);
     cluster.world.network().lift_rule(handle);
     n1.send(cluster.ids[1], Ping{3});
@@ -286,7 +286,7 @@ TEST_CASE("rules lose, slow, double and hold what crosses their links, and add u
       text += duration_text(arrival.time - began) + " ";
     return text;
   };
-  CHECK(times(1) == "6ms 36ms ");  // the copy is slowed too, but not held
+  CHECK(times(1) == "6ms 36ms ");  // The duplicate is slowed too, but not held.
   CHECK(times(2) == "1ms 31ms ");
   network.lift_rule(holding);
   CHECK(times(1) == "6ms ");
@@ -302,7 +302,7 @@ TEST_CASE("a rule's luck is named after the rule, and a rule moves no other deci
     options.seed = 3;
     Cluster cluster(3, options);
     if (with_rule) {
-      LinkRule lossy = rule("7", LinkSet::all());  // as the seventh fault would name it
+      LinkRule lossy = rule("7", LinkSet::all());  // Named like the rule of the seventh fault.
       lossy.loss = Probability::per_million(300'000);
       cluster.world.network().add_rule(lossy);
     }
@@ -317,7 +317,7 @@ TEST_CASE("a rule's luck is named after the rule, and a rule moves no other deci
   const auto with = asked(true);
   CHECK(with.contains("net/n1>n2/Ping/17/7/lost"));
   for (const auto& [name, value] : without) {
-    if (name.ends_with("/order")) continue;  // is asked only where two do meet
+    if (name.ends_with("/order")) continue;  // Drawn only when two events tie.
     REQUIRE(with.contains(name));
     CHECK(with.at(name) == value);
   }

@@ -1,4 +1,5 @@
-// Pauses: what a node that stands still misses, hears late, and must not do.
+// Tests process pauses: a paused node must not act, and it handles messages and timers only after
+// it resumes.
 
 #include <doctest/doctest.h>
 
@@ -43,13 +44,14 @@ TEST_CASE("what comes due in a pause happens on resuming, in the order in which 
   CHECK(diary.lines.empty());
   world.resume(n1.id());
   REQUIRE(world.run_for(1s));
-  // Messages came at 3, 4.5, 6, 7.5 and 9 ms, the sleep ended at 4, the timer with message 3.
+  // Messages arrived at 3, 4.5, 6, 7.5 and 9 ms. The sleep ended at 4 ms, and the timer was due
+  // together with message 3.
   REQUIRE(diary.lines.size() == 8);
   Lines held(diary.lines.begin(), diary.lines.end() - 1);
   CHECK(held[0] == "message 1@10ms");
   CHECK(held[1] == "slept@10ms");
   CHECK(held[2] == "message 2@10ms");
-  if (held[3] == "timer@10ms") std::swap(held[3], held[4]);  // at one instant: by decision
+  if (held[3] == "timer@10ms") std::swap(held[3], held[4]);  // Ties are ordered randomly.
   CHECK(held[3] == "message 3@10ms");
   CHECK(held[4] == "timer@10ms");
   CHECK(held[5] == "message 4@10ms");
@@ -101,7 +103,7 @@ TEST_CASE("a timer that came due in a pause can still be cancelled by what is ha
     world.pause(n1.id(), clocks);
     n2.send(n1.id(), Ping{1});
     REQUIRE(world.run_until(Time{20ms}));
-    CHECK(n1.cancel(other));  // nobody but the harness could: the node stands still
+    CHECK(n1.cancel(other));  // Only the harness can do this during a pause.
     world.resume(n1.id());
     REQUIRE(world.run_for(1s));
     CHECK(cancelled);
@@ -206,7 +208,7 @@ TEST_CASE("held through two pauses, things still happen once and in order") {
     REQUIRE(world.run_for(1100us));
   }
   world.resume(n1.id());
-  world.pause(n1.id());  // before anything of it was handled
+  world.pause(n1.id());  // Pause again before any message is handled.
   n2.send(n1.id(), Ping{20});
   REQUIRE(world.run_until(Time{50ms}));
   world.resume(n1.id());

@@ -19,7 +19,7 @@ struct Thing : InSmallBlocks {
   std::array<unsigned char, kSize> bytes;
 };
 
-// What is alive of one size, each filled with a byte of its own.
+// Tracks the live objects of one size, each filled with its own marker byte.
 template <std::size_t kSize>
 class Alive {
  public:
@@ -70,7 +70,7 @@ TEST_CASE("things of every size keep their bytes while others come and go") {
 }
 
 TEST_CASE("freed blocks serve the next things of their size, and no others") {
-  if (kAddressSanitized) return;  // there each has a place of its own
+  if (kAddressSanitized) return;  // Under ASan, each object is allocated separately.
   std::vector<std::unique_ptr<Thing<40>>> things(1000);
   std::set<const void*> places;
   for (auto& thing : things) {

@@ -1,6 +1,6 @@
 #pragma once
-// What most tests of sim/ begin with: machines without a program, on which a test spawns its own
-// fibers, and two messages.
+// Provides fixtures for the tests of sim/: two message types, and machines without a program on
+// which a test spawns its own fibers.
 
 #include <chrono>
 #include <cstdint>
@@ -29,12 +29,12 @@ struct Ping {
 };
 BOOST_DESCRIBE_STRUCT(Ping, (), (number))
 
-/// An even mixture for random scripts: the k-th word of a seed.
+/// Returns the k-th uniform pseudorandom value for `seed`.
 inline std::uint64_t word(std::uint64_t seed, std::uint64_t k) {
   return mix(mix(seed + 0x5bf03635) ^ (k * 0x9e3779b97f4a7c15ULL));
 }
 
-/// Words one after another, for scripts that branch.
+/// A sequential pseudorandom generator for randomized tests.
 class Words {
  public:
   explicit Words(std::uint64_t seed) : seed_(seed) {}
@@ -46,14 +46,14 @@ class Words {
   std::uint64_t taken_ = 0;
 };
 
-/// A machine without a program, up.
+/// Adds and starts a machine without a program.
 inline Node& add_machine(World& world, const std::string& name) {
   Node& node = world.add_node(name);
   world.start(node.id());
   return node;
 }
 
-/// A world whose messages take exactly `latency`.
+/// Returns options for a world in which every message takes exactly `latency`.
 inline WorldOptions constant_latency(Duration latency, std::uint64_t seed = 1) {
   WorldOptions options;
   options.seed = seed;
@@ -61,7 +61,8 @@ inline WorldOptions constant_latency(Duration latency, std::uint64_t seed = 1) {
   return options;
 }
 
-/// Answers Ping with Pong of the same number; keeps what it heard.
+/// Responds to a `Ping` with a `Pong` of the same number, and optionally records the numbers
+/// received.
 class Echo {
  public:
   using Handles = sim::Handles<Ping>;

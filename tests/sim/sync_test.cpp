@@ -107,7 +107,7 @@ TEST_CASE("a condition's timeout ends the wait, and a notification in time does 
     said += changed.wait(1h, [&] { return holds; }) ? "holds " : "gave up ";
     CHECK(world.now() == Time{20ms});
   });
-  n1.after(5ms, [&] { changed.notify_all(); });  // for nothing
+  n1.after(5ms, [&] { changed.notify_all(); });  // The condition is still false.
   n1.after(20ms, [&] {
     holds = true;
     changed.notify_one();
@@ -129,12 +129,12 @@ TEST_CASE("a call at the very instant of a timeout is not lost") {
     n1.after(1ms, [&] { second = room.wait(1h); });
     n1.after(5ms, [&] { room.call_one(); });
     REQUIRE(world.run_for(1s));
-    CHECK((first || second));  // somebody was called
+    CHECK((first || second));  // One of the waiters was woken.
     CHECK_FALSE((first && second));
     called += first ? 1 : 0;
     ++rounds;
   }
-  CHECK(called > 0);  // both orders do happen
+  CHECK(called > 0);  // Both orders occur.
   CHECK(called < rounds);
 }
 

@@ -10,7 +10,7 @@
 namespace ordeal::sim::tests {
 namespace {
 
-// Copied byte by byte when its task moves.
+// A trivially copyable callable, which is copied bytewise when its task is moved.
 struct Plain {
   std::uint64_t* calls;
   std::uint64_t step;
@@ -39,7 +39,7 @@ TEST_CASE("a task goes from hand to hand and runs there, whatever it captures") 
     again();
   }
   CHECK(calls == 2 * 1111);
-  CHECK(counted.use_count() == 1);  // each capture was destroyed with the last hand, once
+  CHECK(counted.use_count() == 1);  // Each capture was destroyed exactly once.
 }
 
 TEST_CASE("a task that becomes another lets go of what it held") {

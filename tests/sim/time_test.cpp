@@ -76,7 +76,7 @@ TEST_CASE("what is no duration is refused and leaves the value as it was") {
 TEST_CASE("what is written is read back") {
   Words words(3);
   for (int i = 0; i < 20'000; ++i) {
-    // Of every size, and often round.
+    // Cover all magnitudes, and often use whole milliseconds.
     std::int64_t ns = static_cast<std::int64_t>(words.bits() >> words.below(64) >> 1);
     if (words.below(2) == 0) ns -= ns % 1'000'000;
     if (words.below(4) == 0) ns = -ns;

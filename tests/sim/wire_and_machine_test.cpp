@@ -1,5 +1,5 @@
-// Corruption and bandwidth; machines that are slow, wake up, refuse calls or restart as another
-// version.
+// Tests message corruption and bandwidth limits, and machines that are slow, resume from a pause,
+// refuse calls or restart as another version.
 
 #include <doctest/doctest.h>
 
@@ -44,7 +44,8 @@ struct Receiver {
 
 const Target kTo = Target::of_node("to");
 
-// Two machines, 1 ms apart. Each `befall` begins a fault, whose id counts from "1".
+// Two machines with 1 ms of latency between them. Each call of `befall` starts a fault; fault IDs
+// count from "1".
 struct Post {
   explicit Post(const Overrides& overrides = {}) : world(options(overrides)) {
     world.add_version(to.id(), "new", runs<Receiver>(&lines, std::string("new ")));
@@ -66,7 +67,7 @@ struct Post {
     planned.fault = std::make_shared<F>(std::move(fault));
     driver.befall(planned, false);
   }
-  // One each millisecond, of 100 bytes with their headers.
+  // Sends one message per millisecond, each 100 bytes long including headers.
   void send(std::uint64_t count) {
     for (std::uint64_t i = 1; i <= count; ++i) {
       from.send(to.id(), Parcel{i, std::string(57, 'x')});
@@ -97,7 +98,7 @@ TEST_CASE("a wire counts the bytes that encode writes, and flips one bit of one 
   Wire sound;
   CHECK(sent.passed_over(sound).content_hash() == sent.content_hash());
   CHECK(sound.size() == bytes.size());
-  CHECK(sound.bit_count() == 24);  // the key of the map stays
+  CHECK(sound.bit_count() == 24);  // Map keys are never corrupted.
   Wire broken("prices", 9);
   CHECK(sent.passed_over(broken).text({}) ==
         R"(Parcel{number: 300, filling: "abc", prices: [7: [1, -4]]})");
@@ -164,7 +165,7 @@ TEST_CASE("a dead program refuses a call at once, and a paused one swallows it")
   post.befall(Crash(kTo, UnsyncedWrites::keep, {.refuses_calls = true}), 1s);
   post.call();
   CHECK(post.heard().back() == "nothing at 2ms");
-  post.befall(Crash(kTo), 1s);  // without power nobody answers
+  post.befall(Crash(kTo), 1s);  // A powered-off machine sends no refusal.
   post.call();
   CHECK(post.heard().back() == "nothing at 10050ms");
   post.befall(Pause(kTo));

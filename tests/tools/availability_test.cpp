@@ -1,4 +1,4 @@
-// How available a cluster was: time counts, and what clients waited for in it.
+// Tests the availability metric, which is computed from the time that clients spend waiting.
 
 #include "tools/run/availability.hpp"
 
@@ -18,7 +18,7 @@ sim::Time at(std::int64_t ms) { return sim::Time{} + milliseconds(ms); }
 Waiting served(std::int64_t from, std::int64_t to) { return {at(from), at(to), true}; }
 Waiting in_vain(std::int64_t from, std::int64_t to) { return {at(from), at(to), false}; }
 
-// An answer every 10 ms, which takes 5.
+// Adds a successful request every 10 ms, each taking 5 ms.
 void serve(std::vector<Waiting>& waits, std::int64_t from, std::int64_t to) {
   for (std::int64_t now = from; now + 5 <= to; now += 10) waits.push_back(served(now, now + 5));
 }
@@ -80,7 +80,7 @@ TEST_CASE("a cluster has a second to start, and no more") {
   CHECK(availability_of({}, at(10'000)).down == sim::Duration{});
 }
 
-// --- runs ----------------------------------------------------------------------------------------
+// Simulated runs
 
 CheckResult available(const std::string& more, const std::string& wanted) {
   const std::string text = "sim: 1\nnodes: {count: 3, run: raft}\ntime: {run: 20s, recover: 0s}\n" +

@@ -1,5 +1,5 @@
-// Lamport and vector clocks: as the book's figures have them, and against the causes that a trace
-// itself records.
+// Tests Lamport and vector clocks against the figures in "Distributed Systems for Practitioners"
+// and against the causal links recorded in traces.
 #include "tools/report/causality.hpp"
 
 #include <doctest/doctest.h>
@@ -19,7 +19,7 @@ namespace {
 using tools::Causality;
 using Events = std::vector<sim::TraceEvent>;
 
-// Events of processes A, B, C, ... written down by hand.
+// Builds a trace by hand from events of processes A, B, C, ...
 class Story {
  public:
   std::uint64_t local(char process) { return add(sim::EventKind::note, process, 0); }
@@ -85,7 +85,7 @@ TEST_CASE("figures 41 and 42: Lamport's clock orders what is concurrent, a vecto
   CHECK(causality.lamport(a1) == 1);
   CHECK(causality.lamport(b1) == 2);
   CHECK(causality.lamport(c2) == 2);
-  CHECK(causality.lamport(b2) == 3);  // above that of c2, which says nothing
+  CHECK(causality.lamport(b2) == 3);  // greater than c2's, although they are concurrent
   CHECK(clock_of(causality, a1) == Clock{1, 0, 0});
   CHECK(clock_of(causality, b1) == Clock{1, 1, 0});
   CHECK(clock_of(causality, b2) == Clock{1, 2, 0});
@@ -96,7 +96,7 @@ TEST_CASE("figures 41 and 42: Lamport's clock orders what is concurrent, a vecto
   CHECK(!causality.happened_before(b2, c2));
 }
 
-// Two clients, A and B, write through one server, C. Neither knows of the other's write.
+// Two clients, A and B, write concurrently through one server, C.
 TEST_CASE("a vector clock without entries for clients orders what is concurrent") {
   Story story;
   const auto a = story.send('A');
@@ -108,7 +108,8 @@ TEST_CASE("a vector clock without entries for clients orders what is concurrent"
   const Causality causality(story.events(), 3, every_event);
   CHECK(!causality.happened_before(a, b));
   CHECK(!causality.happened_before(b, a));
-  CHECK(clock_of(causality, stored_a)[2] < clock_of(causality, stored_b)[2]);  // all it would have
+  // A clock without client entries would contain only this component.
+  CHECK(clock_of(causality, stored_a)[2] < clock_of(causality, stored_b)[2]);
 }
 
 TEST_CASE("what is lost on the way reaches nobody, and clocks may count some kinds alone") {
@@ -124,12 +125,12 @@ TEST_CASE("what is lost on the way reaches nobody, and clocks may count some kin
   });
   CHECK(!causality.is_counted(lost));
   CHECK(!causality.happened_before(sent, b));
-  CHECK(causality.happened_before(sent, after));  // through a delivery that is not counted
+  CHECK(causality.happened_before(sent, after));  // through an uncounted delivery
   CHECK(clock_of(causality, after) == Clock{2, 2});
   CHECK(causality.lamport(after) == 3);
 }
 
-// --- against the trace's own causes --------------------------------------------------------------
+// Comparison with the causal links in traces
 
 tools::RunResult run_of(const std::string& file, std::uint64_t seed, const std::string& span) {
   const auto loaded = tools::load_scenario(file, protocols::registry(),
@@ -143,8 +144,8 @@ tools::RunResult run_of(const std::string& file, std::uint64_t seed, const std::
       options);
 }
 
-// What an event could know of, by search: of its process's event before, of its cause, and of what
-// they could. A bit for each event.
+// Computes each event's causal history directly, as one bit per event: the previous event of its
+// process, its cause, and their causal histories.
 std::vector<std::vector<bool>> histories_by_search(const tools::RunResult& result) {
   const Events& events = result.events;
   std::vector<std::vector<bool>> before(events.size() + 1);

@@ -1,5 +1,4 @@
-// Programs beside us: what they write is read whole, and it is known when they have done all that
-// they will do.
+// Tests child processes: their output is read completely, and we detect when they have become idle.
 
 #include "tools/child/child.hpp"
 
@@ -33,7 +32,7 @@ TEST_CASE("a program that waits for input has written all that it will") {
   for (int i = 0; i < 3; ++i) {
     child.write_line("a");
     Activity activity = child.settle(10s);
-    while (activity == Activity::dozes) activity = child.settle(10s);  // sleep(1) is a timer
+    while (activity == Activity::dozes) activity = child.settle(10s);  // sleep(1) waits on a timer
     CHECK(activity == Activity::rests);
     CHECK(lines_of(child) == std::vector<std::string>{"a 1", "a 2"});
   }
@@ -72,8 +71,8 @@ TEST_CASE("a program that runs on works, and one that sleeps dozes") {
   CHECK(shell("exec sleep 100").settle(10s) == Activity::dozes);
 }
 
-// The program reads its own processor time, in hundredths of a second: a loop that counts takes ten
-// times as long on one machine as on another.
+// The script measures its own CPU time, in hundredths of a second, because a counting loop can be
+// ten times slower on one machine than on another.
 TEST_CASE("a program that took long to write soon rests behind it") {
   Child child = shell(
       "use() { end=$1; while read -r stat </proc/$$/stat; set -- $stat; "
@@ -123,11 +122,11 @@ TEST_CASE("what a program started ends with it") {
     while (!child.take_line(started)) child.settle(10ms);
     CHECK(::kill(std::stoi(started), 0) == 0);
   }
-  // It is nobody's child any more; whoever adopts it reaps it soon.
+  // The process is now an orphan. Its new parent reaps it soon.
   for (int i = 0; i < 500 && ::kill(std::stoi(started), 0) == 0; ++i) ::usleep(10'000);
   const std::string path = "/proc/" + started + "/cmdline";
   std::string left;
-  if (FILE* file = ::fopen(path.c_str(), "r")) {  // a zombie has none
+  if (FILE* file = ::fopen(path.c_str(), "r")) {  // empty for a zombie
     for (int c = 0; (c = ::fgetc(file)) != EOF;) left += static_cast<char>(c);
     ::fclose(file);
   }

@@ -1,4 +1,5 @@
-// What is lost from one model of consistency to another: sim list lattice A B, and its page.
+// Tests `sim list lattice A B`, which shows the guarantees lost between two consistency models, and
+// the reference page generated from the same data.
 
 #include <doctest/doctest.h>
 

@@ -1,5 +1,5 @@
-// A folder of logs that is one history, a session in each: Cobra's. Any other folder is what it
-// was, histories of their own.
+// Tests that a directory of Cobra logs is checked as one history with one session per file. In any
+// other directory, each file remains a separate history.
 
 #include <doctest/doctest.h>
 
@@ -14,7 +14,8 @@ namespace {
 using ordeal::checkers::testing::cobra_logs;
 using ordeal::checkers::testing::Recorded;
 
-// The second session reads what the first wrote: alone it would have read what nobody wrote.
+// The second session reads the first session's write. On its own, it would read a value that was
+// never written.
 const Recorded kGood = {{{{{true, 1, 7, true}}, true}}, {{{{false, 1, 7, true}}, true}}};
 
 void write_logs(const Workplace& place, const std::string& folder, const Recorded& recorded) {
@@ -42,7 +43,7 @@ TEST_CASE("a folder of Cobra's logs is one history, with a page of its own") {
   CHECK(place.sim({"check", "run", "--picture", "run.html"}).exit == 0);
   CHECK(contains(place.sim({"check", "run", "--picture", "run/T0.log"}).err,
                  "would be written over the history"));
-  // One log by itself is a session by itself.
+  // A single log is checked as a single session.
   CHECK(place.sim({"check", "run/T0.log"}).exit == 0);
   CHECK(place.sim({"check", "run/T1.log"}).exit == 1);
 }
@@ -53,7 +54,7 @@ TEST_CASE("sessions are in the order of their numbers, and have the names of the
   for (std::size_t i = 0; i < recorded.size(); ++i) {
     recorded[i] = {{{{true, 1, i + 1, true}}, true}};
   }
-  recorded[10].push_back({{{false, 5, 99, true}}, true});  // which nobody wrote
+  recorded[10].push_back({{{false, 5, 99, true}}, true});  // a value that was never written
   write_logs(place, "run", recorded);
   const Result page = place.sim({"check", "run", "--checker", "read-committed"});
   CHECK(page.exit == 1);
@@ -64,7 +65,7 @@ TEST_CASE("sessions are in the order of their numbers, and have the names of the
 TEST_CASE("folders of logs below a folder are a history each; other files are what they were") {
   Workplace place;
   write_logs(place, "kept/a", kGood);
-  write_logs(place, "kept/b", {kGood[1], {}});  // the other session is missing
+  write_logs(place, "kept/b", {kGood[1], {}});  // the writer's session is missing
   place.write("kept/a/notes.txt", "nothing of interest");
   place.write("kept/b/good.hist", "[x:=1]\n");
   place.write("kept/c/etcd.log",
@@ -77,7 +78,7 @@ TEST_CASE("folders of logs below a folder are a history each; other files are wh
   CHECK(contains(lines.out, "kept/b/good.hist   strong-session-serializable: valid"));
   CHECK(contains(lines.out, "kept/c/etcd.log   linearizable: valid"));
   CHECK(last_line(lines.out) == "3 valid, 1 invalid, 0 unknown; passed over 1 file of other kinds");
-  // Told to read something else, every log is a file again.
+  // With another format specified, each log is treated as a separate file again.
   CHECK(last_line(place.sim({"check", "kept", "--format", "jepsen-log"}).out) ==
         "1 valid, 0 invalid, 0 unknown; passed over 6 files of other kinds");
 }
@@ -103,7 +104,7 @@ TEST_CASE("a log that is none, or is cut off, is an error that names it, never p
                  "kept/run: transaction 0x101 is there twice, in the logs of T1 and other"));
   place.write("kept/run/other.log", "");
   CHECK(place.sim({"check", "kept"}).exit == 0);
-  // In a folder of other files a damaged history is no file of another kind either.
+  // In a mixed directory, a damaged history is also an error rather than a skipped file.
   place.write("mixed/history.bincode",
               ordeal::checkers::testing::dbcop_bincode(kGood).substr(0, 150));
   const Result damaged = place.sim({"check", "mixed"});

@@ -1,4 +1,4 @@
-// `sim check` says what a verdict rests on that nobody told, and takes it from who does.
+// Tests that `sim check` reports the assumptions behind a verdict and lets the user specify them.
 
 #include <doctest/doctest.h>
 
@@ -60,7 +60,7 @@ TEST_CASE("what keys held at first is found, told by key, or unknown") {
   CHECK(contains(told.out, "initial 40, a=17"));
   CHECK(contains(told.out, "certificate verified"));
   CHECK_FALSE(contains(told.out, "EVD005"));
-  // A replica that is behind shows what was there at first after something else was written.
+  // A lagging replica returns the initial value after another value was written.
   place.write("late.jsonl", kWrite + read_of("a", "17"));
   const Result late =
       place.sim({"check", "late.jsonl", "--checker", "linearizable", "--initial", "unknown"});

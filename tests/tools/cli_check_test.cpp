@@ -1,4 +1,4 @@
-// `sim check` end to end, in this process.
+// End-to-end tests of `sim check`, run in-process.
 
 #include <doctest/doctest.h>
 
@@ -28,7 +28,7 @@ TEST_CASE("check judges the history a run has left") {
   CHECK(bad.exit == 1);
   CHECK(contains(bad.out, "error[LIN00"));
   CHECK(contains(bad.out, "Why it is impossible:"));
-  CHECK(contains(bad.out, "\n  weakest models violated: "));  // of a single history, unasked
+  CHECK(contains(bad.out, "\n  weakest models violated: "));  // default for a single history
   const Json json = Json::parse(
       place.sim({"check", "runs/latest/history.jsonl", "--checker", "linearizable", "--json"}).out);
   CHECK(json["verdict"] == "invalid");
@@ -59,10 +59,10 @@ TEST_CASE("of a folder of runs the histories are judged; their other files are n
   const Result folder = place.sim({"check", "runs/plain"});
   CHECK(folder.exit == 0);
   CHECK(folder.err.empty());
-  CHECK(!contains(folder.out, "read as"));  // of a folder a line for each, not a page
+  CHECK(!contains(folder.out, "read as"));  // one line per file instead of a full report
   CHECK(last_line(folder.out) ==
         "1 valid, 0 invalid, 0 unknown; passed over 6 files of other kinds");
-  // That holds for a folder of one history too.
+  // The same applies to a directory with a single history.
   place.write("one/history.jsonl", place.read("runs/plain/1/history.jsonl"));
   CHECK(contains(place.sim({"check", "one/history.jsonl"}).out, "strongest models satisfied"));
   CHECK(!contains(place.sim({"check", "one"}).out, "strongest models satisfied"));
@@ -140,7 +140,7 @@ TEST_CASE("a refused certificate is a bug of ours, in words") {
   CHECK(ordeal::tools::certificate_text(refused) ==
         "certificate refused: operation 3 is not possible there. The verdict may be wrong; this is "
         "a bug of sim");
-  // And no page leads with the verdict as if nothing were the matter.
+  // The report must not lead with the verdict as if the certificate had been accepted.
   using namespace ordeal::tools;
   ordeal::checkers::Report report;
   report.checker = "linearizable";
@@ -215,7 +215,7 @@ TEST_CASE("check of several files and folders: a line each, then the counts; a v
 
 TEST_CASE("a search with too small a budget is unknown, exit 2") {
   Workplace place;
-  std::string text;  // four writes of two values at once: which read saw whose has to be searched
+  std::string text;  // four concurrent writes of two values, so reads-from needs a search
   const auto event = [&](int process, const char* type, const char* function, const char* value) {
     text += "{:process " + std::to_string(process) + " :type :" + type + " :f :" + function +
             " :value " + value + "}\n";

@@ -1,4 +1,4 @@
-// `sim compare`: two runs side by side, and many seeds of two scenarios.
+// Tests `sim compare` on two runs, and on many seeds of two scenarios.
 
 #include <doctest/doctest.h>
 

@@ -1,4 +1,4 @@
-// What the commands end with: the table of exit codes, and Ctrl-C.
+// Tests the exit codes of the commands and the handling of Ctrl-C.
 
 #include <doctest/doctest.h>
 #include <signal.h>
@@ -15,7 +15,7 @@ namespace {
 
 using Json = nlohmann::json;
 
-// The command, with these signals, a tenth of a second apart, a while after it has begun.
+// Runs the command and, after a short delay, sends it `signals` at intervals of 100 ms.
 Result interrupted(const Workplace& place, const std::vector<std::string>& words,
                    const std::vector<int>& signals = {SIGINT}) {
   const pid_t killer = ::fork();
@@ -108,7 +108,7 @@ TEST_CASE("bad files: 65 and 66, and nothing was run") {
   CHECK(contains(bad.err, "bad.yaml:2:1"));
   CHECK(contains(bad.err, "— nothing was run"));
   CHECK(place.sim({"run", good, "absent.yaml"}).exit == 66);
-  CHECK(place.sim({"run", "absent.yaml", "bad.yaml"}).exit == 66);  // the first says how it ends
+  CHECK(place.sim({"run", "absent.yaml", "bad.yaml"}).exit == 66);  // the first error sets the code
   CHECK(place.sim({"run", "bad.yaml", "absent.yaml"}).exit == 65);
   CHECK(place.sim({"lint", good}).exit == 0);
   CHECK(place.sim({"lint", good, "bad.yaml"}).exit == 65);

@@ -1,5 +1,5 @@
-// sim export: a run in the formats of other tools. What those tools say of it themselves is in
-// docs/reference/exports.md.
+// Tests `sim export`, which writes a run in the formats of other tools. The results from those
+// tools are recorded in docs/reference/exports.md.
 
 #include <doctest/doctest.h>
 
@@ -110,7 +110,7 @@ TEST_CASE("a history that went out has the verdict it had") {
 TEST_CASE("for Porcupine, what was over is over before what began then") {
   Workplace place;
   const std::string crash = place.scenario("crash", "", kCrash);
-  std::string text = place.read(crash);  // each client asks again the moment it is answered
+  std::string text = place.read(crash);  // make each client send its next request immediately
   text.replace(text.find("rate: 60/s"), 10, "rate: unlimited");
   place.write(crash, text);
   const Json document = Json::parse(place.sim({"export", crash, "--to", "porcupine"}).out);

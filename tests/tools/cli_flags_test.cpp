@@ -1,4 +1,4 @@
-// The command line itself: what is accepted, what is refused, in which words, with which exit code.
+// Tests command-line parsing: accepted and rejected arguments, error messages and exit codes.
 
 #include <doctest/doctest.h>
 
@@ -46,7 +46,8 @@ TEST_CASE("help shows examples first, and no verb that does not exist") {
   }
 }
 
-// A command line and what is said of it: exit 64, and nothing on stdout.
+// An invalid command line and its expected message. It must exit with 64 and print nothing to
+// stdout.
 struct Refused {
   std::vector<std::string> words;
   std::string says;
@@ -176,7 +177,7 @@ TEST_CASE("flags win over the environment, that over the scenario, that over the
   CHECK(place.sim({"run", plain}, {{"SIM_SEED", "x"}}).exit == 64);
   CHECK(place.sim({"run", plain}, {{"SIM_SEED", "1..2"}}).exit == 64);
   CHECK(place.sim({"run", plain, "--json", "--format", "json"}).exit == 0);
-  // Behind -- no dash is a flag's.
+  // After "--", a leading dash does not start a flag.
   CHECK(place.sim({"run", "--", plain}).exit == 0);
   CHECK(contains(place.sim({"run", "--", "–.yaml"}).err, "\n  --> –.yaml\n"));
   CHECK(contains(place.sim({"run", "--", "-x.yaml"}).err, "\n  --> -x.yaml\n"));
@@ -261,7 +262,7 @@ TEST_CASE("an output that could not be written is no success") {
   const std::string bad = place.scenario("bad", "wrong_claim");
   const auto exit_of = [&](const std::vector<std::string>& words, std::string& said) {
     std::istringstream in;
-    std::ostream full(nullptr);  // refuses every character
+    std::ostream full(nullptr);  // every write fails
     std::ostringstream err;
     ordeal::tools::Surroundings around{
         in, full, err, false, false, [](const std::string&) { return std::nullopt; }};
@@ -276,7 +277,7 @@ TEST_CASE("an output that could not be written is no success") {
     CHECK(exit_of(words, said) == 74);
     CHECK(contains(said, "error[SIM002]: the output could not be written in full\n"));
   }
-  CHECK(exit_of({"run", bad}, said) == 1);  // and masks no verdict
+  CHECK(exit_of({"run", bad}, said) == 1);  // the output error does not mask the verdict
   CHECK(contains(said, "error[SIM002]"));
 }
 

@@ -1,4 +1,4 @@
-// What runs leave on disk, and what can be done with it: replay.
+// Tests the files that runs save to disk, and replaying runs from them.
 
 #include <doctest/doctest.h>
 
@@ -19,7 +19,7 @@ TEST_CASE("a run's folder holds what it takes to run it again") {
   for (const char* name : {"run.json", "scenario.yaml", "report.txt", "history.jsonl"}) {
     CHECK_MESSAGE(place.has(std::string("runs/plain/5/") + name), name);
   }
-  CHECK(!place.has("runs/plain/5/events.jsonl"));  // sim trace makes them again
+  CHECK(!place.has("runs/plain/5/events.jsonl"));  // `sim trace` regenerates the events
   CHECK(fs::read_symlink("runs/latest") == "plain/5");
   CHECK(place.read("runs/plain/5/report.txt") == run.out);
   const Json manifest = Json::parse(place.read("runs/plain/5/run.json"));
@@ -48,7 +48,7 @@ TEST_CASE("of a run that fails the events are kept, the same bytes each time") {
   }
 }
 
-// The digest of the run that this command line makes, which keeps nothing.
+// Runs the command without saving anything and returns the digest of the run.
 Json digest_when_run(const Workplace& place, std::vector<std::string> words) {
   words.insert(words.end(), {"--json", "--keep", "none"});
   return Json::parse(place.sim(words).out)["runs"][0]["digest"];
@@ -71,7 +71,7 @@ TEST_CASE("scenario.yaml of a kept run is that run alone: seed, --set and --over
   CHECK(digest_when_run(place, {"run", "@last"}) == kept);
   CHECK(digest_when_run(place, {"run", "luck@5"}) == kept);
   CHECK(place.sim({"replay", "runs/latest/scenario.yaml"}).exit == 0);
-  // Run again it is the same run, and has the same place.
+  // Rerunning it reproduces the same run in the same directory.
   CHECK(place.sim({"run", "runs/luck/5/scenario.yaml"}).exit == 1);
   CHECK(fs::read_symlink("runs/latest") == "luck/5");
 }
@@ -90,7 +90,7 @@ TEST_CASE("a run with other arguments has a folder of its own, and a name for co
   CHECK(contains(place.sim({"replay", "bad@" + name}).out, "identical trace"));
   place.sim({"run", file, "--seed", "3", "--override", "c1/wake/1/order=3"});
   CHECK(fs::read_symlink("runs/latest").filename() != name);
-  // Somebody mends the scenario, and runs it again under its old name.
+  // Fix the scenario and rerun it under the same name.
   place.scenario("bad");
   CHECK(place.sim({"run", file, "--seed", "3"}).exit == 0);
   CHECK(place.read("runs/bad/3/scenario.yaml") == kept);

@@ -1,4 +1,4 @@
-// What is told to somebody who does not know how to go on.
+// Tests the hints that suggest a next step to the user.
 
 #include <doctest/doctest.h>
 

@@ -1,5 +1,4 @@
-// What `sim run` leaves for those who look at a browser: JUnit's XML, GitHub's annotations and the
-// summary of its job.
+// Tests the CI reports of `sim run`: JUnit XML, GitHub annotations and the GitHub job summary.
 
 #include <doctest/doctest.h>
 
@@ -76,7 +75,7 @@ TEST_CASE("GitHub has an annotation for each kind of failure, and a summary with
   CHECK(contains(summary, "| 6 of 6 | <code>sim run bad.yaml --seed 4</code> |\n"));
   CHECK(contains(summary, "<pre>\n✗ bad  seeds 4..9 "));
   CHECK(place.sim({"run", bad}, kGithub).exit == 1);
-  CHECK(count_of(place.read("summary.md"), "### 1 of 1") == 2);  // it is shared by a whole step
+  CHECK(count_of(place.read("summary.md"), "### 1 of 1") == 2);  // one file per CI step
 }
 
 TEST_CASE("GitHub hears nothing of what went well, and nobody else hears its commands") {

@@ -1,4 +1,5 @@
-// `sim run` end to end, in this process: verdicts, exit codes, counts, JSON, many seeds, processes.
+// End-to-end tests of `sim run`, run in-process: verdicts, exit codes, counts, JSON output, sweeps
+// and worker processes.
 
 #include <doctest/doctest.h>
 #include <sqlite3.h>
@@ -84,7 +85,7 @@ TEST_CASE("a violation is a page: verdict, witness, reasons, commands; exit 1") 
   CHECK(contains(result.out, "\n  weakest models violated: "));
   const Json shown = Json::parse(place.sim({"run", file, "--seed", seed, "--json"}).out);
   CHECK(has_border(shown["runs"][0]));
-  // What a sweep keeps of its failures is no poorer.
+  // Failures saved by a sweep contain the same details.
   CHECK(place.sim({"run", file, "--seeds", "1..20", "-j", "1", "--runs-dir", "swept"}).exit == 1);
   CHECK(has_border(Json::parse(place.read("swept/stale/" + seed + "/run.json"))));
 }
@@ -111,7 +112,7 @@ TEST_CASE("the JSON of a violation says what shows it, and which faults it neede
   CHECK(run["line"] == 11);
   const Json& witness = run["checks"][0]["witness"];
   REQUIRE(witness.size() >= 2);
-  CHECK(witness == (*found)["checks"][0]["witness"]);  // a sweep knows it as well
+  CHECK(witness == (*found)["checks"][0]["witness"]);  // a sweep reports the same witness
   for (const Json& operation : witness) {
     CHECK(contains(operation["operation"], " x"));
     CHECK(operation["invoked_ns"] < operation["returned_ns"]);
@@ -119,7 +120,7 @@ TEST_CASE("the JSON of a violation says what shows it, and which faults it neede
   REQUIRE(run["faults"].size() == 2);
   CHECK(run["faults"][0]["needed"] == true);
   CHECK(run["faults"][1]["needed"] == false);
-  CHECK(!(*found)["faults"][0].contains("needed"));  // nobody has tried
+  CHECK(!(*found)["faults"][0].contains("needed"));  // not determined in a sweep
 }
 
 TEST_CASE("a pass shows the models on both sides of it where that is asked for") {
@@ -166,7 +167,7 @@ TEST_CASE("a folder stands for all scenarios below it, in the order of their pat
   CHECK(result.out.find("second  seed 1") < result.out.find("first  seed 1"));
   CHECK(last_line(result.out) == "2 passed, 0 failed");
   CHECK(last_line(place.sim({"lint", "kept"}).out) == "2 passed, 0 failed");
-  CHECK(place.sim({"run", "runs/first/1"}).exit == 0);  // a run's folder is that run
+  CHECK(place.sim({"run", "runs/first/1"}).exit == 0);  // a run's directory reruns that run
 }
 
 TEST_CASE("a folder without a scenario is said, and is no pass") {
@@ -322,7 +323,7 @@ TEST_CASE("code that would take the process with it is told like any broken run"
     const char* const variant = way.first;
     const char* const words = way.second;
 #ifdef ORDEAL_SANITIZED
-    if (variant != std::string("overflows")) continue;  // the sanitizer's own report comes first
+    if (variant != std::string("overflows")) continue;  // the sanitizer reports the error first
 #endif
     CAPTURE(variant);
     const std::string file = place.scenario(variant, variant);
@@ -363,7 +364,7 @@ TEST_CASE("the campaign has one row for every seed") {
   const std::string file = place.scenario("rows", "stale", "seeds: 1..30\n");
   place.sim({"run", file});
   place.sim({"run", file, "-j", "2"});
-  place.sim({"run", file, "--seeds", "9", "--set", "clients.count=2"});  // other runs
+  place.sim({"run", file, "--seeds", "9", "--set", "clients.count=2"});  // distinct runs
   sqlite3* database = nullptr;
   REQUIRE(sqlite3_open((place.path() / "runs/campaign.sqlite").c_str(), &database) == SQLITE_OK);
   sqlite3_stmt* count = nullptr;

@@ -1,4 +1,4 @@
-// A sweep in parts, on several machines.
+// Tests sweeps that are sharded across several machines.
 
 #include <doctest/doctest.h>
 

@@ -91,7 +91,7 @@ class Shelf {
     }
   }
 
-  // Needs more stack than there is.
+  // Recurses until the stack overflows.
   static int dig(int depth) {
     volatile char hole[512] = {};
     hole[0] = static_cast<char>(depth);
@@ -257,7 +257,7 @@ Result Workplace::sim_apart(const std::vector<std::string>& words) const {
     ::dup2(ends[1], STDERR_FILENO);
     ::close(ends[0]);
     ::close(ends[1]);
-    // A process of its own has no handlers of doctest's.
+    // Remove doctest's signal handlers, which a standalone process would not have.
     for (const int fatal : {SIGSEGV, SIGABRT, SIGBUS, SIGFPE, SIGILL}) ::signal(fatal, SIG_DFL);
     tools::Surroundings around = tools::process_surroundings();
     const int exit = tools::run_cli(words, rooms_, around);

@@ -1,6 +1,6 @@
 #pragma once
-// What the tests of the command line share: a ten-line protocol with every way to go wrong, a
-// folder of their own, and the command run inside this process.
+// Provides fixtures for the command-line tests: a tiny protocol with a variant for every failure
+// mode, a temporary directory and a way to run commands in-process.
 
 #include <filesystem>
 #include <map>
@@ -12,25 +12,26 @@
 
 namespace cli_test {
 
-/// "shelf": one machine that keeps a register. Its variants:
-///   stale       now and then a read returns what the key held first; not every seed shows it
-///   wrong_claim a property is false at the third write
-///   throws      an exception leaves a handler
-///   spins       a handler never waits and never returns
-///   dies        the process is killed, in every third seed
-///   fickle      delays hang on how often this process has run it: not deterministic
-///   exits       a handler calls exit(0)
-///   endless     two events wake each other for ever at one instant
+/// Returns the test protocol "shelf", a single node that stores a register. Its variants are:
+///   stale        a read occasionally returns the key's first value; only in some seeds
+///   wrong_claim  a property is violated at the third write
+///   throws       an exception escapes from a handler
+///   spins        a handler never blocks and never returns
+///   dies         the OS process is killed, in every third seed
+///   fickle       nondeterministic: delays depend on the number of runs in this process
+///   exits        a handler calls exit(0)
+///   endless      two events trigger each other forever without advancing time
 std::vector<ordeal::protocols::Room> rooms();
 
-/// What a command came to.
+/// The exit code and output of a command.
 struct Result {
   int exit = 0;
   std::string out;
   std::string err;
 };
 
-/// A folder that is removed at the end, and commands run in it: relative paths are of this folder.
+/// A temporary directory in which commands run and relative paths are resolved. The destructor
+/// removes it.
 class Workplace {
  public:
   explicit Workplace(std::vector<ordeal::protocols::Room> its_rooms = rooms());
@@ -39,18 +40,20 @@ class Workplace {
   ~Workplace();
 
   std::filesystem::path path() const { return folder_; }
-  /// Writes a scenario of the shelf: name.yaml. `more`: further lines of YAML.
+  /// Writes a "shelf" scenario to `name`.yaml. `more` holds additional lines of YAML.
   std::string scenario(const std::string& name, const std::string& variant = "",
                        const std::string& more = "");
   std::string read(const std::string& file) const;
   void write(const std::string& file, const std::string& text) const;
   bool has(const std::string& file) const;
 
-  /// Runs `sim WORDS...` with these environment variables and no others.
+  /// Runs `sim` in-process with the arguments `words` and only the environment variables in
+  /// `variables`.
   Result sim(const std::vector<std::string>& words,
              const std::map<std::string, std::string>& variables = {{"LC_ALL", "C.UTF-8"}},
              const std::string& input = "", const ordeal::tools::Terminal& terminal = {}) const;
-  /// The same in a process of its own, for commands that may end it. stdout and stderr in one.
+  /// Runs `sim` in a child process, for commands that may terminate the process. Merges stdout and
+  /// stderr.
   Result sim_apart(const std::vector<std::string>& words) const;
 
  private:
@@ -59,16 +62,16 @@ class Workplace {
   std::filesystem::path before_;
 };
 
-/// Is `part` somewhere in `text`?
+/// Returns true if `text` contains `part`.
 bool contains(const std::string& text, const std::string& part);
 
-/// What `sim run` printed, without wall-clock times, which no two runs share.
+/// Returns the output of `sim run` without wall-clock times, which differ between runs.
 std::string text_without_times(std::string text);
 
-/// The last line of a text, without its newline.
+/// Returns the last line of `text`, without its newline.
 std::string last_line(const std::string& text);
 
-/// How often `part` stands in `text`.
+/// Returns the number of occurrences of `part` in `text`.
 int count_of(const std::string& text, const std::string& part);
 
 }  // namespace cli_test

@@ -1,4 +1,5 @@
-// The small run of a failure, as a person meets it: on the page, as a file, by `sim shrink`.
+// Tests how minimal counterexamples reach the user: in the report, as a file and through `sim
+// shrink`.
 
 #include <doctest/doctest.h>
 

@@ -1,4 +1,4 @@
-// What a page owes to where it is printed: the name that the program was called by, and a width.
+// Tests that output adapts to the name by which the program was invoked and to the terminal width.
 
 #include <doctest/doctest.h>
 
@@ -12,7 +12,8 @@ namespace {
 
 using Words = std::vector<std::string>;
 
-// Commands that print something of every kind: pages, tables, lists, helps and errors.
+// Returns commands that together print every kind of output: reports, tables, lists, help and
+// errors.
 std::vector<Words> all_sorts_of_commands(Workplace& place) {
   const std::string good = place.scenario("good");
   const std::string stale =

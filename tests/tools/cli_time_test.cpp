@@ -1,5 +1,5 @@
-// `sim run --for`: a sweep against the wall clock, which decides how many seeds are run and nothing
-// else.
+// Tests `sim run --for`, a sweep with a wall-clock limit. The limit affects only the number of
+// seeds that run.
 
 #include <doctest/doctest.h>
 
@@ -46,13 +46,13 @@ TEST_CASE("--for shares its time, and begins with the seeds of the day; anybody 
   const double seconds = seconds_of([&] {
     result = place.sim({"run", first, second, search, "--for", "1s", "--json"});
   });
-  if (bounds != range_text(today())) return;  // it was midnight
+  if (bounds != range_text(today())) return;  // the date changed during the test
   CHECK(result.exit == 0);
   CHECK(seconds > 0.9);
   const Json document = Json::parse(result.out);
   const Json& scenarios = document["scenarios"];
   REQUIRE(scenarios.size() == 3);
-  CHECK(scenarios[0]["scenario"] == "search");  // its time is for the others
+  CHECK(scenarios[0]["scenario"] == "search");  // leaves its time to the other scenarios
   CHECK(scenarios[0]["seeds"] == "1..200");
   for (const std::size_t i : {std::size_t{1}, std::size_t{2}}) {
     const std::string seeds = scenarios[i]["seeds"];

@@ -1,4 +1,4 @@
-// sim trace: what happened in a run, and what could have influenced what.
+// Tests `sim trace`, which shows the events of a run and their causal relations.
 
 #include <doctest/doctest.h>
 
@@ -26,7 +26,8 @@ TEST_CASE("a trace has every event of the run that was kept, and can be asked fo
   CHECK(contains(sends.out, "  send Get{"));
   CHECK(!contains(sends.out, "  wake"));
   const Result twice = place.sim({"trace", "plain@5", "--only", "send", "--only", "deliver"});
-  const auto events_of = [](const Result& result) {  // the first line has the time it took
+  // skips the first line, which has the elapsed time
+  const auto events_of = [](const Result& result) {
     return result.out.substr(result.out.find('\n'));
   };
   CHECK(events_of(twice) == events_of(sends));
@@ -35,7 +36,7 @@ TEST_CASE("a trace has every event of the run that was kept, and can be asked fo
   const Result one = place.sim({"trace", "plain@5", "--node", "n1", "--only", "send"});
   CHECK(contains(one.out, "n1 > c1"));
   CHECK(!contains(one.out, "c1 > n1"));
-  // Of a run that is not kept: it is made.
+  // A run that was not saved is executed on demand.
   CHECK(place.sim({"trace", "plain.yaml@5"}).out.substr(0, 20) == all.out.substr(0, 20));
 }
 
@@ -79,10 +80,11 @@ TEST_CASE("clocks stand beside the events, and count those that are shown") {
   const Result result = place.sim({"trace", "@last", "--causal", "--only", "send,deliver"});
   CHECK(contains(result.out, "the vector clock"));
   CHECK(contains(result.out, "  L 1    [0,1"));  // the first client sends
-  CHECK(contains(result.out, "  L 2    [1,1"));  // the shelf receives it
+  CHECK(contains(result.out, "  L 2    [1,1"));  // the server receives
 }
 
-// The first message from a client to the shelf, as the numbers of its two events.
+// Returns the numbers of the send and delivery events of the first message from a client to the
+// server.
 std::pair<std::string, std::string> first_message(const Workplace& place) {
   const std::string out = place.sim({"trace", "@last", "--only", "send,deliver"}).out;
   const auto number_before = [&](const std::string& part) {
@@ -100,7 +102,7 @@ TEST_CASE("what happened before what, and by which messages") {
   const Result ordered = place.sim({"trace", "@last", "--between", received + "," + sent});
   CHECK(ordered.exit == 0);
   CHECK(contains(ordered.out, sent + " happened before " + received));
-  CHECK(count_of(ordered.out, "c1 > n1") == 2);  // the question and the way
+  CHECK(count_of(ordered.out, "c1 > n1") == 2);  // in the query and in the causal path
   const Result history = place.sim({"trace", "@last", "--history", received});
   CHECK(contains(history.out, "happened before " + received + ":"));
   CHECK(contains(history.out, "c1 > n1"));

@@ -1,6 +1,6 @@
-// Runs continued with fresh luck. A node tosses a coin after one second and after two, and breaks
-// its claim after three if both were heads: a quarter of all runs fail, and it is known when which
-// of them are bound to.
+// Tests resuming runs with new seeds. A node tosses a coin at 1 s and at 2 s, and violates its
+// property at 3 s if both were heads. A quarter of all runs fail, and the time at which a failure
+// becomes inevitable is known.
 
 #include "tools/search/continuations.hpp"
 
@@ -92,7 +92,7 @@ Scenario scenario_of(const std::string& variant = "") {
 
 const Expectation kHeadsTwice{true, false, "seldom-lucky"};
 
-/// The first run that fails.
+/// Returns the options of the first failing run.
 RunOptions options_of_failure() {
   RunOptions options;
   while (!meets(kHeadsTwice, run_scenario(scenario_of(), coins(), options))) ++options.seed;
@@ -150,7 +150,7 @@ TEST_CASE("what nearly any luck comes to was bound to come from the beginning") 
   RunOptions options;
   options.seed = 0;
   std::optional<BoundToCome> found;
-  do {  // until all fail from the beginning, and later one does not
+  do {  // find a seed where all continuations from the start fail, but a later one passes
     ++options.seed;
     found = find_bound_to_come(scenario_of("loaded"), coins(), options, kHeadsTwice,
                                sim::Time{} + 3s, {20, 1});
@@ -182,7 +182,8 @@ TEST_CASE(
         failing_shares(scenario_of(), coins(), {}, kHeadsTwice, instants({0s, 1s, 2s}), {40, 2}));
   };
   std::vector<int> elsewhere;
-  std::thread([&] { elsewhere = shares(); }).join();  // a thread's stack holds more than a stack
+  // A thread's stack mapping also holds other data, so it cannot be restored from a snapshot.
+  std::thread([&] { elsewhere = shares(); }).join();
   CHECK(elsewhere == shares());
 }
 

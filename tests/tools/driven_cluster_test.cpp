@@ -1,4 +1,5 @@
-// Bytes in, verdict out: as C programs use it, and beside the runs of `sim`.
+// Tests the driven cluster, which takes input bytes and returns a verdict: its use from C programs,
+// and its agreement with runs of `sim`.
 
 #include "tools/embed/driven_cluster.hpp"
 

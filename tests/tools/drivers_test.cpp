@@ -1,5 +1,5 @@
-// What drivers are told, and whom they turn to. What they say to servers is tested with real ones:
-// tests/tools/store_driver.sh.
+// Tests the configuration of database drivers and their choice of server.
+// tests/tools/store_driver.sh tests their requests against real servers.
 
 #include <doctest/doctest.h>
 #include <netinet/in.h>

@@ -1,4 +1,5 @@
-// What a sweep is worth that found nothing, and what it takes to believe that a failure is mended.
+// Tests the statistical confidence given by a sweep without failures, and the evidence needed to
+// consider a failure fixed.
 
 #include "tools/report/evidence.hpp"
 

@@ -1,4 +1,4 @@
-// Scenarios by name: what is here, what came with the program, and which of them wins.
+// Tests looking up scenarios by name, and the precedence between local and bundled scenarios.
 
 #include "tools/scenario/find_scenario.hpp"
 

@@ -1,5 +1,4 @@
-// The smallest scenario there is, of every room: who writes it has done nothing wrong, and is told
-// nothing else.
+// Tests that the minimal scenario of every protocol runs without diagnostics or false violations.
 
 #include <doctest/doctest.h>
 
@@ -15,7 +14,7 @@ namespace {
 TEST_CASE("a room by itself passes, however little time there is to recover") {
   for (const protocols::Room& room : protocols::registry()) {
     CAPTURE(room.name);
-    const std::string nodes = room.name == "isolation" ? "1" : "3";  // it is one store
+    const std::string nodes = room.name == "isolation" ? "1" : "3";  // a single-node store
     for (const char* recover : {"0s", "10ms", "300ms", "2s"}) {
       CAPTURE(recover);
       const std::string text = "sim: 1\nnodes: {count: " + nodes + ", run: " + room.name +
@@ -23,8 +22,9 @@ TEST_CASE("a room by itself passes, however little time there is to recover") {
       const LoadedScenario loaded = load_scenario_text("test.yaml", text, protocols::registry());
       REQUIRE(loaded.scenario.has_value());
       CHECK(loaded.diagnostics.empty());
-      // By wall clock the last writer wins, and of two who write at once one loses: no register.
-      // And who counts by itself does not know yet what others have counted.
+      // These two protocols are not expected to pass. Last-writer-wins by wall clock loses one of
+      // two concurrent writes, so it is not a register. A gossip counter may not yet include other
+      // nodes' increments.
       if (room.name == "lww_quorum" || room.name == "gossip") continue;
       for (std::uint64_t seed = 1; seed <= 20; ++seed) {
         CAPTURE(seed);

@@ -1,5 +1,5 @@
 #pragma once
-// Small histories with their verdicts, for tests of pictures.
+// Provides small checked histories for the tests of diagrams.
 
 #include <cstdint>
 #include <string>
@@ -11,43 +11,48 @@
 
 namespace picture_test {
 
-/// A read that returns what had been overwritten before it began; one read that is right beside it.
+/// A history with one correct read and one stale read, whose value was overwritten before it began.
 extern const char* const kStale;
-/// Two transactions that each missed what the other appended, and one that saw both.
+/// A write skew: two transactions each miss the other's append, and a third sees both.
 extern const char* const kSkew;
 
+/// A history together with its checker report.
 struct Judged {
   ordeal::checkers::History history;
   ordeal::checkers::Report report;
-  ordeal::checkers::Certification certification;  ///< empty unless asked for
+  ordeal::checkers::Certification certification;  ///< empty unless requested
 
   ordeal::tools::JudgedHistory judged() const { return {history, report, &certification}; }
+  /// Returns the HTML report, with `file` as the name of the history file.
   std::string page(const std::string& file = "history.edn") const;
 };
 
-/// Reads the text as `sim check` would, and judges it; without a checker by what fits.
+/// Parses `text` as `sim check` would and checks it. If `checker` is empty, selects a checker that
+/// fits the history.
 Judged judge_text(const std::string& text, std::string_view checker = "",
                   const ordeal::checkers::CheckOptions& options = {}, bool certified = false);
 Judged judge(ordeal::checkers::History history, std::string_view checker = "",
              ordeal::checkers::CheckOptions options = {}, bool certified = false);
 
+/// Configures busy_registers().
 struct Busy {
   std::uint64_t operations = 1'000;
   std::uint64_t clients = 10;
   std::uint64_t keys = 1;
   std::uint64_t seed = 1;
-  bool stale = false;  ///< a read near the end returns what was first written
+  bool stale = false;  ///< a read near the end returns the first value written
   std::uint64_t crash_per_mille = 0;
 };
 
-/// What always-busy clients see of registers that work, each write of a value of its own.
+/// Returns a history of continuously busy clients on correct registers. Every write has a unique
+/// value.
 ordeal::checkers::History busy_registers(const Busy& busy);
 
-/// Empty when every tag is closed, in the right order, with all attributes in quotes and no ids
-/// twice; else what is wrong. Scripts and styles are looked past.
+/// Checks that all HTML tags are closed and properly nested, all attributes are quoted and all ids
+/// are unique. Skips scripts and styles. Returns an error message, or an empty string on success.
 std::string markup_problem(const std::string& page);
 
-/// How often `part` stands in `text`.
+/// Returns the number of occurrences of `part` in `text`.
 std::size_t count_in(const std::string& text, std::string_view part);
 bool contains(const std::string& text, std::string_view part);
 

@@ -1,4 +1,5 @@
-// kill -9 in the midst of a sweep: what had finished is there, and whole. Nightly at fifty moments.
+// Tests that after `kill -9` during a sweep, all finished runs are stored intact. Nightly runs try
+// fifty kill times.
 
 #include <doctest/doctest.h>
 #include <poll.h>
@@ -29,13 +30,13 @@ using Clock = std::chrono::steady_clock;
 using Seconds = std::chrono::duration<double>;
 using Words = std::vector<std::string>;
 
-// `sim` in a process group of its own, as a job of CI has, until it is killed.
+// Runs `sim` in its own process group, like a CI job, until it is killed.
 class Sweep {
  public:
   explicit Sweep(const Words& words) {
     int ends[2];
     if (::pipe(ends) != 0) throw std::runtime_error("no pipe");
-    std::cout << std::flush;  // or both would say it
+    std::cout << std::flush;  // otherwise both processes would print the buffer
     process_ = ::fork();
     if (process_ == 0) {
       ::setpgid(0, 0);
@@ -51,10 +52,11 @@ class Sweep {
   }
   Sweep(const Sweep&) = delete;
   Sweep& operator=(const Sweep&) = delete;
-  // Ends workers that are not done yet.
+  // Kills any remaining workers.
   ~Sweep() { ::kill(-process_, SIGKILL); }
 
-  // The seeds that it had told of a while before it was killed.
+  // Kills the sweep after `wait`. Returns the seeds that it had reported at least `while_before`
+  // earlier.
   std::set<std::uint64_t> kill_after(Seconds wait, Seconds while_before, bool with_workers) {
     const Clock::time_point end = Clock::now() + std::chrono::duration_cast<Clock::duration>(wait);
     std::set<std::uint64_t> told;
@@ -87,7 +89,7 @@ class Sweep {
   std::string text_;
 };
 
-// Of a database that must be sound.
+// Returns the seeds stored in the database `file`, which must be intact.
 std::set<std::uint64_t> seeds_in(const std::string& file) {
   sqlite3* database = nullptr;
   REQUIRE(sqlite3_open(file.c_str(), &database) == SQLITE_OK);
@@ -108,11 +110,11 @@ std::set<std::uint64_t> seeds_in(const std::string& file) {
   return seeds;
 }
 
-// Every folder of a run has all its files, in full.
+// Checks that every run directory contains all its files at their full size.
 void check_folders(const fs::path& runs) {
   for (const fs::directory_entry& run : fs::directory_iterator(runs)) {
     const std::string name = run.path().filename().string();
-    if (name.starts_with('.')) continue;  // a draft
+    if (name.starts_with('.')) continue;  // still being written
     std::ifstream manifest(run.path() / "run.json");
     const Json json = Json::parse(manifest, nullptr, false);
     CHECK_MESSAGE(json.is_object(), name);
@@ -129,13 +131,13 @@ TEST_CASE("a sweep that is killed loses its last second at most, and leaves no h
     const std::string file = place.scenario("swept", "stale");
     Words words = {"run", file, "--for", "1m", "--format", "jsonl", "--set", "time.run=20s"};
     if (i % 2 == 0) words.insert(words.end(), {"-j", "2", "--keep", "all"});
-    const double golden = std::fmod(i * 0.618, 1.0);  // moments that lie evenly
+    const double golden = std::fmod(i * 0.618, 1.0);  // spreads the kill times evenly
     CAPTURE(golden);
-    // A second, and another that a busy machine may have kept the process waiting.
+    // Allow one second, plus another in case a busy machine delays the process.
     Sweep sweep(words);
     const std::set<std::uint64_t> told =
         sweep.kill_after(Seconds(0.2 + 3 * golden), Seconds(2), i % 3 != 0);
-    if (!place.has("runs/campaign.sqlite")) continue;  // killed before it began
+    if (!place.has("runs/campaign.sqlite")) continue;  // killed before it started
     const std::set<std::uint64_t> stored = seeds_in("runs/campaign.sqlite");
     CHECK(std::ranges::includes(stored, told));
     if (golden > 0.8) CHECK(!told.empty());

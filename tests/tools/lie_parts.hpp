@@ -1,5 +1,5 @@
 #pragma once
-// What lies are made of: a history told again with one thing changed.
+// Provides building blocks for mutations (`Lie`), which copy a history with one thing changed.
 
 #include <functional>
 #include <optional>
@@ -16,27 +16,32 @@ using checkers::OperationId;
 using checkers::Value;
 using checkers::ValuePool;
 
+/// A mutated history, or nullopt if the mutation does not apply.
 using Forged = std::optional<History>;
-// What the output of an operation becomes; values are of the pool.
+// Maps an operation's output to its replacement. Values belong to the given pool.
 using Rewrite = std::function<Value(ValuePool&, Value)>;
 
+/// A value that no workload writes.
 inline constexpr std::int64_t kNobodyWrote = 987'654'321;
 
-/// The history with other completions; `change` is asked for each.
+/// Returns a copy of `good`, calling `change` on each completion so that it can modify it.
 History retold(const History& good,
                const std::function<void(ValuePool&, OperationId, Conclusion&)>& change);
+/// Returns a copy of `good` with `rewrite` applied to the output of operation `changed`.
 History with_output(const History& good, OperationId changed, const Rewrite& rewrite);
-/// As if an operation had failed that others saw.
+/// Returns a copy of `good` in which operation `changed` failed, although others observed its
+/// effect.
 History failed(const History& good, OperationId changed);
 
+/// Returns a random operation that satisfies `fits`, or nullopt if there is none.
 std::optional<OperationId> any_of_them(const History& history, Splitmix& luck,
                                        const std::function<bool(const Operation&)>& fits);
 bool some(const History& history, const std::function<bool(const Operation&)>& fits);
 bool precedes(const Operation& a, const Operation& b);
-/// Of a list; none of anything else.
+/// Returns the elements of `list`. Empty if the value is not a list.
 std::vector<Value> elements(const ValuePool& pool, Value list);
 
-/// Lies about transactions.
+/// Returns the mutations of transactional histories.
 std::vector<Lie> transaction_lies();
 
 }  // namespace ordeal::tools::simulated

@@ -1,5 +1,5 @@
 #pragma once
-// A machine that keeps objects in its memory and does what it is asked, one thing at a time.
+// Defines a server that stores objects in memory and executes requests one at a time.
 
 #include <algorithm>
 #include <cstdint>
@@ -16,13 +16,15 @@ namespace ordeal::tools::simulated {
 
 using Numbers = std::vector<std::int64_t>;
 
+// The response to an `Ask`.
 struct Told {
-  bool done = true;  // or refused
+  bool done = true;  // false if the request was rejected
   Numbers numbers{};
   std::string text{};
 };
 BOOST_DESCRIBE_STRUCT(Told, (), (done, numbers, text))
 
+// A request to apply `function` to the object `key`.
 struct Ask {
   using Reply = Told;
   std::string function{};
@@ -33,7 +35,8 @@ struct Ask {
 };
 BOOST_DESCRIBE_STRUCT(Ask, (), (function, key, client, numbers, text))
 
-// What the machine holds. Each kind uses its part of it, under the function's name.
+// The server's state. The function name of a request selects the kind of object and the members
+// that it uses.
 class Objects {
  public:
   Told perform(const Ask& ask) {
@@ -67,7 +70,7 @@ class Objects {
     return {true, {taken}, ""};
   }
 
-  // Three messages at most, beginning with their offset.
+  // Returns the offset of the first message, followed by at most three messages.
   static Told poll(const Numbers& log, std::size_t& position) {
     const std::size_t count = std::min<std::size_t>(3, log.size() - position);
     Numbers polled = {static_cast<std::int64_t>(position)};
@@ -89,7 +92,8 @@ class Objects {
     return {is_holder, {}, ""};
   }
 
-  // Whoever asks first decides: commit when all three have said yes by then.
+  // Records a vote or returns the decision. The first request for the decision fixes it: commit if
+  // all three participants have voted yes by then, otherwise abort.
   Told commit(const Ask& ask) {
     Numbers& yes = lists_[ask.key];
     std::string& decision = texts_[ask.key];
@@ -117,6 +121,7 @@ class Objects {
   std::int64_t greatest_ = 0;
 };
 
+// The node program that serves requests from `Objects`.
 class Keeper {
  public:
   using Handles = sim::Handles<Ask>;

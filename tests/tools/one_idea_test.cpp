@@ -1,5 +1,5 @@
-// The one idea, on whole runs: a decision keeps its value whatever else changes, and two runs are
-// the same up to the first event that the change touches.
+// Tests the core guarantee on whole runs: a decision keeps its value when anything else changes,
+// and two runs are identical up to the first event that the change affects.
 
 #include <doctest/doctest.h>
 
@@ -63,7 +63,7 @@ std::map<std::string, std::string> values(const RunResult& result) {
   return values;
 }
 
-/// Every decision that both runs asked, but for those named, has one value.
+/// Checks that every decision made in both runs, except `but`, has the same value.
 void check_same_values(const RunResult& one, const RunResult& other, const std::string& but) {
   const std::map<std::string, std::string> ours = values(one);
   std::size_t shared = 0;
@@ -76,7 +76,8 @@ void check_same_values(const RunResult& one, const RunResult& other, const std::
   CHECK(shared > 500);
 }
 
-/// The traces agree, event by event, before `instant`, and there is something to agree on.
+/// Checks that the traces are identical before `instant` and that this prefix is not trivially
+/// short.
 void check_same_prefix(const RunResult& one, const RunResult& other, sim::Time instant) {
   std::size_t i = 0;
   while (i < one.events.size() && one.events[i].time < instant) ++i;
@@ -123,7 +124,7 @@ TEST_CASE("adding a client leaves every decision") {
 
 TEST_CASE("overriding one message's delay leaves everything before that message") {
   const RunResult before = run(small_raft(), 1);
-  // The message whose send is somewhere in the middle of the run.
+  // Choose a message that is sent around the middle of the run.
   const sim::AskedDecision* chosen = nullptr;
   for (const sim::AskedDecision& decision : before.decisions) {
     const bool is_delay = decision.name.rfind("net/n1>n2/", 0) == 0 &&

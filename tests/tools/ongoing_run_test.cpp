@@ -1,5 +1,5 @@
-// Runs that are stopped on their way and go on: with the luck they had, with another, and again
-// from memory that was put back.
+// Tests pausing and resuming runs: with the same seed, with a new seed and from a restored memory
+// snapshot.
 
 #include <doctest/doctest.h>
 #include <sys/mman.h>
@@ -45,7 +45,7 @@ Scenario stormy_raft() {
   return scenario;
 }
 
-// What `work` returns in a process of its own.
+// Runs `work` in a child process and returns its result.
 template <class Work>
 int result_elsewhere(const Work& work) {
   const pid_t process = ::fork();

@@ -1,4 +1,4 @@
-// The page around a picture: its markup, and how `sim check --picture` writes it.
+// Tests the HTML page around a diagram: its markup, and how `sim check --picture` writes it.
 
 #include <doctest/doctest.h>
 
@@ -19,7 +19,8 @@ TEST_CASE("nothing of a history becomes markup, hides, or turns the writing arou
   CHECK(escaped("\x01\x7F") == "\xEF\xBF\xBD\xEF\xBF\xBD");
   CHECK(escaped("\xC3\xA9 \xE2\x86\x92 \xF0\x9F\x98\x80") ==
         "\xC3\xA9 \xE2\x86\x92 \xF0\x9F\x98\x80");
-  // Cut off, overlong, a surrogate, beyond Unicode, and what turns the direction of writing.
+  // Truncated and overlong sequences, a surrogate, a code point beyond Unicode, and bidirectional
+  // and other control characters.
   for (const char* bad : {"\xC3", "\xE2\x86", "\xC0\xAF", "\xED\xA0\x80", "\xF5\x80\x80\x80",
                           "\xE2\x80\xAE", "\xE2\x81\xA6", "\xC2\x85"}) {
     CHECK(contains(escaped(bad), "\xEF\xBF\xBD"));
@@ -126,7 +127,7 @@ TEST_CASE("sim check --picture writes the page, names it, and keeps its verdict"
   CHECK(place.sim({"check", "stale.edn", "--picture", "again.html"}).exit == 1);
   CHECK(place.read("again.html") == page);
 
-  // A verdict each, and the order that --verify would find.
+  // The page has one verdict per checker, and the order that `--verify` would find.
   place.write("skew.edn", kSkew);
   CHECK(place
             .sim({"check", "skew.edn", "--checker", "serializable", "--checker",

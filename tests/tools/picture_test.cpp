@@ -1,4 +1,4 @@
-// The picture of a judged history: what is drawn of it, and where.
+// Tests the contents and layout of the diagram of a checked history.
 
 #include <doctest/doctest.h>
 
@@ -39,7 +39,7 @@ TEST_CASE("an invalid history: the witness in full, its neighbours pale, its rea
   }
   CHECK(bar_of(scene, 2).part == Part::neighbour);
   CHECK(bar_of(scene, 3).label.front() == "read \xE2\x86\x92 3  \xE2\x86\x90 impossible");
-  // 1. write = 7 returned (5.000) before the read began (6.000)
+  // The first reason is "write = 7 returned (5.000) before the read began (6.000)".
   const auto badge_x = [&](OperationId id, std::size_t reason) {
     for (const Badge& badge : bar_of(scene, id).badges) {
       if (badge.reason == reason) return badge.x;
@@ -64,7 +64,7 @@ TEST_CASE("an invalid history: the witness in full, its neighbours pale, its rea
                  "under way meanwhile."));
 }
 
-// Of two bars in one lane none begins before the other ends; what precedes is to the left.
+// Checks that bars in one lane do not overlap and that earlier operations are drawn to the left.
 void check_places(const Judged& judged, const Scene& scene) {
   for (const Bar& a : scene.bars) {
     CHECK(a.begin < a.end);
@@ -213,7 +213,7 @@ TEST_CASE("a cycle of transactions: an arrow for each step, with its kind, its k
                  "<span class=\"edge\">rw x</span>"));
 }
 
-// Three wrote and two read, each a process of its own, and no read shows which write was first.
+// Three writers and two readers, each on its own process. No read reveals the order of the writes.
 const char* const kNoOrder =
     "w(100004,1,0,0)\nw(100003,1,0,0)\nw(100001,8,1,1)\nw(100004,8,1,1)\n"
     "w(100001,10,2,2)\nw(100003,10,2,2)\nw(100004,10,2,2)\n"
@@ -243,7 +243,7 @@ TEST_CASE("no order of versions: told by cases, with the words of every step sid
   }
 }
 
-// Its reasons say of each step what its certificate says.
+// Checks that the reasons give each edge the same dependency type as the certificate.
 void check_kinds(const std::string& text, std::string_view level, const std::string& kinds) {
   const Judged judged = judge_text(text, level, {}, true);
   CAPTURE(text);
@@ -262,7 +262,7 @@ void check_kinds(const std::string& text, std::string_view level, const std::str
   CHECK(words == kinds);
 }
 
-// What is drawn of a cycle is what its reasons are about, whatever their words.
+// The arrows of a cycle come from the data of its reasons and do not depend on their wording.
 TEST_CASE("a cycle whose reasons are worded otherwise has the same arrows") {
   Judged skew = judge_text(kSkew, "serializable");
   for (std::string& reason : skew.report.reasons) {
@@ -277,7 +277,7 @@ TEST_CASE("a cycle whose reasons are worded otherwise has the same arrows") {
   CHECK(bar_of(scene, 0).label.front().starts_with("T1  "));
 }
 
-// Transactions as "process: micro-operations", one after the other.
+// Returns a sequential EDN history from pairs of a process and its micro-operations.
 std::string one_by_one(const std::vector<std::pair<int, std::string>>& transactions) {
   std::string text;
   int index = 0;

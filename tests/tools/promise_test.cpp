@@ -1,5 +1,5 @@
-// What a protocol promises: while enough of its nodes are whole somebody is served; and what nobody
-// promised is no violation.
+// Tests a protocol's liveness guarantee: some request succeeds while enough nodes are healthy.
+// Unavailability outside that guarantee is not a violation.
 
 #include <doctest/doctest.h>
 
@@ -56,7 +56,7 @@ TEST_CASE("nodes are whole together while no fault touches what is between them"
   CHECK(whole({fault(5, 20, {{}, {sim::LinkSet::all()}})}).empty());
 }
 
-// --- runs ----------------------------------------------------------------------------------------
+// Simulated runs
 
 const std::string kHalfCut =
     "steps:\n"

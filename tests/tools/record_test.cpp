@@ -1,4 +1,4 @@
-// What clients say, and how much went wrong in what they did.
+// Tests the responses of recording clients and the measurement of stale reads and lost writes.
 
 #include <doctest/doctest.h>
 
@@ -87,10 +87,10 @@ TEST_CASE("a poll returns pairs of an offset and a value") {
 TEST_CASE("stale reads are those of what was overwritten before they began") {
   const tools::Harm harm =
       tools::harm_of(history_of("1 write 3   0 2\n"
-                                "2 write 5   1 4\n"  // beside it
-                                "3 read 3    5 6\n"  // so this may be
+                                "2 write 5   1 4\n"  // concurrent with the first write
+                                "3 read 3    5 6\n"  // so this read is not stale
                                 "1 write 7   7 8\n"
-                                "2 read 5    7.5 9\n"  // began too early
+                                "2 read 5    7.5 9\n"  // began before write 7 completed
                                 "3 read 5    10 11\n"
                                 "2 read nil  12 13\n"));
   CHECK(harm.stale == std::vector<checkers::OperationId>{5, 6});

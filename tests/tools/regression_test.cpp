@@ -1,4 +1,4 @@
-// Failures that are kept, and what becomes of them: they fail, are fixed, or tell nothing any more.
+// Tests saved regression scenarios and their states: failing, fixed or stale.
 
 #include <doctest/doctest.h>
 
@@ -11,7 +11,7 @@ namespace {
 
 using Json = nlohmann::json;
 
-// A place where a shelf that gives stale answers was swept, and the first failure kept.
+// A working directory in which the "stale" variant was swept and its first failure saved.
 struct KeptFailure : Workplace {
   KeptFailure() {
     sim({"run", scenario("old", "stale", "seeds: 1..50\n")});
@@ -77,7 +77,7 @@ TEST_CASE_FIXTURE(KeptFailure,
 TEST_CASE("a run that an edit has moved is found again near by") {
   Workplace place;
   const std::string old = place.scenario("old", "stale");
-  int fails = 1;  // quiet: no small run is looked for, so luck stays in the one that is kept
+  int fails = 1;  // `--quiet` skips shrinking, so the saved scenario still depends on its seed
   while (place.sim({"run", old, "--seed", std::to_string(fails), "--quiet"}).exit == 0) ++fails;
   int passes = 1;
   while (place.sim({"run", old, "--seed", std::to_string(passes), "--keep", "none"}).exit != 0) {

@@ -1,4 +1,4 @@
-// The parts that pages are made of: widths, numbers, tables, counts.
+// Tests the building blocks of text reports: widths, numbers, tables and counts.
 
 #include <doctest/doctest.h>
 

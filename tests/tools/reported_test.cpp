@@ -1,5 +1,5 @@
-// Inputs that users reported, as they were, each with what is right. Elsewhere the tests ask for
-// their kinds; here nobody's file goes wrong again.
+// Regression tests on the exact inputs that users reported, each with its correct result. Other
+// tests cover the general cases.
 
 #include <doctest/doctest.h>
 

@@ -1,5 +1,5 @@
-// What a room says of its messages and marks is what its code sends and reaches: scripts and faults
-// are judged by it before they run.
+// Tests that the messages and failpoints that a protocol declares match those that its code uses.
+// Scripts and faults are validated against these declarations before a run.
 
 #include <doctest/doctest.h>
 
@@ -32,17 +32,18 @@ void add_run(const Scenario& scenario, const protocols::Room& room, std::uint64_
   }
 }
 
-// In the room's scenarios, one seed of each, cut short; two where every fault is.
+// Returns the messages and failpoints seen in shortened runs of the protocol's scenarios. Runs one
+// seed of each scenario and two of `everything_at_once`.
 Seen seen_in(const protocols::Room& room) {
   Seen seen;
   for (const auto& entry : std::filesystem::directory_iterator("scenarios/" + room.name)) {
     const LoadedScenario loaded =
         load_scenario(entry.path().string(), {room}, {{"time.run", "5s"}, {"time.recover", "2s"}});
-    if (!loaded.scenario) continue;  // one that is about more time than this
+    if (!loaded.scenario) continue;  // the scenario needs a longer run
     add_run(*loaded.scenario, room, 1, seen);
     if (entry.path().stem() == "everything_at_once") add_run(*loaded.scenario, room, 2, seen);
   }
-  seen.messages.erase("ConnectionRefused");  // the world sends it, and no room
+  seen.messages.erase("ConnectionRefused");  // sent by the simulator, not a protocol
   return seen;
 }
 
@@ -59,7 +60,7 @@ TEST_CASE("rooms that list their messages and marks list them all, and no others
     const std::set<std::string> marks = set_of(room.marks);
     for (const std::string& type : seen.messages) CHECK_MESSAGE(messages.contains(type), type);
     for (const std::string& mark : seen.marks) CHECK_MESSAGE(marks.contains(mark), mark);
-    // Some are rare, but never most of them.
+    // Some messages are too rare to be seen, but most must appear.
     CHECK(seen.messages.size() * 3 >= messages.size() * 2);
   }
 }

@@ -1,4 +1,4 @@
-// A run in numbers, and its charts.
+// Tests the statistics of a run and their charts.
 
 #include "tools/run/run_numbers.hpp"
 
@@ -39,7 +39,8 @@ std::int64_t value_of(const std::vector<Number>& numbers, const std::string& nam
   return number == nullptr ? -1 : number->value;
 }
 
-// Ten operations that took 1 ms to 10 ms, one that failed and one that never ended.
+// Returns a history of ten successful operations that take 1 ms to 10 ms, one failed operation and
+// one pending operation.
 checkers::History ten_operations() {
   checkers::HistoryBuilder builder;
   for (std::int64_t i = 1; i <= 12; ++i) {
@@ -88,7 +89,8 @@ TEST_CASE("a run's numbers are exact") {
   CHECK(value_of(numbers, "operations ok") == 10);
   CHECK(value_of(numbers, "operations failed") == 1);
   CHECK(value_of(numbers, "operations in doubt") == 1);
-  CHECK(value_of(numbers, "operations ok per second") == 900);  // the tenth began when it was over
+  // The tenth operation began after the measured period.
+  CHECK(value_of(numbers, "operations ok per second") == 900);
   CHECK(value_of(numbers, "latency, median") == 5'000'000);
   CHECK(value_of(numbers, "latency, 95%") == 10'000'000);
   CHECK(value_of(numbers, "latency, longest") == 10'000'000);

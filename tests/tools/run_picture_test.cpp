@@ -1,4 +1,4 @@
-// The picture of a run: what the page holds, and that making it changes nothing else.
+// Tests the diagram of a run: the contents of the page, and that generating it has no side effects.
 
 #include <doctest/doctest.h>
 
@@ -15,7 +15,7 @@ using cli_test::Result;
 using cli_test::Workplace;
 using Json = nlohmann::json;
 
-// What the page's script reads.
+// Returns the JSON data embedded in the page for its script.
 Json data_of(const std::string& page) {
   const std::string begin = "<script type=\"application/json\" id=\"run\">";
   const std::size_t from = page.find(begin) + begin.size();

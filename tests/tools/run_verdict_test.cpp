@@ -1,5 +1,4 @@
-// What a run of the rooms as they are is judged to be: no false alarm, and no pass that shows
-// nothing.
+// Tests the verdicts on runs of the unmodified protocols: no false positives and no vacuous passes.
 
 #include <doctest/doctest.h>
 

@@ -1,5 +1,5 @@
-// Every wrong scenario in bad_scenarios/ and what is said about it, word for word. To write down
-// what is said today: ORDEAL_WRITE_EXPECTED=1, and then read the difference.
+// Compares the diagnostics for every invalid scenario in bad_scenarios/ with their expected text.
+// To update the expected text, run with ORDEAL_WRITE_EXPECTED=1 and review the diff.
 
 #include <doctest/doctest.h>
 
@@ -91,7 +91,7 @@ TEST_CASE("every code is shown by some file, and every code told is in the table
     CHECK_FALSE(row.sentence.empty());
   }
   CHECK(known.size() == scenario_codes().size());
-  // These two are about no file's content: see scenario_load.cpp.
+  // These two codes do not concern a file's contents; see scenario_load.cpp.
   shown.insert("YAML099");
   shown.insert("YAML112");
   CHECK(shown == known);

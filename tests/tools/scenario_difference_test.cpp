@@ -1,4 +1,4 @@
-// What two scenarios say otherwise.
+// Tests computing the differences between two scenarios.
 
 #include <doctest/doctest.h>
 

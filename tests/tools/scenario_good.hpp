@@ -1,5 +1,6 @@
 #pragma once
-// Good scenarios, the smallest and one that says everything, and how the tests load them.
+// Provides valid scenarios, from a minimal one to one that uses every feature, and helpers to load
+// them.
 
 #include <doctest/doctest.h>
 
@@ -86,12 +87,14 @@ guards:
   runs: 12
 )";
 
+// Returns all diagnostics of `loaded`, rendered as text.
 inline std::string told(const LoadedScenario& loaded) {
   std::string text;
   for (const Diagnostic& diagnostic : loaded.diagnostics) text += render(diagnostic, false);
   return text;
 }
 
+// Loads a scenario from `text`. Fails the test if the scenario is invalid.
 inline Scenario loaded(const std::string& text, const std::vector<SetOption>& sets = {}) {
   const LoadedScenario result = load_scenario_text("scenarios/good.yaml", text, rooms(), sets);
   INFO(told(result));

@@ -1,4 +1,4 @@
-// Good scenarios: what they load to; --set; files that are not there.
+// Tests loading valid scenarios, applying `--set` and handling missing files.
 
 #include <doctest/doctest.h>
 
@@ -114,7 +114,7 @@ TEST_CASE("the examples of the fault table are good") {
     CHECK(told(result) == "");
     REQUIRE(result.scenario.has_value());
     CHECK(result.scenario->faults.at(0).fault->kind() == row.kind);
-    // A flipped bit stays so: all others say for how long.
+    // A bit flip is permanent. All other faults have a duration.
     CHECK(result.scenario->faults.at(0).lasts.has_value() == (row.kind != "bit_flip"));
   }
 }
@@ -139,7 +139,7 @@ TEST_CASE("--set replaces any key, and makes those that are not there") {
   CHECK(scenario.workload.percent("read") == 70);
   CHECK(scenario.settings.at("heartbeat") == "9ms");
   CHECK(scenario.run_time == seconds(300));
-  CHECK(scenario.seeds.first == 1);  // so many
+  CHECK(scenario.seeds.first == 1);  // a single number is a count of seeds
   CHECK(scenario.seeds.last == 7);
   CHECK(*scenario.faults[1].at == sim::Time{milliseconds(4500)});
   CHECK(scenario.about == "a=b");
@@ -196,7 +196,8 @@ TEST_CASE("a file that is larger or nested deeper than scenarios are is refused 
   CHECK(load_scenario_text("fine.yaml", rule + begin, rooms()).scenario.has_value());
 }
 
-// What is listed behind "keys of ": {"network", {"latency", "loss", ...}}.
+// Parses a "keys of ..." help text into its section and keys, such as {"network", {"latency",
+// "loss", ...}}.
 std::pair<std::string, std::vector<std::string>> keys_told(const std::string& help) {
   const std::size_t colon = help.find(": ");
   std::string owner = help.substr(std::string("keys of ").size(), colon - 8);
@@ -225,7 +226,7 @@ TEST_CASE("every key of a scenario stands in its reference") {
     const auto told = keys_told(one.help);
     const std::string& owner = told.first;
     for (const std::string& key : told.second) {
-      if (owner == "workload" && key == "keys") continue;  // a number of one kind's own
+      if (owner == "workload" && key == "keys") continue;  // specific to a workload kind
       const bool is_part = owner == "a scenario";
       const bool is_there = page.find('`' + (is_part ? "" : owner + '.') + key) != page.npos ||
                             page.find(", `" + key + '`') != page.npos;

@@ -1,4 +1,4 @@
-// A scenario printed with its defaults is the same scenario.
+// Tests that a scenario printed with its defaults filled in loads as the same scenario.
 
 #include <doctest/doctest.h>
 

@@ -1,5 +1,6 @@
 #pragma once
-// Rooms for the tests of scenarios: what a loader asks of a room, and nothing that runs.
+// Defines stub protocols for the scenario tests. They have the metadata that the loader needs but
+// cannot run.
 
 #include <memory>
 #include <string>
@@ -18,8 +19,10 @@ class Claims final : public ordeal::protocols::Properties {
   }
 };
 
-/// "raft", with clients, variants, settings of every kind and properties; "registers", which cannot
-/// do all that its workload asks for and tells its roles; "gossip", with nothing.
+/// Returns three stub protocols:
+/// - "raft" has clients, variants, properties and settings of every type.
+/// - "registers" declares its roles and does not support every operation of its workload.
+/// - "gossip" has only a name.
 inline std::vector<ordeal::protocols::Room> rooms() {
   namespace protocols = ordeal::protocols;
   protocols::Room raft;

@@ -1,5 +1,5 @@
-// Scripts: steps happen one after the other, exactly, whatever the seed; and a run that goes
-// otherwise is broken, by name of the step.
+// Tests scripts. Steps execute exactly in order for every seed, and a run that deviates ends as
+// broken, naming the step.
 
 #include "tools/run/script.hpp"
 
@@ -16,7 +16,7 @@
 namespace ordeal::tools {
 namespace {
 
-// A store with an operator, who says what he has been told.
+// Returns the "store" protocol with operator commands that report the command they received.
 protocols::Room room() {
   protocols::Room room = store_test::room();
   room.commands = {{"say", "", ""}, {"refuse", "", ""}};
@@ -44,7 +44,7 @@ RunResult run(const std::string& steps, std::uint64_t seed = 1, const std::strin
   return run_scenario(*loaded.scenario, room(), options);
 }
 
-// Every event of these kinds, in words: "deliver Do n1", "crash n1", "step 3".
+// Returns the relevant trace events as text, such as "deliver Do n1", "crash n1" or "step 3".
 std::vector<std::string> story(const RunResult& result) {
   std::vector<std::string> lines;
   for (const sim::TraceEvent& event : result.events) {
@@ -74,7 +74,7 @@ TEST_CASE("operations are performed in order, by whom and through whom the step 
             "  - {await: c2, result: any}\n",
             seed);
     CHECK(result.failure.has_value() == false);
-    CHECK(result.operations == 6);  // and nobody asks for anything else
+    CHECK(result.operations == 6);  // no operations beyond the script
     CHECK(result.history.operations().size() == 6);
   }
 }
@@ -93,7 +93,8 @@ TEST_CASE("a message waits until it is delivered, and the next step is behind it
             seed);
     CHECK_MESSAGE(!result.failure, result.failure->text());
     const Lines lines = story(result);
-    // Both arrive in the order of the steps, and the crash comes before an answer gets home.
+    // Both messages arrive in the order of the steps, and the crash precedes the delivery of a
+    // response.
     const Lines end = {"step 4",        "deliver Do n1", "mark n1", "step 5",
                        "deliver Do n1", "mark n1",       "step 6",  "crash n1"};
     Lines told;
@@ -232,9 +233,9 @@ TEST_CASE("a client whose machine was restarted asks on, as a new process") {
   REQUIRE(loaded.scenario.has_value());
   const RunResult result = run_scenario(*loaded.scenario, room(), {});
   CHECK(result.verdict == RunVerdict::pass);
-  std::size_t late = 0;  // what c1 asked for after its second crash
+  std::size_t late = 0;  // operations of c1 after its second crash
   for (const checkers::Operation& operation : result.history.operations()) {
-    CHECK(operation.invoked_ns >= 3'000'000'000);  // nobody else opens the accounts
+    CHECK(operation.invoked_ns >= 3'000'000'000);  // no other client opens the accounts
     const std::string process = result.history.process_text(operation.process);
     if (process == "c1" || process == "c3") CHECK(operation.invoked_ns < 5'000'000'000);
     if (process == "c5") ++late;
@@ -309,7 +310,7 @@ TEST_CASE("a hold or drop that meets no message is told, with its place") {
           "  - {hold: Do, from: c1, id: ended}\n"
           "  - {begin: read x, client: c1}\n"
           "  - {until: {held: Done, to: c2}}\n"
-          "  - {drop: Done, to: c2}\n"  // those that wait count
+          "  - {drop: Done, to: c2}\n"  // also matches held messages
           "  - {until: {held: Do, from: c1}}\n"
           "  - {end: ended}\n"
           "  - {await: c1}\n");

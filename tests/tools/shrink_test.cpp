@@ -1,4 +1,5 @@
-// A failure made small: an ordinary scenario without luck, in which everything is needed.
+// Tests shrinking a failure to an ordinary scenario that uses no randomness and in which every
+// element is necessary.
 
 #include "tools/search/shrink.hpp"
 
@@ -37,7 +38,7 @@ Scenario loaded(const std::string& text) {
 }
 
 struct Failing {
-  Scenario scenario;  // its seed is the first that fails
+  Scenario scenario;  // with its first failing seed
   RunRecord record;
 };
 
@@ -69,7 +70,7 @@ List without(List list, std::size_t which) {
   return list;
 }
 
-// Every scenario that has one element less.
+// Returns every scenario obtained by removing one element.
 std::vector<Scenario> each_without_one(const Scenario& scenario) {
   std::vector<Scenario> found;
   const auto add = [&](auto member) {
@@ -115,7 +116,8 @@ TEST_CASE("what is left of a failure is small, needs no luck, and nothing of it 
   }
 }
 
-// Without luck servers stand for election at once for ever, and nobody is served.
+// Without randomness, servers become candidates simultaneously forever and no request succeeds. The
+// shrinker must not settle for that outage.
 TEST_CASE("a small outage comes of what befell somebody") {
   const Shrunk small = shrunk(first_failure("scenarios/raft/half_cut_leader_leads_on.yaml"));
   REQUIRE(small.scenario.steps.size() == 1);
@@ -214,7 +216,7 @@ TEST_CASE("a message that is late or lost by an override is so by a fault, too")
     for (const std::string& name : message.overrides) aimed.overrides.erase(name);
     aimed.faults.push_back(message.fault);
   }
-  CHECK(aimed.overrides.size() == 1);  // nothing makes a message early
+  CHECK(aimed.overrides.size() == 1);  // no fault makes a message arrive early
   const auto arrivals = [](const Scenario& each) {
     std::vector<std::string> found;
     RunOptions options;
@@ -228,7 +230,7 @@ TEST_CASE("a message that is late or lost by an override is so by a fault, too")
   CHECK(arrivals(aimed) == arrivals(scenario));
 }
 
-// Compilers differ in which of two draws in one expression comes first.
+// Compilers differ in the evaluation order of two random draws within one expression.
 TEST_CASE("the scenarios in which little happens are the same from every compiler") {
   const Scenario scenario = loaded(R"(
 sim: 1

@@ -1,5 +1,6 @@
 #pragma once
-// Histories made by simulated rooms that are right, and small lies told in them.
+// Provides histories from simulations of correct protocols, and small mutations that make them
+// invalid.
 
 #include <cstdint>
 #include <functional>
@@ -16,28 +17,30 @@ namespace ordeal::tools::simulated {
 using checkers::History;
 using checkers::testing::Splitmix;
 
-/// A room, a workload and faults that it bears; or one machine that keeps an object.
+/// A source of valid histories: either a protocol with a workload and faults that it tolerates, or
+/// a single server that stores an object.
 struct Source {
   std::string name;
   std::string workload;
-  std::string scenario;  ///< YAML; "" for an object, whose kind the workload is
+  std::string scenario;  ///< YAML; empty for an object, whose kind is `workload`
 };
 const std::vector<Source>& sources();
 
-/// The history of one run.
+/// Runs `source` with `seed` and returns the history.
 History history_of(const Source& source, std::uint64_t seed);
 
-/// What a history of that workload is judged with.
+/// Returns the checker options for the workload of `source`.
 checkers::CheckOptions options_of(const Source& source);
 
-/// One way to spoil a good history, and who must find it under which names.
+/// A mutation that corrupts a valid history, with the checker that must detect it and the expected
+/// codes.
 struct Lie {
   std::string name;
   std::string workload;
   std::string checker;
-  std::vector<std::string> codes;  ///< one of them must be found
-  std::string model;               ///< of the checker; "" for its own choice
-  /// The history with the lie in it; nothing where this history gives no room for it.
+  std::vector<std::string> codes;  ///< at least one must be reported
+  std::string model;  ///< empty for the checker's default
+  /// Returns the mutated history, or nullopt if the mutation does not apply to `good`.
   std::optional<History> (*tell)(const History& good, Splitmix& luck);
 };
 const std::vector<Lie>& lies();

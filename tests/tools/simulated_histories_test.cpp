@@ -1,6 +1,6 @@
-// Histories of rooms and machines that are right, made in this process and given to every checker
-// that fits: no false alarm. Then one lie is told in each, or the smallest history that shows an
-// anomaly is put into it, and whoever must find it finds it, by name.
+// Simulates correct protocols and servers in-process and passes their histories to every applicable
+// checker, which must report no false positives. Then mutates each history, or injects a minimal
+// anomaly, and checks that the responsible checker reports it by name.
 
 #include "tests/tools/simulated_histories.hpp"
 
@@ -23,7 +23,7 @@ namespace {
 using checkers::Report;
 using checkers::Verdict;
 
-// 100,000 runs nightly, over all sources.
+// Returns the number of runs per source. Nightly runs total 100,000 across all sources.
 std::uint64_t runs_of_each() {
   if (std::getenv("ORDEAL_NIGHTLY") != nullptr) return 100'000 / sources().size() + 1;
 #ifdef ORDEAL_SANITIZED
@@ -43,7 +43,8 @@ bool names(const Report& report, const std::vector<std::string>& codes) {
          });
 }
 
-// A checker of transactions names the anomaly, others its code.
+// A minimal invalid history. `name` is the anomaly name for transaction checkers and the code for
+// all others.
 struct Small {
   std::string checker;
   std::string model;
@@ -59,7 +60,7 @@ void find_planted(const Source& source, const Small& small, std::uint64_t seeds)
   checkers::CheckOptions options = options_of(source);
   if (!small.model.empty()) options.model = small.model;
   const checkers::CheckerRow& checker = *checkers::find_checker(small.checker);
-  // Some are told, and allowed.
+  // Some anomalies are reported but allowed.
   const bool is_forbidden = checker.check(small.history, options).verdict == Verdict::kInvalid;
   for (std::uint64_t seed = 1; seed <= seeds; ++seed) {
     CAPTURE(seed);
@@ -86,7 +87,7 @@ std::string replaced(std::string text, const std::string& what, const std::strin
   return text;
 }
 
-// Transactions as transactions_of() reads them, on keys that no room has.
+// Renames the keys in a transactions_of() text to keys that no protocol uses.
 std::string on_other_keys(std::string text) {
   for (const std::string key : {"x", "y", "z"}) {
     text = replaced(text, ' ' + key + ' ', " small-" + key + ' ');
@@ -94,7 +95,7 @@ std::string on_other_keys(std::string text) {
   return text;
 }
 
-// Registers as history_of() reads them, on such keys.
+// Parses a history_of() text after renaming its keys to keys that no protocol uses.
 History on_other_registers(const std::string& of_canonical) {
   std::string text = of_canonical;
   for (const std::string word : {"read", "write", "cas"}) {
@@ -104,7 +105,7 @@ History on_other_registers(const std::string& of_canonical) {
   return checkers::testing::history_of(text);
 }
 
-// The source whose histories a small one of that checker and model is put into.
+// Returns the source into whose histories a small history for `checker` and `model` is injected.
 const Source& source_for(const std::string& checker, const std::string& model,
                          const std::string& code) {
   std::string workload = model;
@@ -127,7 +128,7 @@ TEST_CASE("the smallest history of each anomaly is found by name in a simulated 
   using checkers::testing::Canonical;
   const auto find_all = [](std::span<const Canonical> all, History (*read)(const std::string&)) {
     for (const Canonical& one : all) {
-      if (one.code == std::string("CNT004")) continue;  // shows in the very last reads alone
+      if (one.code == std::string("CNT004")) continue;  // appears only in the final reads
       find_planted(source_for(one.checker, one.model, one.code),
                    {one.checker, one.model, one.code, read(one.history)}, seeds_of_each());
     }
@@ -177,7 +178,7 @@ TEST_CASE("no checker gives a false alarm of a simulated history that is right")
         if (report.verdict == Verdict::kInvalid) REQUIRE(report.code == "no violation");
       }
     }
-    // Most of the time they say valid, and not only nothing.
+    // Most verdicts must be valid rather than merely unknown.
     CHECK(verdicts >= runs_of_each());
   }
 }

@@ -13,9 +13,9 @@ bool is_ok_write(const Operation& operation) {
   return operation.is_ok() && operation.function == Function::kWrite;
 }
 
-// Registers --------------------------------------------------------------------------------------
+// Registers
 
-// A write that another one had replaced before the operation began; -1 where there is none.
+// Returns a write that was overwritten before `late` began, or null if there is none.
 const Operation* replaced_before(const History& good, const Operation& late) {
   for (const Operation& first : good.operations()) {
     if (!is_ok_write(first) || first.key != late.key) continue;
@@ -57,7 +57,7 @@ Forged failed_register(const History& good, Splitmix& luck) {
 Forged impossible_cas(const History& good, Splitmix& luck) {
   const auto cas = any_of_them(good, luck, [&](const Operation& operation) {
     if (operation.function != Function::kCas || !operation.is_fail()) return false;
-    // What it wanted was gone for good before it began.
+    // The expected value was permanently overwritten before the CAS began.
     return some(good, [&](const Operation& first) {
       return is_ok_write(first) && first.key == operation.key &&
              first.input == operation.expected && some(good, [&](const Operation& second) {
@@ -72,7 +72,7 @@ Forged impossible_cas(const History& good, Splitmix& luck) {
   });
 }
 
-// A read of nothing by a process that did something to the key before.
+// Makes a read return nil although its process had already written the key or read a value from it.
 Forged nothing_after(const History& good, Splitmix& luck, bool (*before)(const Operation&)) {
   const auto read = any_of_them(good, luck, [&](const Operation& operation) {
     return is_ok_read(operation) && some(good, [&](const Operation& earlier) {
@@ -92,7 +92,7 @@ Forged forgets_own_read(const History& good, Splitmix& luck) {
   return nothing_after(good, luck, &is_ok_read);
 }
 
-// Sets and counters ------------------------------------------------------------------------------
+// Sets and counters
 
 bool holds(const History& history, const Operation& read, Value element) {
   const auto inside = elements(history.values(), read.output);
@@ -125,7 +125,8 @@ Forged double_element(const History& good, Splitmix& luck) {
   });
 }
 
-// Leaves an element out of the reads that began after its add was over; of all, or of the first.
+// Removes an element from reads that began after its add completed: from all of them if `for_good`,
+// otherwise from the first only.
 Forged without_element(const History& good, Splitmix& luck, bool for_good) {
   const auto add = any_of_them(good, luck, [&](const Operation& operation) {
     const auto later_reads = std::ranges::count_if(good.operations(), [&](const Operation& read) {
@@ -176,12 +177,12 @@ Forged moved_sum(const History& good, Splitmix& luck, std::int64_t by) {
 Forged too_high(const History& good, Splitmix& luck) { return moved_sum(good, luck, 1'000'000); }
 Forged too_low(const History& good, Splitmix& luck) { return moved_sum(good, luck, -1'000'000); }
 
-// Banks ------------------------------------------------------------------------------------------
+// Bank
 
-// Rewrites the balances of one read of all accounts.
+// Rewrites the balances in one read of all accounts.
 Forged other_balances(const History& good, Splitmix& luck,
                       const std::function<void(ValuePool&, std::vector<Value>&)>& rewrite) {
-  // Not the first, which tells the accounts.
+  // Skip the first read, from which the checker learns the accounts.
   const auto read = any_of_them(good, luck, [&](const Operation& operation) {
     return is_ok_read(operation) && some(good, [&](const Operation& first) {
              return is_ok_read(first) && first.invoke_event < operation.invoke_event;

@@ -25,7 +25,7 @@ using checkers::Invocation;
 using checkers::Value;
 using checkers::ValuePool;
 
-// What everybody writes the history with.
+// The state that all clients share to record the history.
 struct Recording {
   sim::World& world;
   sim::NodeId keeper;
@@ -34,7 +34,7 @@ struct Recording {
   std::int64_t next_process = 100;
 };
 
-// One client: what it asks, and how that is written down.
+// A client that sends requests and records them in the history.
 class User {
  public:
   User(Recording& recording, sim::Node& machine, std::int64_t client)
@@ -49,7 +49,8 @@ class User {
   Value list(std::vector<Value> elements) { return pool().list(elements); }
   Value word(std::string_view text) { return pool().string(text); }
 
-  // `output` says what an answer is in the history.
+  // Sends `ask` and records the operation. `output` converts the response to the value in the
+  // history.
   std::optional<Told> perform(const std::string& function, const std::string& key, Value input,
                               Ask ask, const std::function<Value(const Told&)>& output) {
     HistoryBuilder& builder = recording_.builder;
@@ -84,7 +85,7 @@ Value number_or_nil(const Told& told) {
 }
 Value nothing(const Told&) { return Value::nil(); }
 
-// Puts a new number in, or takes one out.
+// Inserts a new number or removes one.
 void put_or_take(User& user, const char* put, const char* take, const char* asked) {
   if (user.luck(2) == 0) {
     const Value value = Value::integer(user.new_value());
@@ -109,7 +110,7 @@ void use_list(User& user) {
   }
 }
 
-// Every write inserts another row, and a read returns all.
+// Inserts a new row or reads all rows.
 void insert_or_read_all(User& user) {
   const std::string table = "t" + std::to_string(user.luck(2));
   if (user.luck(2) == 0) {
@@ -126,7 +127,7 @@ void insert_or_read_all(User& user) {
   }
 }
 
-// The first client inserts the rows of a key, all at once; the others look for them.
+// The first client inserts all rows of a key atomically. The other clients query them.
 void insert_or_look_for_rows(User& user, std::int64_t round) {
   const bool inserts = user.client() == 0;
   const std::int64_t number =
@@ -190,7 +191,7 @@ void vote_and_decide(User& user, std::int64_t round) {
                [&](const Told& told) { return user.word(told.text); });
 }
 
-// Each key is written once; a reader looks at two, both at one moment.
+// Writes a key exactly once, or reads two keys atomically.
 void write_once_or_read_two(User& user, std::int64_t round) {
   const auto part = [&](const char* word, std::int64_t key, Value value) {
     return user.list({user.word(word), Value::integer(key), value});
@@ -214,7 +215,7 @@ void write_once_or_read_two(User& user, std::int64_t round) {
   });
 }
 
-// Whether something was polled; true of a send.
+// Sends a message or polls. Returns false only for a poll that received nothing.
 bool send_or_poll(User& user, bool only_polls) {
   const Value log = Value::integer(3);
   if (!only_polls && user.luck(2) == 0) {
@@ -248,7 +249,7 @@ struct Kind {
   std::string_view name;
   bool bears_loss;
   void (*use)(User& user, std::int64_t round);
-  void (*finish)(User& user) = nullptr;  // by the first client, when all are done
+  void (*finish)(User& user) = nullptr;  // run by the first client after all have finished
 };
 
 const Kind kKinds[] = {

@@ -15,7 +15,7 @@ struct Part {
   Value value;
 };
 
-// Parts of ok transactions, in their order.
+// Returns the micro-operations of all successful transactions, in order.
 std::vector<Part> parts_of(const History& history) {
   std::vector<Part> all;
   for (OperationId id = 0; id < history.operations().size(); ++id) {
@@ -36,14 +36,14 @@ bool saw(const History& history, const Part& read, Value value) {
   return read.value == value || std::ranges::find(inside, value) != inside.end();
 }
 
-// Whether its transaction does nothing else to that key.
+// Returns true if `read` is its transaction's only access to that key.
 bool stands_alone(const std::vector<Part>& all, const Part& read) {
   return std::ranges::count_if(all, [&](const Part& part) {
            return part.txn == read.txn && part.key == read.key;
          }) == 1;
 }
 
-// One read that fits tells something else.
+// Rewrites the result of one random read that satisfies `fits`.
 Forged other_read(const History& good, Splitmix& luck,
                   const std::function<bool(const std::vector<Part>&, const Part&)>& fits,
                   const Rewrite& rewrite) {
@@ -74,7 +74,7 @@ Forged garbage_read(const History& good, Splitmix& luck) {
   });
 }
 
-// Somebody saw what a transaction wrote that failed.
+// Creates an aborted read by failing a transaction whose write was observed.
 Forged aborted_read(const History& good, Splitmix& luck) {
   const std::vector<Part> all = parts_of(good);
   const auto writer = any_of_them(good, luck, [&](const Operation& operation) {
@@ -89,7 +89,7 @@ Forged aborted_read(const History& good, Splitmix& luck) {
   return failed(good, *writer);
 }
 
-// A read misses the last element, whose transaction was over before.
+// Makes a read miss the last list element, whose transaction had already completed.
 Forged stale_list(const History& good, Splitmix& luck) {
   const auto fits = [&](const std::vector<Part>& all, const Part& read) {
     const auto inside = elements(good.values(), read.value);
@@ -132,7 +132,7 @@ Forged swapped_in_list(const History& good, Splitmix& luck) {
   });
 }
 
-// A transaction that appended or wrote does not see it itself.
+// Makes a transaction miss its own earlier append or write.
 Forged forgets_itself(const History& good, Splitmix& luck) {
   const auto fits = [](const std::vector<Part>& all, const Part& read) {
     return std::ranges::any_of(all, [&](const Part& part) {
@@ -142,7 +142,7 @@ Forged forgets_itself(const History& good, Splitmix& luck) {
   return other_read(good, luck, fits, [](ValuePool&, Value) { return Value::nil(); });
 }
 
-// A read of a version that was replaced before, by somebody who had read it.
+// Makes a read return a version that an earlier transaction had read and overwritten.
 Forged stale_register_read(const History& good, Splitmix& luck) {
   const auto fits = [&](const std::vector<Part>& all, const Part& read) {
     return stands_alone(all, read) && std::ranges::any_of(all, [&](const Part& write) {

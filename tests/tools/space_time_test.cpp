@@ -1,4 +1,4 @@
-// Which events a space-time picture keeps, and how it tells them.
+// Tests which events a space-time diagram includes and how it renders them.
 
 #include "tools/picture/space_time.hpp"
 
@@ -184,8 +184,8 @@ TEST_CASE(
   add(1, send, 0, 1, 0);
   add(2, deliver, 1, 0, 1);
   add(3, send, 0, 2, 0);
-  add(4, deliver, 2, 0, 3);  // n3 does not matter to n2
-  add(5, drop, 2, 1, 2);     // what n2 sent to it is lost
+  add(4, deliver, 2, 0, 3);  // n3 does not affect n2
+  add(5, drop, 2, 1, 2);  // n2's message to n3 is lost
   add(6, note, 1, 1, 2);
   const auto arrows = space_time.last_arrows(9);
   REQUIRE(arrows.size() == 2);

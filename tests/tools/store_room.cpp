@@ -18,14 +18,14 @@ using namespace ordeal::protocols;  // NOLINT
 using tools::simulated::Ask;
 using tools::simulated::Told;
 
-/// What a store did with an operation.
+/// The store's response to an operation.
 struct Done {
   bool happened = true;
   std::vector<std::vector<std::int64_t>> seen;
 };
 BOOST_DESCRIBE_STRUCT(Done, (), (happened, seen))
 
-/// One operation as a list of parts; a cas has what it expects.
+/// An operation as a list of micro-operations. `expected` is set for a CAS.
 struct Do {
   using Reply = Done;
   std::vector<MicroOperation> parts;
@@ -68,7 +68,7 @@ class Store {
   bool is_silent_;
   bool was_silent_ = false;
   std::map<std::string, std::vector<std::int64_t>> values_;
-  tools::simulated::Objects objects_;  // queues, logs, locks
+  tools::simulated::Objects objects_;  // queues, logs and locks
 };
 
 class StoreClient : public Client {
@@ -103,7 +103,7 @@ class StoreClient : public Client {
   }
 
  private:
-  // A queue, a log, a lock, an id.
+  // Performs an operation on a queue, log, lock or id generator.
   Outcome use(sim::NodeId server, const Operation& operation) {
     const bool is_fenced = operation.function == Function::write;
     const Ask ask{.function = std::string(row_of(operation).word),
@@ -112,7 +112,7 @@ class StoreClient : public Client {
                   .numbers = {is_fenced ? operation.expected : operation.value}};
     const auto told = machine_.call(server, ask, timeout_);
     if (!told) return {Ending::info, {}, "timeout", ""};
-    // An empty queue gives nothing, and says so.
+    // A dequeue from an empty queue succeeds without a value.
     if (!told->done && operation.function == Function::dequeue) return {Ending::ok, {}, "", "n1"};
     if (!told->done) return {Ending::fail, {}, "it does not fit", "n1", {}, {}, true};
     Outcome outcome{Ending::ok, {}, "", "n1"};

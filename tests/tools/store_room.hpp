@@ -1,13 +1,14 @@
 #pragma once
-// A room for tests of the harness: one machine that keeps everything in memory and serves every
-// workload, without a fault of its own.
+// Defines a protocol for testing the harness: a single correct node that keeps all state in memory
+// and supports every workload.
 
 #include "protocols/common/room.hpp"
 
 namespace store_test {
 
-/// "store". Its variants are no broken protocols but what a test needs: "sets" keeps sets where
-/// others keep sums; "silent" applies its first transaction and never answers it.
+/// Returns the "store" protocol. Its variants are test aids rather than broken protocols: "sets"
+/// stores sets instead of sums, and "silent" applies its first transaction but never responds to
+/// it.
 ordeal::protocols::Room room();
 
 }  // namespace store_test

@@ -1,5 +1,5 @@
-// Every workload on a store that makes no mistakes: what it asks, how that stands in the history,
-// and that a client asks the same whoever else is there.
+// Tests every workload against a correct store: its requests, how they appear in the history, and
+// that a client's requests do not depend on the other clients.
 
 #include "tools/run/workload.hpp"
 
@@ -56,7 +56,7 @@ std::vector<Value> elements(const History& history, Value list) {
 
 std::string word(const History& history, Value value) { return history.values().plain(value); }
 
-// The micro-operations of every transaction that is ok, as [function key value].
+// Returns the micro-operations of all successful transactions as [function key value].
 std::vector<std::vector<Value>> ok_parts(const History& history) {
   std::vector<std::vector<Value>> parts;
   for (const Operation& operation : history.operations()) {
@@ -152,7 +152,7 @@ TEST_CASE("queue: in the end all comes out") {
 TEST_CASE("lock: who holds it writes with its token, and gives it back") {
   const RunResult result = run(scenario("lock"));
   const History& history = result.history;
-  std::map<std::string, std::int64_t> held;  // by process
+  std::map<std::string, std::int64_t> held;  // keyed by process
   std::size_t writes = 0;
   for (const Operation& operation : history.operations()) {
     const std::string process = history.process_text(operation.process);
@@ -195,7 +195,7 @@ TEST_CASE("bank: every read sees all accounts, and the whole money; nobody overd
       std::int64_t total = 0;
       for (const Value pair : pairs) {
         const std::vector<Value> account = elements(history, pair);
-        // The opening that is in doubt has its accounts to itself.
+        // If the transaction that opens the accounts is indeterminate, its accounts are not reused.
         CHECK(word(history, account[0])[0] == (bank.variant.empty() ? 'a' : 'b'));
         CHECK(account[1].as_integer() >= 0);
         total += account[1].as_integer();
@@ -244,7 +244,7 @@ TEST_CASE("rw-register: values are written once, and a read is one of them") {
   CHECK(read > 20);
 }
 
-// What one process read after everything was healed.
+// Returns the keys that `process` read after all faults were healed.
 std::vector<std::string> final_reads(const RunResult& result, const std::string& process) {
   const History& history = result.history;
   std::vector<std::string> keys;
@@ -279,7 +279,7 @@ TEST_CASE("final reads are marked where a scenario asks for no more than agreeme
   CHECK(marked("[counter, convergence]") == 0);
 }
 
-// What a machine's process asked for, in order.
+// Returns the operations invoked on `machine`, in order.
 std::vector<std::string> asked(const RunResult& result, const std::string& machine) {
   std::vector<std::string> texts;
   for (const sim::TraceEvent& event : result.events) {
@@ -294,14 +294,15 @@ std::vector<std::string> asked(const RunResult& result, const std::string& machi
 TEST_CASE("one client more changes nothing that the others ask") {
   for (const WorkloadRow& row : workload_table()) {
     CAPTURE(row.name);
-    // What these compare with, or whether they hold the lock, is what they saw.
+    // In these workloads, requests depend on earlier responses: a CAS's expected value, or whether
+    // the lock is held.
     if (row.name == "register" || row.name == "lock" || row.name == "recipes") continue;
     const std::string kind = std::string(row.name) + ", final_reads: none";
     const RunResult two = run(scenario(kind, "clients: {count: 2}\n"));
     const RunResult three = run(scenario(kind, "clients: {count: 3}\n"));
     std::vector<std::string> before = asked(two, "c2");
     std::vector<std::string> after = asked(three, "c2");
-    // Its operations take other times now, so that it may ask for a few more or less.
+    // The operations now have different latencies, so the client may issue slightly more or fewer.
     const std::size_t shared = std::min(before.size(), after.size());
     CHECK(shared > 50);
     before.resize(shared);
@@ -313,7 +314,7 @@ TEST_CASE("one client more changes nothing that the others ask") {
 TEST_CASE("the checkers that a workload names exist, and find nothing wrong with a good store") {
   for (const WorkloadRow& row : workload_table()) {
     CAPTURE(row.name);
-    if (row.checkers.empty()) continue;  // an echo is judged by who hears it
+    if (row.checkers.empty()) continue;  // the client checks an echo itself
     for (const std::string_view name : row.checkers) {
       CAPTURE(name);
       REQUIRE(checkers::find_checker(name) != nullptr);
@@ -327,7 +328,7 @@ TEST_CASE("the checkers that a workload names exist, and find nothing wrong with
   }
 }
 
-// What is told of a scenario before it runs; empty: nothing.
+// Returns the diagnostics from loading the scenario. Empty if there are none.
 std::string lint(const std::string& workload, const std::string& checker) {
   const bool is_set = workload == "set" || workload == "broadcast";
   const std::string variant = is_set ? ", variant: sets" : "";

@@ -63,13 +63,13 @@ bool has_unread(const Descriptor& pipe) {
   return ::ioctl(pipe.number(), FIONREAD, &bytes) == 0 && bytes > 0;
 }
 
-// In the new process: nothing here may allocate.
+// Runs in the child between fork and exec, so it must not allocate.
 [[noreturn]] void become(char* const* command, char* const* environment,
                          const std::array<int, 3>& standard, int failure, pid_t parent,
                          const char* folder) {
   ::prctl(PR_SET_PDEATHSIG, SIGKILL);
-  if (::getppid() != parent) ::_exit(1);  // who has died already
-  ::setpgid(0, 0);                        // a terminal's Ctrl-C is ours to answer
+  if (::getppid() != parent) ::_exit(1);  // the parent has already died
+  ::setpgid(0, 0);  // only the parent handles Ctrl-C
   for (int i = 0; i < 3; ++i) ::dup2(standard[static_cast<std::size_t>(i)], i);
   for (const int signal : {SIGINT, SIGTERM, SIGHUP, SIGPIPE}) ::signal(signal, SIG_DFL);
   sigset_t none;
@@ -106,7 +106,7 @@ Child::Child(const std::vector<std::string>& command, const std::vector<std::str
   }
   if (error != 0) throw std::system_error(error, std::generic_category(), command.front());
   log_info("started process ", id_, ": ", command_for_log(command));
-  ::setpgid(id_, id_);  // whoever of the two comes first
+  ::setpgid(id_, id_);  // the child does this too; either may run first
   ::fcntl(down.writes.number(), F_SETFL, O_NONBLOCK);
   ::fcntl(up.reads.number(), F_SETFL, O_NONBLOCK);
   input_ = std::move(down.writes);
@@ -128,7 +128,7 @@ void Child::write_line(std::string line) {
     const ssize_t written = ::write(input_.number(), rest.data(), rest.size());
     if (written >= 0) {
       rest.remove_prefix(static_cast<std::size_t>(written));
-    } else if (errno == EAGAIN) {  // it may be waiting for us to read
+    } else if (errno == EAGAIN) {  // it may be blocked until we read its output
       wait_for_output(microseconds(100));
       read_output();
       look_for_end();
@@ -138,15 +138,15 @@ void Child::write_line(std::string line) {
   }
 }
 
-// Who has just written is nearly done, in most cases; who says nothing is looked at more and more
-// rarely. Patience is counted in the program's processor time and in our looks, and never by the
-// clock: on a busy machine both of us come to little, and it needs longer.
+// Polls with exponential backoff. A program that has just written is usually almost done, so it is
+// polled again immediately. The timeout is measured in the program's CPU time and in the number of
+// polls, never in wall-clock time, because both processes make slow progress on a loaded machine.
 Activity Child::settle(std::chrono::nanoseconds patience, std::chrono::nanoseconds once_written) {
   constexpr auto kFirstPause = microseconds(30);
   constexpr auto kLongestPause = microseconds(1'000);
   constexpr int kLooksAtOnce = 3;
-  std::optional<std::chrono::nanoseconds> used;     // before it was seen to take its time
-  std::optional<std::chrono::nanoseconds> written;  // when it was seen to have written
+  std::optional<std::chrono::nanoseconds> used;  // CPU time at the first slow poll
+  std::optional<std::chrono::nanoseconds> written;  // CPU time when output was first seen
   std::chrono::nanoseconds looked{};
   for (auto pause = kFirstPause;; pause = std::min(2 * pause, kLongestPause)) {
     const std::size_t known = read_.size();
@@ -160,7 +160,7 @@ Activity Child::settle(std::chrono::nanoseconds patience, std::chrono::nanosecon
     looked += pause;
     if (pause < kLongestPause) continue;
     look_for_end();
-    if (stops_at_output_) go_on();  // one of several programs may have been stopped late
+    if (stops_at_output_) go_on();  // a process in the group may have stopped late
     const std::chrono::nanoseconds now = threads_->time_used();
     if (!used) used = now;
     if (!written && read_.find('\n', taken_) != std::string::npos) written = now;
@@ -172,9 +172,10 @@ Activity Child::settle(std::chrono::nanoseconds patience, std::chrono::nanosecon
 Activity Child::glance(std::chrono::nanoseconds wait) {
   if (wait > std::chrono::nanoseconds::zero()) wait_for_output(wait);
   Activity activity = threads_->look();
-  // Who waits for its input has read it. Else it reads something else, as scripts do that start it.
+  // If stdin has unread data, the program is blocked on something else, as wrapper scripts are, and
+  // is not idle.
   if (activity == Activity::rests && has_unread(kept_open_)) activity = Activity::works;
-  read_output();  // after the look: whoever rested had written everything by then
+  read_output();  // must follow look(): an idle program has written all its output
   return has_stopped_ ? Activity::works : activity;
 }
 
@@ -184,7 +185,8 @@ void Child::wait_for_output(std::chrono::nanoseconds span) const {
   ::ppoll(&wanted, 1, &time, nullptr);
 }
 
-// Whoever writes without end waits when its pipe is full, and fills no memory of ours.
+// Caps the buffer at 16 MiB. A program that writes endlessly then blocks on its pipe instead of
+// exhausting our memory.
 bool Child::is_full() const { return read_.size() - taken_ >= std::size_t{16} << 20; }
 
 bool Child::read_output() {
@@ -206,7 +208,7 @@ bool Child::read_output() {
   return has_read;
 }
 
-// The kernel sends the signal within write(2), so nobody gets beyond it.
+// The kernel sends SIGSTOP from within write(2), so the writer cannot run past that call.
 void Child::stop_at_output() {
   stops_at_output_ = true;
   ::fcntl(output_.number(), F_SETOWN, -id_);
@@ -214,8 +216,8 @@ void Child::stop_at_output() {
   ::fcntl(output_.number(), F_SETFL, O_NONBLOCK | O_ASYNC);
 }
 
-// What was written can be read a moment before the signal is sent. It never comes to programs that
-// have left the group of the one that we started.
+// Waits a bounded time for the program to stop. Output can be readable just before the signal is
+// sent, and the signal never reaches processes that have left the program's process group.
 void Child::wait_for_stop() {
   constexpr int kLooks = 2'000;
   for (int i = 0; i < kLooks && !has_stopped_ && !has_ended_; ++i) {
@@ -240,7 +242,7 @@ bool Child::take_line(std::string& line) {
 
 std::string Child::ending() const {
   const int code = WIFEXITED(status_) ? WEXITSTATUS(status_) : 0;
-  const bool tells_signal = code > 128 && code <= 128 + SIGSYS;  // a shell does, of what it ran
+  const bool tells_signal = code > 128 && code <= 128 + SIGSYS;  // shells exit with 128 + signal
   if (WIFEXITED(status_) && !tells_signal) return "exit code " + std::to_string(code);
   const int signal = tells_signal ? code - 128 : WTERMSIG(status_);
   return "signal " + std::to_string(signal) + " (" + ::strsignal(signal) + ")";

@@ -1,6 +1,6 @@
 #pragma once
-// A program of the user's that runs beside us: it is given lines and writes lines. It knows nothing
-// of what they mean. Linux only.
+// Runs a user's program as a child process and exchanges lines of text with it, without
+// interpreting them. Linux only.
 
 #include <sys/types.h>
 
@@ -17,44 +17,49 @@ namespace ordeal::tools {
 
 class Child {
  public:
-  /// Starts it. `command`: the program, looked for as a shell does, and its arguments. `variables`:
-  /// "NAME=value", beside our own environment. Its standard error goes to the file `errors`; it
-  /// begins in `folder`. Throws std::system_error, saying what could not be started.
+  /// Starts the program. `command` holds the program name, which is looked up in `PATH`, and its
+  /// arguments. `variables` are "NAME=value" entries added to this process's environment. The
+  /// program's stderr goes to the descriptor `errors`, and its working directory is `folder`.
+  /// Throws `std::system_error`, naming the program, if it cannot be started.
   Child(const std::vector<std::string>& command, const std::vector<std::string>& variables,
         int errors, const std::string& folder = ".");
   Child(const Child&) = delete;
   Child& operator=(const Child&) = delete;
-  /// Kills it, and what it started. They die with us, too, however we end: it at once, others when
-  /// they notice that nobody writes to them any more.
+  /// Kills the program and its process group. If this process dies instead, for any reason, the
+  /// program is killed immediately and its descendants end when they notice that their input is
+  /// closed.
   ~Child();
 
-  /// Gives it a line, which has no end yet.
+  /// Writes `line` and a newline to the program's stdin.
   void write_line(std::string line);
-  /// Reads what it writes until it rests, dozes or has ended. Who has used `patience` of processor
-  /// time by then, or `once_written` after writing something, works on; and so does who writes more
-  /// than anybody could want to read. Promises: once it rests, everything that it wrote before has
-  /// been read. Who stands still behind its output works.
+  /// Reads the program's output until the program is idle (`rests`), waits for a timer (`dozes`),
+  /// or exits. After `rests`, all of its earlier output has been read.
+  ///
+  /// Returns `works` if the program is still busy after `patience` of CPU time, or `once_written`
+  /// of CPU time after it wrote a line. Also stops reading once 16 MiB are buffered. A program
+  /// suspended by `stop_at_output()` counts as `works`.
   Activity settle(std::chrono::nanoseconds patience,
                   std::chrono::nanoseconds once_written = std::chrono::milliseconds(100));
-  /// The same at this moment, or after so much time if it has nothing to say before.
+  /// Waits up to `wait` for output, then samples the program's activity once and reads the
+  /// available output.
   Activity glance(std::chrono::nanoseconds wait);
-  /// Takes the next whole line that was read; false if there is none.
+  /// Moves the next complete line that has been read into `line`. Returns false if there is none.
   bool take_line(std::string& line);
-  /// What was read behind the last whole line.
+  /// Returns the output that has been read but not yet taken, such as a partial last line.
   std::string_view unfinished() const { return std::string_view(read_).substr(taken_); }
 
-  /// Did it end by itself?
+  /// Returns true if the program has been seen to terminate.
   bool has_ended() const { return has_ended_; }
-  /// How it did: "exit code 1", "signal 11 (Segmentation fault)".
+  /// Describes how the program terminated, e.g. "exit code 1" or "signal 11 (Segmentation fault)".
   std::string ending() const;
-  /// Nobody will write to it any more: what it still has to say, it says now.
+  /// Closes the program's stdin, which typically makes it flush any buffered output.
   void close_input();
 
-  void stop() const;  ///< it stands still
-  void go_on();       ///< until now
+  void stop() const;  ///< suspends the program (SIGSTOP)
+  void go_on();  ///< resumes the program (SIGCONT)
 
-  /// From now on it stands still behind everything that it writes, until go_on(): what it does
-  /// afterwards has not happened when its line is read.
+  /// From now on, suspends the program after each write to stdout until `go_on()` is called. When a
+  /// line is read, the code that follows the write has therefore not run yet.
   void stop_at_output();
   bool has_stopped_at_output() const { return has_stopped_; }
 
@@ -67,12 +72,12 @@ class Child {
 
   pid_t id_ = -1;
   Descriptor input_;
-  Descriptor kept_open_;  // the other end: so that writing to a dead program is no error
+  Descriptor kept_open_;  // read end of stdin; avoids EPIPE if the program dies
   Descriptor output_;
   std::unique_ptr<Threads> threads_;
-  std::vector<char> buffer_;  // not on the stack: callers may have a small one
+  std::vector<char> buffer_;  // on the heap: the caller's stack may be small
   std::string read_;
-  std::size_t taken_ = 0;  // of read_, from the front
+  std::size_t taken_ = 0;  // bytes of `read_` already consumed
   bool stops_at_output_ = false;
   bool has_stopped_ = false;
   bool has_ended_ = false;

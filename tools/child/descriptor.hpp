@@ -1,5 +1,5 @@
 #pragma once
-// An open file, pipe or folder that is closed with its owner.
+// Provides a move-only owner of a file descriptor, which closes it on destruction.
 
 #include <unistd.h>
 
@@ -18,7 +18,7 @@ class Descriptor {
   }
   ~Descriptor() { close(); }
 
-  int number() const { return number_; }  ///< -1: nothing is open
+  int number() const { return number_; }  ///< -1 if closed
   void close() {
     if (number_ >= 0) ::close(std::exchange(number_, -1));
   }

@@ -22,7 +22,7 @@ namespace {
 using Clock = std::chrono::steady_clock;
 using std::chrono::milliseconds;
 
-// A blocked thread's system call.
+// The system call in which a thread is blocked.
 struct Call {
   long number = -1;
   std::array<unsigned long, 6> arguments{};
@@ -45,7 +45,8 @@ nlink_t links_of(const Descriptor& folder) {
 
 bool is_gone(const std::string& call) { return call.empty() || call.starts_with("-1 0x0 0x0"); }
 
-// Nothing if the thread runs, or waits for memory.
+// Parses the contents of /proc/PID/syscall. Returns nullopt if the thread is running or is blocked
+// outside a system call, as in a page fault.
 std::optional<Call> parse_call(const std::string& text) {
   if (text.empty() || text[0] < '0' || text[0] > '9') return std::nullopt;
   Call call;
@@ -57,8 +58,8 @@ std::optional<Call> parse_call(const std::string& text) {
 
 Activity rests_unless(bool has_end) { return has_end ? Activity::dozes : Activity::rests; }
 
-// How long a thread still waits to be woken, where it has said until when; its time lies in its
-// memory.
+// Returns the time remaining in a futex wait with an absolute deadline, or nullopt for any other
+// call. The deadline is read from the process's memory.
 std::optional<milliseconds> wake_wait(const Call& call, pid_t process) {
   const auto command = call.arguments[1] & static_cast<unsigned long>(FUTEX_CMD_MASK);
   if (call.number != SYS_futex || command != FUTEX_WAIT_BITSET || call.arguments[3] == 0) {
@@ -74,7 +75,8 @@ std::optional<milliseconds> wake_wait(const Call& call, pid_t process) {
   return milliseconds((end.tv_sec - now.tv_sec) * 1'000 + (end.tv_nsec - now.tv_nsec) / 1'000'000);
 }
 
-// How long a thread waits for events; nothing if it waits for ever.
+// Returns the timeout of an epoll wait, or nullopt if there is no timeout or the call is not an
+// epoll wait.
 std::optional<milliseconds> event_wait(const Call& call) {
   bool is_wait = call.number == SYS_epoll_pwait;
 #ifdef SYS_epoll_wait
@@ -85,7 +87,7 @@ std::optional<milliseconds> event_wait(const Call& call) {
   return milliseconds(span);
 }
 
-// The virtual machine of Java keeps house in threads of its own, which look around now and then.
+// Returns true for the JVM's housekeeping threads, which wake up periodically.
 bool is_housekeeper(const std::string& name) {
   constexpr std::array<std::string_view, 8> kNames = {
       "VM Thread",   "VM Periodic Tas", "G1 Service",     "Monitor Deflati",
@@ -104,7 +106,7 @@ Activity activity_in(const Call& call, pid_t process) {
   switch (call.number) {
     case SYS_read:
       return given[0] != 0 && is_disk_file(process, given[0]) ? Activity::works : Activity::rests;
-    case SYS_futex:  // C libraries wait until a time; for a while only the runtime of Go does
+    case SYS_futex:  // libc uses absolute timeouts; only the Go runtime uses relative ones
       return rests_unless(given[3] != 0 &&
                           (given[1] & static_cast<unsigned long>(FUTEX_CMD_MASK)) != FUTEX_WAIT);
     case SYS_clock_nanosleep:
@@ -150,7 +152,7 @@ Threads::Process Threads::process_of(pid_t id) {
   process.links = links_of(process.folder);
   process.known_children = content_of(process.children);
   DIR* folder = ::opendir(path.c_str());
-  if (folder == nullptr) return process;  // it has ended
+  if (folder == nullptr) return process;  // the process has exited
   while (const dirent* entry = ::readdir(folder)) {
     if (entry->d_name[0] == '.') continue;
     const std::string thread = path + '/' + entry->d_name;
@@ -176,7 +178,8 @@ bool Threads::has_changed(const Process& process) {
          content_of(process.children) != process.known_children;
 }
 
-// Of a single thread that runs or reads the standard input there is no more to know.
+// Fast path for a single-threaded program that is running or reading stdin. Returns nullopt in any
+// other case.
 std::optional<Activity> Threads::activity_of_lone_thread() const {
   const Process& program = processes_.front();
   if (program.threads.size() != 1) return std::nullopt;
@@ -187,8 +190,9 @@ std::optional<Activity> Threads::activity_of_lone_thread() const {
   return Activity::rests;
 }
 
-// The Go runtime begins with a thread that watches the others, in short sleeps: nanosleep(2), which
-// C libraries have left for clock_nanosleep(2). In its other threads it is a pause in their work.
+// The first thread that the Go runtime starts is a monitor (sysmon) that takes short sleeps. It is
+// recognized by its use of nanosleep(2), since C libraries now use clock_nanosleep(2). In any other
+// thread, nanosleep is a brief pause during work.
 Activity Threads::activity_of(const Process& process, Thread& thread) {
   const std::string text = content_of(thread.call);
   if (is_gone(text)) return Activity::rests;
@@ -207,8 +211,8 @@ Activity Threads::activity_of(const Process& process, Thread& thread) {
   return is_housekeeper(content_of(thread.name)) ? Activity::rests : activity;
 }
 
-// The garbage collector of Node.js has a timer too, which it sets for eight seconds: whatever was
-// as far off when it was first seen is no timer of the program's.
+// Returns true if `wait` appears to be the eight-second timer of the Node.js garbage collector. Any
+// timer that is at least five seconds away when first seen is assumed not to be the program's own.
 bool Threads::is_collector(Thread& thread, milliseconds wait) {
   constexpr auto kFarOff = std::chrono::seconds(5);
   const Clock::time_point now = Clock::now();
@@ -234,8 +238,8 @@ std::chrono::nanoseconds Threads::time_used() const {
 Activity Threads::look() {
   if (const std::optional<Activity> known = activity_of_lone_thread()) return *known;
   if (std::ranges::any_of(processes_, &Threads::has_changed)) list();
-  // One thread is looked at after the other, and the last may have woken the first meanwhile. Then
-  // time was used.
+  // Threads are sampled one at a time, so a later thread may wake an earlier one during the scan.
+  // That would show up as a change in CPU time.
   const std::chrono::nanoseconds before = time_used();
   Activity all = Activity::rests;
   for (Process& process : processes_) {

@@ -1,6 +1,6 @@
 #pragma once
-// What the threads of a running program wait for, as Linux tells it (/proc/PID/syscall): so one
-// learns that a program has done all that it will do, however much or little it has written.
+// Determines what a running program's threads are blocked on, using Linux's /proc/PID/syscall. This
+// shows when a program has finished processing its input, regardless of how much output it wrote.
 
 #include <sys/types.h>
 
@@ -14,37 +14,38 @@
 
 namespace ordeal::tools {
 
-/// What a program is at, all its threads and the programs that it started taken together.
+/// The combined state of a program's threads and descendant processes.
 enum class Activity : std::uint8_t {
-  rests,  ///< nothing will happen in it before it is given input
-  dozes,  ///< it will go on by itself: it sleeps, or a timer of its own is running
-  works,  ///< somebody in it runs
+  rests,  ///< idle until it receives input
+  dozes,  ///< will resume by itself: it is sleeping or has a timer pending
+  works,  ///< at least one thread is running
 };
 
-/// Looks at one program. Costs a few microseconds where that has a single thread, which reads its
-/// standard input; else as many for each thread.
+/// Observes one program. A sample takes a few microseconds for a single thread that is reading
+/// stdin, and otherwise a few microseconds per thread.
 class Threads {
  public:
   explicit Threads(pid_t program);
 
-  /// Promises: if it rests or dozes, there was an instant at which all threads did.
+  /// Samples the program's activity. A result of `rests` or `dozes` means that there was an instant
+  /// at which all threads were blocked.
   Activity look();
-  /// Processor time of all threads but those that watch others for their language.
+  /// Returns the CPU time used by all threads except the monitor threads of language runtimes.
   std::chrono::nanoseconds time_used() const;
 
  private:
   struct Thread {
     pid_t id;
-    Descriptor call;  // the system call that it is in
-    Descriptor runs;  // how long it has run
+    Descriptor call;  // /proc file with the current system call
+    Descriptor runs;  // /proc file with the CPU time
     Descriptor name;
     bool is_monitor = false;
     std::chrono::steady_clock::time_point collector_wakes{};
   };
   struct Process {
     pid_t id;
-    Descriptor folder;    // has a folder for each thread
-    Descriptor children;  // that its first thread started
+    Descriptor folder;  // /proc/PID/task, with one entry per thread
+    Descriptor children;  // /proc list of the main thread's children
     nlink_t links = 0;
     std::string known_children;
     std::vector<Thread> threads;
@@ -58,7 +59,7 @@ class Threads {
   void list();
 
   pid_t program_;
-  std::vector<Process> processes_;  // the program itself first
+  std::vector<Process> processes_;  // the program first, then its descendants
 };
 
 }  // namespace ordeal::tools

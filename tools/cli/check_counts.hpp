@@ -1,5 +1,5 @@
 #pragma once
-// What is said of several judged histories together.
+// Counts the verdicts of several checked histories and derives the summary line and exit code.
 
 #include <cstdint>
 #include <string>
@@ -12,19 +12,21 @@ namespace ordeal::tools {
 class CheckCounts {
  public:
   void add(const CheckedFile& file);
-  /// "1 valid, 2 invalid, 0 unknown": the last line of a page.
+  /// Returns the last line of a report, e.g. "1 valid, 2 invalid, 0 unknown".
   std::string line() const;
-  /// Without those that were passed over.
+  /// Returns the number of files added, including unreadable and missing files but not skipped
+  /// files.
   std::uint64_t judged_or_not() const;
   bool has_unread() const { return unreadable_ + absent_ > 0; }
-  /// A violation is masked by nothing, and what could not be read is no verdict.
+  /// Returns the exit code for all files. A violation takes precedence over every other outcome,
+  /// and an unreadable or missing file prevents success.
   ExitCode exit() const;
 
  private:
   std::uint64_t valid_ = 0;
   std::uint64_t invalid_ = 0;
   std::uint64_t unknown_ = 0;
-  std::uint64_t refused_ = 0;  // certificates: these verdicts may be wrong
+  std::uint64_t refused_ = 0;  // files with a rejected certificate; the verdict may be wrong
   std::uint64_t unreadable_ = 0;
   std::uint64_t absent_ = 0;
   std::uint64_t passed_over_ = 0;

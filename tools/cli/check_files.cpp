@@ -54,8 +54,9 @@ checkers::Report no_checker_fits(const checkers::History& history) {
   return report;
 }
 
-// The order of a valid history that its report does not tell. To find it costs about as much as the
-// verdict did, so that of long histories it has to be asked for.
+// Computes an order of operations for the diagram of a valid history whose latest report has none.
+// This costs about as much as the check itself, so long histories are skipped; they need
+// `--verify`.
 std::optional<checkers::Certification> order_for_picture(const CheckedFile& file,
                                                          checkers::Judge& judge) {
   constexpr std::size_t kOperationsMax = 10'000;
@@ -69,7 +70,7 @@ std::optional<checkers::Certification> order_for_picture(const CheckedFile& file
   return certify(judge, report);
 }
 
-// Operations in doubt never happened: without them.
+// Returns `history` without its indeterminate (info) operations, as if they never took effect.
 checkers::History without_doubt(const checkers::History& history) {
   std::vector<checkers::OperationId> certain;
   for (checkers::OperationId id = 0; id < history.operations().size(); ++id) {
@@ -78,7 +79,7 @@ checkers::History without_doubt(const checkers::History& history) {
   return history.select(certain);
 }
 
-// What a switch of the file says beside those that the checker told of itself.
+// Adds the `--info` setting to the switches that the checker listed in `report`.
 void record_info(const std::string& info, checkers::Report& report) {
   if (!report.refusal.empty()) return;
   auto& switches = report.switches;
@@ -87,7 +88,8 @@ void record_info(const std::string& info, checkers::Report& report) {
   switches.insert(fail == switches.end() ? fail : fail + 1, {"info", info});
 }
 
-// A verdict does not wait for its certificate longer than there is time.
+// Certifies `report` unless the time limit has expired, so that the certificate does not delay the
+// verdict.
 checkers::Certification certify_in_time(checkers::Judge& judge, const checkers::Report& report) {
   if (!checkers::is_stopped()) return certify(judge, report);
   checkers::Certification none;
@@ -120,7 +122,7 @@ void judge(CheckedFile& file, const CheckRequest& request, checkers::CheckOption
   }
 }
 
-// `stream` is null where the input is a folder of logs.
+// `stream` is null if the input is a directory of logs.
 CheckedFile read_and_judge(const CheckInput& input, const CheckRequest& request,
                            std::istream* stream) {
   std::optional<checkers::StopWhen> time_is_up;

@@ -16,7 +16,8 @@ namespace {
 
 namespace fs = std::filesystem;
 
-// Who logs a session in each file of a folder, by this beginning of one; nobody for any other.
+// Detects a format with one file per session from the first bytes of a file. Returns an empty
+// string for any other format.
 std::string_view logger_of(std::string_view beginning) {
   if (checkers::looks_like_cobra(beginning)) return "cobra";
   if (checkers::looks_like_viper(beginning)) return "viper";
@@ -34,7 +35,8 @@ std::string_view logger_of_file(const std::string& name) {
   return logger_of(beginning);
 }
 
-// Of the first log that tells, if all logs beside it belong to it.
+// Returns the format of the first Cobra or Viper log in `logs`, or an empty string if there is
+// none. All the logs then belong to one history.
 std::string logger_of_folder(const std::vector<std::string>& logs) {
   for (const std::string& log : logs) {
     const std::string_view logger = logger_of_file(log);
@@ -43,7 +45,7 @@ std::string logger_of_folder(const std::vector<std::string>& logs) {
   return "";
 }
 
-// T2.log comes before T10.log.
+// Compares names in natural order: T2.log comes before T10.log.
 bool is_before(const std::string& a, const std::string& b) {
   const auto parts = [](const std::string& name) {
     const std::string stem = fs::path(name).stem().string();
@@ -59,7 +61,8 @@ bool is_before(const std::string& a, const std::string& b) {
 
 using FilesByFolder = std::map<std::string, std::vector<std::string>>;
 
-// Recorders that make a folder for each client call it so; theirs is the one above.
+// Returns true for a directory named `client-N`, as created by recorders that use one directory per
+// client. Its files belong to the history of the parent directory.
 bool is_folder_of_client(const fs::path& folder) {
   constexpr std::string_view kPrefix = "client-";
   const std::string name = folder.filename().string();
@@ -67,12 +70,13 @@ bool is_folder_of_client(const fs::path& folder) {
          name.find_first_not_of("0123456789", kPrefix.size()) == std::string::npos;
 }
 
-// Whether clients recorded operations in it, each in a file of its own.
+// Returns true if `file` is in the "operations" format, which has one file per client.
 bool is_of_operations(const std::string& file, const std::string& format) {
   return format.empty() ? logger_of_file(file) == "operations" : format == "operations";
 }
 
-// The files of each folder that is one history; one alone is a file like any.
+// Appends one input for each directory in `operations`. If a directory has a single file, that file
+// becomes an ordinary input.
 void add_folders(FilesByFolder& operations, const std::string& named,
                  std::vector<CheckInput>& inputs) {
   std::error_code failure;
@@ -87,7 +91,7 @@ void add_folders(FilesByFolder& operations, const std::string& named,
   }
 }
 
-// Below a folder that was named.
+// Returns the inputs found recursively in `folder`, sorted by name.
 std::vector<CheckInput> inputs_below(const std::string& folder, const std::string& format) {
   std::vector<CheckInput> inputs;
   FilesByFolder logs;

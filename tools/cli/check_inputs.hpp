@@ -1,5 +1,5 @@
 #pragma once
-// What `sim check` was given to judge: files, folders, stdin.
+// Expands the arguments of `sim check` (files, directories, stdin) into a list of inputs.
 
 #include <string>
 #include <vector>
@@ -8,13 +8,15 @@
 
 namespace ordeal::tools {
 
+/// One history to check: a file, stdin, or a directory of per-client files.
 struct CheckInput {
   std::string name;
-  /// Found in a folder, not named: passed over when it is no history.
+  /// True if the input was found by scanning a directory rather than named explicitly. Such a file
+  /// is skipped if it is not a history.
   bool is_found = false;
-  /// Of a folder that is one history, its files: each a session or a client, in their order.
+  /// For a directory that forms one history: its files in order, one per session or client.
   std::vector<std::string> logs = {};
-  /// Of such a folder, the format of its files: cobra, viper or operations.
+  /// The format of `logs`: "cobra", "viper" or "operations".
   std::string logger = {};
   /// The history of a Jepsen run's folder: reported even if it turns out to be unreadable.
   bool is_jepsen_run = false;
@@ -29,8 +31,8 @@ struct CheckInput {
 std::vector<CheckInput> check_inputs(const std::vector<std::string>& words,
                                      const std::string& format);
 
-/// Of a folder that is one history. Where there is none, `blamed` is the log that the error is in,
-/// if it is in one.
+/// Reads a directory that forms one history. If the error is in a particular file, sets `blamed` to
+/// that file's path.
 checkers::HistoryFile read_logs(const CheckInput& folder, std::string& blamed);
 
 }  // namespace ordeal::tools

@@ -1,5 +1,5 @@
 #pragma once
-// `sim check FILE --picture OUT.html`.
+// Implements `sim check FILE --picture OUT.html`, which draws a history as an HTML diagram.
 
 #include <optional>
 #include <string>
@@ -9,18 +9,19 @@
 
 namespace ordeal::tools {
 
-/// What is wrong with asking for this picture of these files: it is of one history, and its place
-/// is not that of the history.
+/// Validates the `--picture` argument. Returns an error if several histories were requested
+/// (`many`), if `place` is not a file name, or if it would overwrite the history.
 std::optional<UsageError> check_picture_words(const std::string& place,
                                               const std::vector<CheckInput>& inputs, bool many);
 
-/// A picture that was asked for: written, or why not.
+/// The result of writing a diagram.
 struct WrittenPicture {
-  std::string error;  ///< empty: it is there
-  std::string line;   ///< then: "picture  out.html   43 of 2,000 operations"
+  std::string error;  ///< empty on success
+  std::string line;  ///< e.g. "picture  out.html   43 of 2,000 operations"
 };
 
-/// Requires: the file is judged.
+/// Writes the diagram of `file` to the path `place`.
+/// REQUIRES: `file.outcome` is `judged`.
 WrittenPicture write_picture(const CheckedFile& file, const std::string& place);
 
 }  // namespace ordeal::tools

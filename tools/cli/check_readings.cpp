@@ -27,9 +27,9 @@ checkers::Value value_of(const std::string& word, checkers::History& history) {
   return history.text_value(quoted ? word.substr(1, word.size() - 2) : word);
 }
 
-// Reads that returned nothing although something had certainly been written to their key before.
+// Counts the reads that returned nil although a write to their key had completed before they began.
 std::size_t reads_of_nothing(const checkers::History& history) {
-  std::map<checkers::KeyId, checkers::EventNumber> written;  // when the first write was over
+  std::map<checkers::KeyId, checkers::EventNumber> written;  // earliest write completion
   std::size_t count = 0;
   for (const checkers::Operation& operation : history.operations()) {
     const auto first = written.try_emplace(operation.key, checkers::kNever).first;
@@ -43,7 +43,7 @@ std::size_t reads_of_nothing(const checkers::History& history) {
   return count;
 }
 
-// The verdict by another convention; unknown where that takes long.
+// Returns the verdict under other `semantics`, or unknown if the check exceeds a small step budget.
 Verdict verdict_if(checkers::Judge& judge, const checkers::CheckerRow& checker,
                    const checkers::Semantics& semantics) {
   checkers::CheckOptions options = judge.options();
@@ -75,7 +75,8 @@ void tell_nil_reads(checkers::Judge& judge, const checkers::CheckerRow& checker,
                           "matches-anything)"});
 }
 
-// Many recorders call a timeout a failure.
+// Warns if the history would be valid with failed writes treated as indeterminate. Many recorders
+// report a timeout as a failure.
 void tell_failed(checkers::Judge& judge, const checkers::CheckerRow& checker,
                  checkers::Report& report) {
   const auto& all = judge.history().operations();

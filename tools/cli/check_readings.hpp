@@ -1,5 +1,6 @@
 #pragma once
-// What a verdict rests on that nobody said: what reads of nil mean, and what keys held at first.
+// Applies `--initial`, and warns when a verdict depends on an unstated assumption, such as the
+// meaning of nil reads or the initial values of keys.
 
 #include <string>
 #include <vector>
@@ -11,9 +12,9 @@
 
 namespace ordeal::tools {
 
-/// Takes the words of --initial: VALUE for all keys, KEY=VALUE for one, `unknown` for what the
-/// first reads show. A value is nil, an integer, or a text (in quotes if it looks like one of
-/// those).
+/// Applies the arguments of `--initial`: VALUE for all keys, KEY=VALUE for one key, or `unknown` to
+/// infer the values from the first reads. A value is nil, an integer or a string. A string must be
+/// quoted if it looks like nil or an integer.
 void set_initial(const std::vector<std::string>& words, checkers::History& history,
                  checkers::Semantics& semantics);
 
@@ -21,15 +22,16 @@ void set_initial(const std::vector<std::string>& words, checkers::History& histo
 /// to the history's pool.
 checkers::Value parse_history_value(const std::string& word, checkers::History& history);
 
-/// Is --initial of any use to that model? Sets, lists and texts begin empty.
+/// Returns true if `--initial` applies to `model`. Sets, lists and strings always start empty.
 bool may_hold_something(const std::string& model);
 
-/// Adds a warning to a valid report of a history without times of calls and returns: what they
-/// would tell of was not looked for.
+/// Adds a warning to a valid report if the history has no invocation and completion times, because
+/// real-time anomalies such as stale reads were then not checked.
 void tell_missing_times(const checkers::Judge& judge, checkers::Report& report);
 
-/// Adds a warning to a report whose verdict would be the other one if reads of nil were read the
-/// other way, if keys held something else at first, or if --initial could explain it.
+/// Adds a warning to `report` if the verdict would change under another interpretation of nil
+/// reads, failed operations or initial values, or if `--initial` could explain the anomaly. May
+/// rerun the checker.
 void tell_readings(checkers::Judge& judge, const checkers::CheckerRow& checker,
                    checkers::Report& report);
 

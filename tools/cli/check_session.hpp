@@ -1,5 +1,5 @@
 #pragma once
-// What `sim check` says of the histories it judges, one after the other.
+// Prints the results of `sim check` as each history is checked.
 
 #include <nlohmann/json.hpp>
 #include <string>
@@ -15,13 +15,15 @@ namespace ordeal::tools {
 
 class CheckSession {
  public:
-  /// `many`: a line for each, instead of a page.
+  /// If `many` is true, prints one line per result instead of a full report.
   CheckSession(const CheckWords& words, bool many, Surroundings& around);
 
+  /// Counts `file` and prints its results or read error. JSON output is buffered until `finish()`.
   void show(const CheckedFile& file);
-  /// A picture that cannot be written changes no verdict.
+  /// Writes the diagram of `file` to `place`. A write error does not change any verdict, but turns
+  /// exit code `ok` into `output_lost`.
   void draw(const CheckedFile& file, const std::string& place);
-  /// The last line, or the document where JSON is asked for.
+  /// Prints the summary line or the JSON document, and returns the exit code.
   ExitCode finish();
 
  private:
@@ -36,7 +38,7 @@ class CheckSession {
   CheckCounts counts_;
   bool is_output_lost_ = false;
   Json checks_ = Json::array();
-  Json unreadable_ = Json::array();  ///< each with its place
+  Json unreadable_ = Json::array();  ///< errors with their locations
 };
 
 }  // namespace ordeal::tools

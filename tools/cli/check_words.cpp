@@ -13,7 +13,7 @@
 namespace ordeal::tools {
 namespace {
 
-// What transactions on registers mean, where people differ about it.
+// Adds the flags that choose among conventions for transactions on read-write registers.
 void add_conventions_of_registers(CheckWords& words, CommandLine& line) {
   line.add({"--sessions", "MEANING",
             "of rw-register, the order of a process: bind-every-level, or "
@@ -31,7 +31,7 @@ void add_conventions_of_registers(CheckWords& words, CommandLine& line) {
            words.linearizable_keys);
 }
 
-// What the file means, where people differ about it.
+// Adds the flags that choose how a history is interpreted where conventions differ between tools.
 void add_conventions(CheckWords& words, CommandLine& line) {
   line.add({"--initial", "VALUE",
             "of every key: nil, 0, a text; of one: KEY=VALUE; or unknown: what was first read of "
@@ -194,7 +194,7 @@ std::optional<UsageError> read_info(const CheckWords& words, CheckRequest& reque
   return std::nullopt;
 }
 
-// 50M, 50MB and 50MiB; nothing for anything else.
+// Parses a size such as 50M, 50MB or 50MiB. Returns nullopt if `text` is malformed.
 std::optional<std::uint64_t> parse_bytes(std::string text) {
   for (const auto& [name, shift] : {std::pair{"KiB", 10}, {"MiB", 20}, {"GiB", 30}}) {
     if (!text.ends_with(name)) continue;

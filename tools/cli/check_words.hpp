@@ -1,5 +1,5 @@
 #pragma once
-// The words of `sim check`: its flags, and what they ask for.
+// Defines and validates the command-line flags of `sim check`.
 
 #include <optional>
 #include <string>
@@ -11,7 +11,7 @@
 
 namespace ordeal::tools {
 
-/// As the user wrote them.
+/// The arguments of `sim check` as typed, before validation.
 struct CheckWords {
   Words files, checkers, initial, functions;
   std::optional<std::string> model, format, budget, memory, time, color, picture, runs_dir;
@@ -26,10 +26,10 @@ struct CheckWords {
 /// Declares the flags that say what a history means, for other commands that check histories.
 void add_semantic_flags(CheckWords& words, CommandLine& line);
 
-/// The usage; reading fills the words.
+/// Returns the command-line definition. Parsing it stores the arguments in `words`.
 CommandLine check_command_line(CheckWords& words);
 
-/// What the words ask for, or what is wrong with them.
+/// Validates `words` and fills `request`. Returns the first error, if any.
 std::optional<UsageError> read_check_words(const CheckWords& words, CheckRequest& request);
 
 }  // namespace ordeal::tools

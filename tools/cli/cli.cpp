@@ -19,14 +19,16 @@
 namespace ordeal::tools {
 namespace {
 
-// Where its first chapter is: of the tree it was built from, or beside the installed program.
+// Returns the path of the guide's first chapter, in the installed files or else relative to the
+// source tree.
 std::string guide(const Surroundings& around) {
   const std::filesystem::path chapter = find_shared(around, "guide/01_first_run.md");
   if (!chapter.empty()) return chapter.string();
   return "docs/guide/01_first_run.md";
 }
 
-// Twelve lines: what it is, three commands to try, the verbs in groups.
+// Returns the short (twelve-line) help: a description, three commands to try, and groups of
+// subcommands.
 std::string greeting(const Surroundings& around) {
   std::string out = hanging("", "sim " + sim_version() +
                                     ": puts distributed protocols through ordeals that can be "
@@ -85,7 +87,7 @@ ExitCode unknown_verb(const std::string& word, Surroundings& around) {
                           as_typed("VERB ..."), style, around);
 }
 
-// sim help, sim help VERB
+// Implements `sim help` and `sim help VERB`.
 ExitCode help(const std::vector<std::string>& arguments, const std::vector<protocols::Room>& rooms,
               Surroundings& around) {
   if (arguments.size() > 1) {
@@ -166,7 +168,8 @@ int run_cli(const std::vector<std::string>& arguments, const std::vector<protoco
 
 int run_cli(int argc, char** argv, const std::vector<protocols::Room>& rooms) {
   Surroundings around = process_surroundings();
-  // ./dev calls sim by a long name, and says what the user typed.
+  // The `./dev` script invokes sim by a long path and passes the name the user typed in
+  // `SIM_PROGRAM`.
   if (around.has("SIM_PROGRAM")) {
     around.terminal.program = *around.variable("SIM_PROGRAM");
   } else if (argc > 0) {

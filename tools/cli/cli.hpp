@@ -1,6 +1,6 @@
 #pragma once
-// The command `sim`, as a library: an outside project's main registers its own rooms and calls the
-// same command line.
+// Provides the `sim` command as a library. An external project's `main` can register its own
+// protocols and get the same command line:
 //
 //   int main(int argc, char** argv) {
 //     std::vector<ordeal::protocols::Room> rooms = ordeal::protocols::registry();
@@ -16,11 +16,12 @@
 
 namespace ordeal::tools {
 
-/// The exit code of the command, see exit_code.hpp. Results go to stdout, everything else to
-/// stderr.
+/// Runs the command line and returns its exit code (see exit_code.hpp). Results go to stdout,
+/// everything else to stderr.
 int run_cli(int argc, char** argv, const std::vector<protocols::Room>& rooms);
 
-/// The same with everything outside given: for tests. `arguments` without the program's name.
+/// As above, with the streams and environment supplied by the caller, for tests. `arguments`
+/// excludes the program name.
 int run_cli(const std::vector<std::string>& arguments, const std::vector<protocols::Room>& rooms,
             Surroundings& around);
 

@@ -12,8 +12,8 @@
 namespace ordeal::tools {
 namespace {
 
-// What the words name, as files: "@last" is the history of that run. False, with what is wrong told
-// and `exit` set, when there is none.
+// Replaces run references in `words.files`, such as "@last", with the paths of their history files.
+// If a reference has no saved run, prints an error, sets `exit` and returns false.
 bool name_histories(CheckWords& words, const Rooms& rooms, Surroundings& around, ExitCode& exit) {
   exit = ExitCode::not_found;
   for (std::string& word : words.files) {
@@ -25,7 +25,7 @@ bool name_histories(CheckWords& words, const Rooms& rooms, Surroundings& around,
       continue;
     }
     const auto run = referenced_run(word, words.runs_dir, words.color.value_or("auto"), rooms,
-                                    around, exit);  // of a scenario and a seed
+                                    around, exit);  // the reference is FILE@SEED
     if (!run) return false;
     if (!run->stored) {
       const std::string command =

@@ -40,9 +40,9 @@ CommandLine compare_command_line(RunWords& words) {
   return line;
 }
 
-// One of the two, as it was asked for.
+// One of the two runs being compared.
 struct Side {
-  std::string name;  // what was typed
+  std::string name;  // the reference and `--set` options, for display
   ReferencedRun asked;
 
   const Scenario& scenario() const { return asked.scenario.scenario; }
@@ -70,7 +70,8 @@ std::string verdict_text(const Style& style, const Side& side, const RunRecord& 
   return head + hanging("  " + (record.code.empty() ? "" : record.code + ": "), record.title);
 }
 
-// The page says the same as the terminal, and has charts where that has a table.
+// Returns the HTML report. It has the same text as the terminal output, with charts in place of the
+// table.
 std::string page_of(const Sides& sides, const std::array<MeasuredRun, 2>& runs,
                     const std::string& before, const std::string& after) {
   const auto words = [](const std::string& text) { return "<pre>" + escaped(text) + "</pre>\n"; };

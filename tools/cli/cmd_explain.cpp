@@ -16,7 +16,7 @@
 namespace ordeal::tools {
 namespace {
 
-constexpr std::uint64_t kContinuedEvents = 1'000'000;  // from each instant: a second or less
+constexpr std::uint64_t kContinuedEvents = 1'000'000;  // per resume point; at most about 1 s
 
 CommandLine explain_command_line(ReferenceWords& words) {
   CommandLine line(
@@ -29,15 +29,16 @@ CommandLine explain_command_line(ReferenceWords& words) {
   return line;
 }
 
-// When the claim that speaks for the run was broken.
+// Returns the time at which the check that determines the run's verdict was violated.
 sim::Time broken_at(const RunResult& result) {
   return window_of(result, *result.leading_check()).end;
 }
 
-// Of the run that was asked about, with all its luck: the small one has none left.
+// Describes the point after which the failure was inevitable, or returns an empty string if none is
+// found. Uses the original run, because the minimal counterexample has no randomness left to vary.
 std::string since_when_text(const Style& style, const ReferencedRun& asked) {
   const ReadyScenario& ready = asked.scenario;
-  if (ready.scenario.protocol == kExec) return "";  // programs from outside cannot be put back
+  if (ready.scenario.protocol == kExec) return "";  // external programs cannot be rewound
   sim::StackPool stacks(ready.scenario.stack_size);
   const RunResult result = perform(ready, {asked.seed, {}, false, false}, stacks).result;
   const CheckResult& check = *result.leading_check();
@@ -52,7 +53,8 @@ std::string since_when_text(const Style& style, const ReferencedRun& asked) {
   return bound ? '\n' + bound_text(style, *bound, result) : "";
 }
 
-// The page of the small run, which is the file's, and since when the run itself was bound to fail.
+// Returns the report of the minimal counterexample in `found.file`, including the point after which
+// the original run was certain to fail.
 std::string page_of(const Style& style, const SmallFile& found, const ReferencedRun& asked) {
   const protocols::Room& room = *asked.scenario.room;
   const LoadedScenario loaded = load_scenario(found.file, {room});

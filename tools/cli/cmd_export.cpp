@@ -38,7 +38,8 @@ CommandLine export_command_line(ExportWords& words) {
   return line;
 }
 
-// The one that is named, or whose name alone begins so.
+// Sets `found` to the format whose name uniquely starts with the `--to` argument, or returns a
+// usage error.
 std::optional<UsageError> find_format(const ExportWords& words, const ExportFormat*& found) {
   if (!words.to) {
     return UsageError{"CLI008", "--to is missing: the formats are " + listed(names_of_formats())};

@@ -40,7 +40,8 @@ std::string today() {
          two(static_cast<unsigned>(day.month())) + '-' + two(static_cast<unsigned>(day.day()));
 }
 
-// `sim shrink` leaves the smallest run that fails in the same way beside the one it was asked for.
+// Returns the minimal counterexample that `sim shrink` saved in the run's directory, or else the
+// run's own scenario with its seed. Empty, with `exit` set, if the saved file is invalid.
 std::optional<ReadyScenario> smallest_of(const ReferencedRun& run, const Rooms& rooms,
                                          const std::string& color, Surroundings& around,
                                          ExitCode& exit) {

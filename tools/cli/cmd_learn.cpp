@@ -49,7 +49,7 @@ CommandLine learn_command_line(LearnWords& words) {
   return line;
 }
 
-// One command, with all that it has to know.
+// The context and actions of one `sim learn` invocation.
 class Lesson {
  public:
   Lesson(const LearnWords& words, const Rooms& rooms, Surroundings& around, fs::path course)
@@ -122,7 +122,7 @@ class Lesson {
     return ExitCode::ok;
   }
 
-  // One after the other, up to the first that fails.
+  // Runs the exercise's checks in order and stops at the first failure.
   ExitCode check(const Exercise& exercise, const fs::path& folder) {
     around_.out << exercise.number() << ". " << style_.painted(Tint::strong, exercise.title)
                 << "\n\n";
@@ -187,7 +187,7 @@ class Lesson {
     around_.out << '\n';
   }
 
-  // One more than last time; how many were given stands in the student's folder.
+  // Prints one more hint than last time. The count is stored in a file in the student's directory.
   void tell_hint(const ExerciseCheck& check, const fs::path& folder) {
     const fs::path file = folder / (".hints_" + check.name);
     std::uint64_t given = 0;
@@ -201,13 +201,13 @@ class Lesson {
     }
   }
 
-  // Whoever handed it in is not trusted.
+  // Runs all checks and prints the grade. The submission is untrusted.
   ExitCode grade(const Exercise& exercise, const fs::path& folder) {
     std::error_code ignored;
     if (!fs::is_directory(folder, ignored)) {
       return tell(ExitCode::not_found, "there is no folder " + folder.string());
     }
-    // Beside it may be what others have handed in.
+    // Hide the parent directory too: it may contain other students' submissions.
     std::vector<fs::path> hidden = {course_, fs::canonical(folder).parent_path()};
     if (words_.salt) hidden.emplace_back(*words_.salt);
     std::optional<Sandbox> sandbox;
@@ -267,7 +267,8 @@ ExitCode cmd_learn(const Words& arguments, const Rooms& rooms, Surroundings& aro
     }
   }
   RunWatch::forget_interrupt();
-  // What students hand in has limits of its own, which do not depend on how busy the machine is.
+  // Disable the wall-clock stall limit. Submissions have their own limits, which do not depend on
+  // machine load.
   const RunWatch watch(&end_spinning, nullptr, std::numeric_limits<int>::max());
   Lesson lesson(words, rooms, around, course);
   if (words.numbers.empty()) return lesson.list();

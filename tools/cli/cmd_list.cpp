@@ -27,7 +27,7 @@ namespace {
 struct Entry {
   std::string name;
   std::string about;
-  std::vector<Entry> parts = {};  // a protocol's variants and settings
+  std::vector<Entry> parts = {};  // e.g. a protocol's variants and settings
 };
 using Entries = std::vector<Entry>;
 
@@ -57,7 +57,7 @@ CommandLine list_command_line(ListWords& words) {
   return line;
 }
 
-// Some have a story to tell, which stands in their file.
+// Shortens a scenario's description for the list. The full text is in the scenario file.
 std::string first_sentence(const std::string& about) {
   const std::size_t end = about.find(". ");
   return end == std::string::npos ? about : about.substr(0, end + 1);
@@ -69,8 +69,8 @@ Entry entry_of(const std::string& name, const std::filesystem::path& file, const
                                 : "(not readable: " + as_typed("lint") + ")"};
 }
 
-// Those below a folder of that name, or below scenarios, by their paths; and those that came with
-// the program, by the names that sim run takes for them.
+// Lists the scenarios under `folder` (default: `scenarios`) by path, followed by the bundled
+// scenarios under the names that `sim run` accepts.
 Entries scenarios_in(const std::string& folder, const Words& shared, const Rooms& rooms) {
   namespace fs = std::filesystem;
   const fs::path here = folder.empty() ? "scenarios" : folder;
@@ -87,7 +87,7 @@ Entries scenarios_in(const std::string& folder, const Words& shared, const Rooms
   return entries;
 }
 
-// With their defaults and what else they may be.
+// Lists a protocol's settings with their defaults and allowed values.
 Entry settings_of(const protocols::Room& room) {
   Entry settings{"settings", "what nodes.settings may say, and what it says if it does not"};
   for (const protocols::SettingRow& row : room.settings) {
@@ -99,7 +99,8 @@ Entry settings_of(const protocols::Room& room) {
   return settings;
 }
 
-// What steps and aimed faults may name.
+// Appends the operator commands, messages, failpoints and roles that script steps and
+// event-triggered faults can refer to.
 void add_words_of_scripts(const protocols::Room& room, Entry& entry) {
   for (const protocols::CommandRow& command : room.commands) {
     entry.parts.push_back({"operator: " + command.name, command.about});
@@ -132,7 +133,7 @@ Entries protocols_of(const Rooms& rooms) {
   return entries;
 }
 
-// With what a scenario may set.
+// Describes a workload and the parameters that a scenario can set.
 Entry entry_of(const WorkloadRow& row) {
   Entry entry{std::string(row.name),
               std::string(row.about) + " (" + std::string(row.records) + ")"};
@@ -149,7 +150,7 @@ Entry entry_of(const WorkloadRow& row) {
   return entry;
 }
 
-// The models of consistency that a checker decides, each with the next weaker ones.
+// Lists the supported consistency models, each with the weaker models that it directly implies.
 Entries lattice_entries() {
   Entries entries;
   for (const checkers::LatticeRow& row : checkers::lattice()) {
@@ -226,7 +227,7 @@ Json entries_json(const Entries& entries) {
   return list;
 }
 
-// Leaves nothing but the one of that name.
+// Reduces `entries` to the entry called `name`, or returns an error if there is none.
 std::optional<UsageError> pick(const std::string& what, const std::string& name, Entries& entries) {
   Words names;
   for (const Entry& entry : entries) names.push_back(entry.name);
@@ -240,7 +241,7 @@ std::optional<UsageError> pick(const std::string& what, const std::string& name,
                     "there is no \"" + name + "\" among the " + what + did_you_mean(meant)};
 }
 
-// Whether there is such a list, and it takes so many names.
+// Returns an error if the requested list does not exist or was given too many names.
 std::optional<UsageError> problem_with(const Words& asked) {
   const std::string& what = asked.front();
   if (std::find(list_names().begin(), list_names().end(), what) == list_names().end()) {
@@ -251,7 +252,7 @@ std::optional<UsageError> problem_with(const Words& asked) {
   return UsageError{"CLI005", "unexpected argument \"" + asked[2] + '"'};
 }
 
-// Of two models of the lattice, by any of their names.
+// Prints the difference between two consistency models, which may be given by their aliases.
 std::optional<UsageError> tell_difference(const ListWords& words, Surroundings& around) {
   const std::string from(checkers::registered_name(words.what[1]));
   const std::string to(checkers::registered_name(words.what[2]));

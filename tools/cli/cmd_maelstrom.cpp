@@ -98,7 +98,7 @@ ExitCode cmd_maelstrom(const Words& arguments, const Rooms& rooms, Surroundings&
   const std::filesystem::path runs = runs_folder(flags.runs_dir, around);
   const std::filesystem::path file =
       runs / "maelstrom" / (flags.test.workload.value_or("lin-kv") + ".yaml");
-  std::error_code ignored;  // writing says it better
+  std::error_code ignored;  // the write below reports a clearer error
   std::filesystem::create_directories(file.parent_path(), ignored);
   if (const std::string failed = write_whole_file(file, scenario); !failed.empty()) {
     around.err << "error[SIM002]: " << failed << '\n';

@@ -31,13 +31,13 @@ CommandLine new_command_line(NewWords& words) {
   return line;
 }
 
-// A letter, then letters, digits and underscores, all small: it names a program and a namespace.
+// Returns true if `name` matches `[a-z][a-z0-9_]*`, so that it can name a program and a namespace.
 bool is_name(const std::string& name) {
   return !name.empty() && name[0] >= 'a' && name[0] <= 'z' &&
          name.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789_") == std::string::npos;
 }
 
-// "my_store": "MyStore"
+// Converts "my_store" to "MyStore".
 std::string class_name(const std::string& name) {
   std::string out;
   for (std::size_t i = 0; i < name.size(); ++i) {
@@ -49,12 +49,12 @@ std::string class_name(const std::string& name) {
   return out;
 }
 
-// The example, whose name stands in it as a file's, a program's and a class's.
+// Copies the C++ example, substituting `name` in its file, program and class names.
 void copy_example(const fs::path& shared, const std::string& name, FolderDraft& draft) {
   copy_into(draft, shared / "example/keeper", "", {{"keeper", name}, {"Keeper", class_name(name)}});
 }
 
-// Nodes that tell each other what they hear, with the library that reads and writes their messages.
+// Copies the Python broadcast example and the library that reads and writes its messages.
 void copy_python(const fs::path& shared, const std::string& name, FolderDraft& draft) {
   const fs::path example = shared / "example/python";
   copy_into(draft, example / "node.py", "node.py", {});
@@ -62,7 +62,7 @@ void copy_python(const fs::path& shared, const std::string& name, FolderDraft& d
   copy_into(draft, example / "broadcast.yaml", name + ".yaml", {{"broadcast.py", name + ".py"}});
 }
 
-// A protocol of ours, in a namespace of its own, with its scenarios.
+// Copies a built-in protocol and its scenarios, moving the code into a new namespace.
 void copy_room(const fs::path& shared, const std::string& room, const std::string& name,
                FolderDraft& draft) {
   Renames renames = {{"#include \"protocols/" + room + "/", "#include \""},

@@ -40,7 +40,8 @@ std::string place_of(const OpenWords& words, const ReferencedRun& run) {
   return run.scenario.scenario.name + '_' + std::to_string(run.seed) + ".html";
 }
 
-// What a violation takes: the small run, or, of one that is small already, which of its faults.
+// For a violation, tries to find a minimal counterexample. If the scenario has no randomness, and
+// so is already reduced, instead marks the necessary faults in `run.record` and returns nullopt.
 std::optional<Shrunk> find_need(const ReadyScenario& ready, FinishedRun& run,
                                 sim::StackPool& stacks) {
   if (run.result.verdict != RunVerdict::violation || RunWatch::interrupted()) return {};
@@ -57,7 +58,7 @@ std::optional<Shrunk> find_need(const ReadyScenario& ready, FinishedRun& run,
   return {};
 }
 
-// The page of the run, as `sim run` would make it.
+// Repeats the run and returns its HTML report, as `sim run` would generate it.
 std::string picture_of(const ReferencedRun& asked) {
   const ReadyScenario& ready = asked.scenario;
   sim::StackPool stacks(ready.scenario.stack_size);
@@ -75,7 +76,7 @@ std::string picture_of(const ReferencedRun& asked) {
                       small ? &*small : nullptr, traced_run.counts});
 }
 
-// Asks the desktop, where there is one, to show the file.
+// Opens `file` with `xdg-open` if there is a graphical desktop and stdout is a terminal.
 void show_in_browser(const std::string& file, const Surroundings& around) {
   const bool has_desktop = around.has("DISPLAY") || around.has("WAYLAND_DISPLAY");
   if (!has_desktop || !around.out_is_terminal) return;

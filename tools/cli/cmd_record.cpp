@@ -104,7 +104,7 @@ class RecordSession {
     return show(judge(plan.file));
   }
 
-  // The page and the exit code that `sim check` has for the file.
+  // Prints the same report as `sim check` would for `file`, and returns its exit code.
   ExitCode show(const CheckedFile& file) {
     CheckWords words;
     words.color = words_.color;
@@ -168,7 +168,7 @@ class RecordSession {
     if (!written.error.empty()) complain(written.error);
   }
 
-  // False, with what was wrong told, when there is nothing to judge.
+  // Makes one recording. Prints an error and returns false if there is no usable history to check.
   bool make(RecordingPlan plan) {
     if (around_.err_is_terminal) {
       plan.on_progress = [this](std::int64_t time_ns, std::uint64_t operations) {
@@ -179,7 +179,7 @@ class RecordSession {
     latest_ = record(plan);
     if (around_.err_is_terminal) around_.err << erase_line() << std::flush;
     tell(latest_);
-    if (latest_.operations == 0) {  // no folder is left behind for a misspelt command
+    if (latest_.operations == 0) {  // clean up, e.g. after a mistyped command
       std::error_code ignored;
       std::filesystem::remove(plan.file, ignored);
       std::filesystem::remove(request_.folder, ignored);
@@ -187,7 +187,7 @@ class RecordSession {
     return latest_.error.empty();
   }
 
-  // What does not go without saying, on stderr.
+  // Prints the recording's errors and warnings to stderr.
   void tell(const Recording& recording) {
     if (!recording.error.empty()) complain(recording.error);
     for (const std::string& failure : recording.fault_failures) complain(failure);

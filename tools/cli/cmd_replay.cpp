@@ -33,13 +33,13 @@ CommandLine replay_command_line(ReplayWords& words) {
   return line;
 }
 
-// A run made again, and what it is compared with.
+// The result of comparing a replay with the original run.
 struct Comparison {
   std::string name;
   std::uint64_t stored_digest = 0;
   FinishedRun now;
   std::optional<EventDifference> difference;
-  std::string remark;  // when there is something to know about what was compared
+  std::string remark;  // optional caveat about the comparison
 
   bool is_identical() const { return stored_digest == now.result.digest && !difference; }
 };

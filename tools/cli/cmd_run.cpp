@@ -64,18 +64,20 @@ void tell_settings(const RunFlags& flags, const ReadyScenario& ready, const Seed
           flags.runs_dir + " (" + flags.runs_dir_source + ")");
 }
 
-// The wall-clock time of a session, shared among its scenarios.
+// Divides the wall-clock time of `--for` among the scenarios.
 class TimeShares {
  public:
   using Clock = std::chrono::steady_clock;
 
-  /// What expects a violation comes first, and ends when that is found: the others have its time.
+  /// If there is a time limit, moves the scenarios that expect a violation to the front. They stop
+  /// once it is found, which leaves the remaining time to the others.
   TimeShares(const RunFlags& flags, std::vector<ReadyScenario>& scenarios)
       : time_(flags.time), left_(scenarios.size()) {
     if (time_) std::stable_partition(scenarios.begin(), scenarios.end(), &TimeShares::is_search);
   }
 
-  /// When the next scenario is to end. Each has an equal share of what is left.
+  /// Returns the deadline of the next scenario, or nullopt if there is no time limit. A scenario
+  /// that expects a violation may use all remaining time; any other gets an equal share of it.
   std::optional<Clock::time_point> next(const ReadyScenario& ready) {
     const auto others = static_cast<int>(left_--);
     if (!time_) return std::nullopt;
@@ -91,7 +93,7 @@ class TimeShares {
   Clock::time_point begin_ = Clock::now();
 };
 
-// How long any of them may stand still, in seconds.
+// Returns the largest stall limit among `scenarios`, in seconds.
 int patience_with(const RunFlags& flags, const std::vector<ReadyScenario>& scenarios) {
   int patience = flags.stall_seconds;
   for (const ReadyScenario& ready : scenarios) {
@@ -100,7 +102,7 @@ int patience_with(const RunFlags& flags, const std::vector<ReadyScenario>& scena
   return patience;
 }
 
-// The part of its seeds that --shard names.
+// Runs the part of the scenario's seeds selected by `--shard`.
 void run_share(RunSession& session, const ReadyScenario& ready) {
   const std::optional<SeedRange> share = session.flags().share_of(ready.scenario);
   if (share) run_all_seeds(session, ready, {*share, "--shard"});

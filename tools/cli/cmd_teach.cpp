@@ -62,7 +62,8 @@ std::vector<fs::path> folders_in(const fs::path& folder) {
   return folders;
 }
 
-// Each is graded by a process of its own: whatever happens there, the others get their grades.
+// Grades each submission in a separate process, so that a failure in one does not affect the
+// others.
 std::vector<Grade> grade_all(const std::vector<fs::path>& folders, const std::string& command,
                              FolderDraft& draft) {
   std::vector<Grade> grades(folders.size());

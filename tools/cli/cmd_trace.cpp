@@ -77,7 +77,7 @@ bool read_number(const std::string& text, std::uint64_t& number) {
   return parse_whole(text, number) && number > 0;
 }
 
-// Two numbers with `mark` between them.
+// Parses two positive integers separated by `mark`.
 bool read_pair(const std::string& text, const std::string& mark, std::uint64_t& first,
                std::uint64_t& second) {
   const std::size_t at = text.find(mark);
@@ -154,7 +154,8 @@ std::optional<UsageError> read_wish(const TraceWords& words, TraceWish& wish) {
   return std::nullopt;
 }
 
-// Numbers and names that this run has not. Empty: all is well.
+// Returns an error message if `wish` refers to a node or event that the run does not have, or an
+// empty string otherwise.
 std::string missing_in(const RunResult& result, const TraceWish& wish) {
   const std::uint64_t count = result.events.size();
   const auto is_none = [&](std::uint64_t event) { return event > count; };
@@ -200,7 +201,8 @@ ExitCode cmd_trace(const Words& arguments, const Rooms& rooms, Surroundings& aro
   const RunWatch watch(&end_spinning);
   sim::StackPool stacks(run->scenario.scenario.stack_size);
   if (words.at) return show_nodes(*run, at, stacks, around);
-  // Programs want an event on one line; whoever says how wide the screen is wants it to fit.
+  // Print each event on a single line when the output goes to a program, unless a screen width was
+  // specified.
   wish.is_whole = !around.out_is_terminal && terminal().columns == Terminal{}.columns;
   const FinishedRun finished = perform(run->scenario, {run->seed, {}, true, false}, stacks);
   if (const int signal = RunWatch::interrupted()) return interrupted_by(signal);

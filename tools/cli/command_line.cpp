@@ -141,7 +141,7 @@ UsageError CommandLine::unknown_flag(const std::string& flag) const {
 std::optional<UsageError> CommandLine::leftover_error(
     const std::vector<std::string>& leftovers) const {
   for (const std::string& left : leftovers) {
-    if (left == "--") continue;  // what is behind it are arguments, whatever they begin with
+    if (left == "--") continue;  // "--" only marks the end of the flags
     if (left.starts_with("-") && left.size() > 1) return unknown_flag(left);
     return UsageError{"CLI005", "unexpected argument \"" + left + '"'};
   }

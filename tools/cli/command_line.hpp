@@ -1,6 +1,6 @@
 #pragma once
-// One verb's command line: its flags, read by CLI11, with our own words for everything that can be
-// wrong, and its help made from the same list.
+// Defines the command line of one subcommand. CLI11 does the parsing, but the error messages are
+// our own, and the help text is generated from the same list of flags.
 
 #include <optional>
 #include <string>
@@ -9,13 +9,14 @@
 
 namespace ordeal::tools {
 
-/// What is wrong with a command line: exit code 64.
+/// An error in the command line. It results in exit code 64.
 struct UsageError {
-  std::string code;  ///< "CLI001"
+  std::string code;  ///< e.g. "CLI001"
   std::string text;
 };
 
-/// One flag. `names`: "-j,--jobs"; `value`: what it takes, "N", empty for a switch.
+/// Describes one flag. `names` is a comma-separated list such as "-j,--jobs". `value` is the
+/// placeholder for the argument, such as "N", and is empty for a boolean flag.
 struct FlagRow {
   std::string names;
   std::string value;
@@ -24,24 +25,24 @@ struct FlagRow {
 
 class CommandLine {
  public:
-  /// `usage`: "run SCENARIO... [flags]"; `examples`: commands and what they do. Both are told with
-  /// the name of the program before them.
+  /// `usage` is a synopsis such as "run SCENARIO... [flags]". `examples` holds pairs of a command
+  /// and its description. The program name is prepended to the synopsis and to each command.
   CommandLine(std::string verb, std::string usage, std::string about,
               std::vector<std::pair<std::string, std::string>> examples);
 
-  // Where the values go. Each must outlive parse(). A flag that is given twice is an error, unless
-  // it collects into a list.
+  // Registers a flag and the variable that receives its value. The variable must outlive `parse()`.
+  // Repeating a flag that takes a value is an error unless the variable is a list.
   void add(FlagRow row, bool& value);
   void add(FlagRow row, std::optional<std::string>& value);
   void add(FlagRow row, std::vector<std::string>& values);
   /// Adds --no-exec. Every command that loads a scenario named by the user calls this;
   /// read_arguments() copies the value to Surroundings::no_exec.
   void add_no_exec();
-  /// What is no flag: at least `least` of them, at most `most` (0: any number).
+  /// Registers the positional arguments: at least `least` and at most `most` (0 means unlimited).
   void add_positionals(std::string name, std::vector<std::string>& values, std::size_t least,
                        std::size_t most);
 
-  /// Reads the arguments after the verb. Empty when all is well.
+  /// Parses the arguments that follow the subcommand. Returns nullopt on success.
   std::optional<UsageError> parse(const std::vector<std::string>& arguments);
 
   bool wants_short_help() const { return short_help_; }
@@ -60,7 +61,7 @@ class CommandLine {
     int* count = nullptr;
     std::optional<std::string>* one = nullptr;
     std::vector<std::string>* many = nullptr;
-    std::vector<std::string> given;  // of `one`: checked to be at most one
+    std::vector<std::string> given;  // raw values for `one`; at most one is allowed
   };
 
   std::optional<UsageError> leftover_error(const std::vector<std::string>& leftovers) const;
@@ -82,11 +83,12 @@ class CommandLine {
   bool no_exec_ = false;
 };
 
-/// error[CLI003] if a token begins with a dash of Unicode that looks like '-'. Tokens after "--"
-/// are not looked at.
+/// Returns error CLI003 if an argument starts with a Unicode dash that resembles '-'. Arguments
+/// after "--" are ignored.
 std::optional<UsageError> unicode_dash_error(const std::vector<std::string>& arguments);
 
-/// The one of `candidates` that was probably meant: nearest, or the only one that begins like it.
+/// Returns a spelling suggestion for `word`: the closest candidate, or else the only candidate that
+/// starts with `word`. Empty if there is none.
 std::string probably_meant(const std::string& word, const std::vector<std::string>& candidates);
 
 }  // namespace ordeal::tools

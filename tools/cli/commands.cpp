@@ -48,7 +48,7 @@ std::string_view exit_codes_text() {
 }
 
 std::string reference_page() {
-  terminal() = {};  // whoever asks, from wherever: one text
+  terminal() = {};  // make the text independent of the caller's terminal
   std::string page =
       "# The command `sim`\n\nWritten by `sim --reference`; a test compares the two.\n";
   for (const CommandRow& command : kCommands) {

@@ -1,5 +1,5 @@
 #pragma once
-// Every verb there is: the table is written out in commands.cpp.
+// Declares the subcommands of `sim`. The registry is in commands.cpp.
 
 #include <span>
 #include <string>
@@ -16,7 +16,7 @@ namespace ordeal::tools {
 using Words = std::vector<std::string>;
 using Rooms = std::vector<protocols::Room>;
 
-/// One verb. `arguments`: what follows it.
+/// Describes one subcommand. `run` receives the arguments that follow the subcommand's name.
 struct CommandRow {
   std::string_view verb;
   std::string_view about;
@@ -26,13 +26,13 @@ struct CommandRow {
 
 std::span<const CommandRow> commands();
 
-/// What the number means that a command ends with.
+/// Returns the help text that explains the exit codes.
 std::string_view exit_codes_text();
 
-/// The commands' reference in Markdown, as docs/reference/sim.md holds it.
+/// Returns the command reference in Markdown, as stored in docs/reference/sim.md.
 std::string reference_page();
 
-// cmd_<verb>.cpp
+// Entry points and help texts. Each pair is defined in cmd_<verb>.cpp.
 ExitCode cmd_run(const Words& arguments, const Rooms& rooms, Surroundings& around);
 ExitCode cmd_replay(const Words& arguments, const Rooms& rooms, Surroundings& around);
 ExitCode cmd_shrink(const Words& arguments, const Rooms& rooms, Surroundings& around);

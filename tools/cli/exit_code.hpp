@@ -1,5 +1,5 @@
 #pragma once
-// The exit codes of every verb.
+// Defines the exit codes shared by all subcommands.
 
 #include <csignal>
 #include <cstdint>
@@ -7,23 +7,23 @@
 namespace ordeal::tools {
 
 enum class ExitCode : std::uint8_t {
-  ok = 0,             ///< all pass, or every violation was expected
-  violation = 1,      ///< at least one violation that was not expected
-  inconclusive = 2,   ///< no violation, but something without a verdict
-  broken = 3,         ///< the code under test, or its determinism, broke
-  usage = 64,         ///< a bad command line
-  invalid_file = 65,  ///< a scenario or a history that cannot be read
+  ok = 0,  ///< all runs passed, or every violation was expected
+  violation = 1,  ///< at least one unexpected violation
+  inconclusive = 2,  ///< no violation, but at least one unknown verdict
+  broken = 3,  ///< the code under test crashed, hung or was nondeterministic
+  usage = 64,  ///< invalid command line
+  invalid_file = 65,  ///< malformed scenario or history
   not_found = 66,     ///< no such file
   bug = 70,           ///< a bug in sim
-  output_lost = 74,   ///< what was printed could not be written: a full disk
-  // Somebody wanted the end before it was there, and nothing that had finished was a violation.
-  interrupted = 130,  ///< by Ctrl-C
-  reader_left = 141,  ///< whoever read the output has gone, as `| head` does
-  terminated = 143,   ///< by SIGTERM, or because the terminal was gone
+  output_lost = 74,  ///< output could not be written, e.g. on a full disk
+  // The command was stopped early, and no completed run had a violation.
+  interrupted = 130,  ///< Ctrl-C (SIGINT)
+  reader_left = 141,  ///< the output pipe was closed, e.g. by `| head` (SIGPIPE)
+  terminated = 143,  ///< SIGTERM, or the terminal was closed
 };
 
-/// Of several, the one that is told: 70 > 1 > 3 > 2 > 0. A violation is masked by nothing but a
-/// bug.
+/// Returns the more severe code, in the order 70 > 1 > 3 > 2 > 0. Every other code ranks with 70,
+/// and `a` wins ties.
 constexpr ExitCode worse(ExitCode a, ExitCode b) {
   constexpr auto weight = [](ExitCode code) {
     switch (code) {
@@ -42,7 +42,7 @@ constexpr ExitCode worse(ExitCode a, ExitCode b) {
   return weight(a) < weight(b) ? b : a;
 }
 
-/// For RunWatch::interrupted().
+/// Returns the exit code for a signal reported by `RunWatch::interrupted()`.
 constexpr ExitCode interrupted_by(int signal) {
   if (signal == SIGPIPE) return ExitCode::reader_left;
   return signal == SIGINT ? ExitCode::interrupted : ExitCode::terminated;

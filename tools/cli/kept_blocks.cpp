@@ -1,7 +1,8 @@
-// The memory of the program `sim`. A run makes and drops small things all the time, and glibc keeps
-// only seven freed blocks of a size at hand. Here a thread keeps half a megabyte of each size. That
-// saves a tenth of a sweep's time. Every block is one of malloc's, so others may free it, and
-// SavedMemory finds all of it where it looks.
+// Replaces `operator new` and `operator delete` in the `sim` binary with per-thread free lists.
+//
+// A run constantly allocates and frees small objects, and glibc caches only seven freed blocks per
+// size. Here each thread caches 512 KiB per size class, which saves 10% of a sweep's time. Every
+// block comes from `malloc`, so other code may `free` it and `SavedMemory` still finds it.
 
 #include <malloc.h>
 #include <unistd.h>
@@ -13,17 +14,17 @@
 
 namespace {
 
-constexpr std::size_t kStep = 16;   // from one size to the next
-constexpr std::size_t kHead = 8;    // of malloc: its blocks have n steps and so many bytes more
-constexpr std::size_t kLists = 33;  // up to 520 bytes
-constexpr std::size_t kKept = 512 << 10;  // bytes, of each size
+constexpr std::size_t kStep = 16;  // bytes between size classes
+constexpr std::size_t kHead = 8;  // malloc's usable sizes are n * kStep + kHead
+constexpr std::size_t kLists = 33;  // covers blocks up to 520 bytes
+constexpr std::size_t kKept = 512 << 10;  // cache limit per size class, in bytes
 
 struct Free {
   Free* next;
 };
 struct List {
   Free* first;
-  std::size_t size;  // of all in it, in bytes
+  std::size_t size;  // total bytes in the list
 };
 thread_local constinit List lists[kLists] = {};
 
@@ -31,13 +32,14 @@ constexpr std::size_t list_for(std::size_t size) {
   return size <= kStep + kHead ? 1 : (size + kStep - 1 - kHead) / kStep;
 }
 
-// The end of the process frees what the main thread has.
+// Frees a thread's cached blocks when the thread exits. The main thread's blocks are left to
+// process exit.
 struct FreesAtThreadEnd {
   ~FreesAtThreadEnd() {
     if (::gettid() == ::getpid()) return;
     for (List& list : lists) {
       while (list.first != nullptr) std::free(std::exchange(list.first, list.first->next));
-      list.size = kKept;  // what is freed later is not kept
+      list.size = kKept;  // mark as full so that later frees bypass the cache
     }
   }
 };

@@ -11,7 +11,7 @@
 namespace ordeal::tools {
 namespace {
 
-// What the handler needs, and nothing that allocates.
+// State for the signal handler. No field allocates memory.
 struct Line {
   bool on = false;
   bool rewrites = false;

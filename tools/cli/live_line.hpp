@@ -1,5 +1,5 @@
 #pragma once
-// Progress of one long run, on stderr, told by the watch's alarm once a second.
+// Shows the progress of a single long run on stderr. The `RunWatch` timer updates it once a second.
 
 #include "sim/world.hpp"
 #include "tools/cli/run_flags.hpp"
@@ -8,7 +8,8 @@
 
 namespace ordeal::tools {
 
-/// While it lives, show_live_line() tells how far the run of this scenario is. Null: tells nothing.
+/// Enables `show_live_line()` for `scenario` during this object's lifetime. If `scenario` is null,
+/// no progress is shown.
 class LiveLine {
  public:
   LiveLine(Surroundings& around, ProgressMode mode, const Scenario* scenario);
@@ -20,7 +21,8 @@ class LiveLine {
   Surroundings& around_;
 };
 
-/// For RunWatch::OnSecond: safe in a signal handler.
+/// Prints the progress line. Intended as a `RunWatch::OnSecond` callback; safe to call from a
+/// signal handler.
 void show_live_line(const sim::World& world);
 
 }  // namespace ordeal::tools

@@ -1,5 +1,5 @@
 #pragma once
-// Runs with their numbers: one, or many seeds.
+// Runs a scenario with one seed or many and collects metrics, for `sim compare`.
 
 #include <optional>
 #include <vector>
@@ -14,20 +14,20 @@
 namespace ordeal::tools {
 
 struct MeasuredRun {
-  FinishedRun run;  ///< its record has the numbers
+  FinishedRun run;  ///< metrics are in `run.record.numbers`
   RunCounts counts;
   DigestChain chain;
 };
 
-/// Runs it once, and looks at every event for its numbers.
+/// Runs the scenario once and computes its metrics from the trace events.
 MeasuredRun measure(const ReadyScenario& ready, std::uint64_t seed, sim::StackPool& stacks);
 
 struct MeasuredSeeds {
   Tally tally;
-  std::vector<std::vector<Number>> numbers;  ///< in the order of seeds; none of a run that died
+  std::vector<std::vector<Number>> numbers;  ///< in seed order; empty for a crashed run
 };
 
-/// Runs every seed of `flags`. Empty when the user ended it: see RunWatch::interrupted().
+/// Runs every seed in `seeds`. Returns nullopt if interrupted; see `RunWatch::interrupted()`.
 std::optional<MeasuredSeeds> measure_seeds(const ReadyScenario& ready, SeedRange seeds,
                                            const RunFlags& flags, Surroundings& around);
 

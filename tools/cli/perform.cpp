@@ -30,7 +30,7 @@ RunOptions options_of(const RunWish& wish, sim::StackPool& stacks) {
   return options;
 }
 
-// A file without a name, which is gone with the stream.
+// Returns an unlinked temporary file, which disappears when the stream is closed.
 std::fstream scratch_file() {
   namespace fs = std::filesystem;
   std::error_code ignored;
@@ -40,7 +40,7 @@ std::fstream scratch_file() {
   return file;
 }
 
-// How two runs with these arguments differ: "Event 17 was "..." one time and "..." another."
+// Runs the scenario twice and describes the first event that differs.
 std::string difference_text(const ReadyScenario& ready, const RunWish& wish, std::uint64_t events,
                             sim::StackPool& stacks) {
   constexpr std::uint64_t kEventsMax = 4'000'000;  // more would fill the disk
@@ -85,7 +85,8 @@ std::optional<std::string> first_divergence(const ReadyScenario& ready, const Ru
   return found.value_or("One run has more events than the other.");
 }
 
-// What events do not tell: what nodes hold, what belongs together, what their clocks show.
+// Installs observers for diagram data that trace events lack: node states, cuts (groups of related
+// events) and clock readings.
 void film_nodes(const protocols::Room& room, sim::World& world, SpaceTime& space_time) {
   if (room.watch_states) {
     room.watch_states(world, [&](const sim::Node& node, const auto& rows) {
@@ -102,7 +103,8 @@ void film_nodes(const protocols::Room& room, sim::World& world, SpaceTime& space
   for (std::uint32_t id = 0; id < world.node_count(); ++id) look(world.node(sim::NodeId{id}));
 }
 
-// Lets it see the events, and what the room has to tell of its nodes.
+// Extends `options` so that `traced` receives the run's events and the node states reported by the
+// protocol.
 void film(const ReadyScenario& ready, TracedRun& traced, RunOptions& options) {
   options.on_event = [&traced, others = options.on_event](
                          std::uint64_t index, const sim::TraceEvent& event, sim::NodeNames names) {
@@ -124,7 +126,7 @@ FinishedRun perform(const ReadyScenario& ready, const RunWish& wish, sim::StackP
   FinishedRun run;
   RunOptions options = options_of(wish, stacks);
   options.on_event = on_event;
-  // What programs from outside do can be another thing the next time.
+  // External programs may behave differently on a rerun, so retain their events.
   options.keep_events = options.keep_events || ready.scenario.protocol == kExec;
   run.result = run_scenario(ready.scenario, *ready.room, options);
   const auto wall = std::chrono::steady_clock::now() - begin;
@@ -220,13 +222,13 @@ void find_borders(const ReadyScenario& ready, FinishedRun& run) {
 void find_causes(const ReadyScenario& ready, const RunWish& wish, FinishedRun& run,
                  sim::StackPool& stacks) {
   constexpr std::size_t kCausesMax = 8;
-  constexpr std::size_t kRecentMax = 10'000;  // most causes are that near
+  constexpr std::size_t kRecentMax = 10'000;  // most causes lie within this many events
   const CheckResult* leading = run.result.leading_check();
   if (leading == nullptr || !leading->property) return;
   std::vector<sim::TraceEvent>& causes = run.result.causes;
   std::uint64_t wanted = leading->property->first_break_event;
   while (wanted != 0 && causes.size() < kCausesMax && !RunWatch::interrupted()) {
-    std::deque<sim::TraceEvent> recent;  // up to the wanted one
+    std::deque<sim::TraceEvent> recent;  // window that ends at event `wanted`
     const auto remember = [&](std::uint64_t index, const sim::TraceEvent& event, sim::NodeNames) {
       if (index > wanted) return;
       recent.push_back(event);
@@ -248,7 +250,7 @@ void find_waits(const ReadyScenario& ready, const RunWish& wish, FinishedRun& ru
   const CheckResult* leading = run.result.leading_check();
   if (leading == nullptr || leading->verdict != RunVerdict::violation) return;
   std::optional<Outage> span = leading->outage;
-  // Trap: what ended the outage is no reason for it.
+  // Exclude the end of the outage, so that the events that ended it are not reported as its cause.
   if (span && leading->check.served_within) {
     span->ended = std::min(span->ended, span->began + *leading->check.served_within);
   }

@@ -1,7 +1,7 @@
 #pragma once
-// Runs as the commands make them: measured and interruptible. A run is a function of its arguments,
-// so what somebody wants to know of one later is found out by making it again; nothing has to be
-// kept in memory for that.
+// Executes timed, interruptible runs for the subcommands. A run is a deterministic function of its
+// arguments, so details that are needed later are obtained by running it again instead of being
+// kept in memory.
 
 #include <cstdint>
 #include <optional>
@@ -20,42 +20,46 @@ struct FinishedRun {
   RunRecord record;
 };
 
-/// What to look at in a run.
+/// The options of one run.
 struct RunWish {
   std::uint64_t seed = 1;
   sim::Overrides overrides;
-  bool events = false;  ///< keep them all: for whoever has to know what led to what
+  bool events = false;  ///< retain all trace events, for causal analysis
+  /// Whether to list the run's decisions in its result.
   bool decisions = false;
 };
 
-/// What the events of a run tell its picture.
+/// The data collected from a run's events for its diagram.
 struct TracedRun {
   SpaceTime space_time;
   RunCounts counts;
 };
 
-/// Runs it once, under RunWatch::hook(), and measures the wall-clock time. Each event is told to
-/// `on_event`, if there is one.
+/// Runs the scenario once under `RunWatch::hook()` and measures the wall-clock time. Passes each
+/// event to `on_event`, if set.
 FinishedRun perform(const ReadyScenario& ready, const RunWish& wish, sim::StackPool& stacks,
                     const OnEvent& on_event = nullptr);
 
-/// The same for the trace alone, without a verdict. Returns the digest. What happens is added to
-/// `traced`, if there is one.
+/// Reruns the scenario for its trace only, without computing a verdict, and returns the digest.
+/// Passes each event to `on_event`, if set, and adds it to `traced`, if not null.
 std::uint64_t retrace(const ReadyScenario& ready, const RunWish& wish, const OnEvent& on_event,
                       sim::StackPool& stacks, TracedRun* traced = nullptr);
 
-/// The same for a recorded run, which cannot be made again: its events were kept.
+/// Like `retrace()`, but uses the events stored in `result`. For nondeterministic runs, which
+/// cannot be repeated.
 std::uint64_t recall(const RunResult& result, const OnEvent& on_event, TracedRun* traced);
 
-/// The same for its picture. Requires the result of that run.
+/// Collects the diagram data of a run with `retrace()` or `recall()`.
+/// REQUIRES: `result` came from a run with the same `ready` and `wish`.
 TracedRun traced(const ReadyScenario& ready, const RunWish& wish, const RunResult& result,
                  sim::StackPool& stacks);
 
-/// Nothing yet, of the run with that result.
+/// Returns an empty `TracedRun`, ready to receive the events of the run that produced `result`.
 TracedRun untraced(const ReadyScenario& ready, const RunResult& result);
 
-/// Makes the first quarter of it again. Does the same come of it? More is not worth its time: what
-/// is not deterministic shows early, or on another machine.
+/// Checks determinism by repeating the first quarter of the run. Returns true if the digests match.
+/// Repeating more is not worth the time: nondeterminism shows up either early or only on another
+/// machine.
 bool begins_alike(const ReadyScenario& ready, const RunWish& wish, const RunResult& result,
                   sim::StackPool& stacks);
 
@@ -65,21 +69,23 @@ bool begins_alike(const ReadyScenario& ready, const RunWish& wish, const RunResu
 void check_exec_determinism(const ReadyScenario& ready, const RunWish& wish, FinishedRun& run,
                             sim::StackPool& stacks);
 
-/// For a run that came to another digest when it was made again: it is broken, and its failure
-/// names the first event that differs between two further runs.
+/// Marks `run` as broken after a rerun produced a different digest. The failure message names the
+/// first event that differs between two further runs.
 void break_as_nondeterministic(const ReadyScenario& ready, const RunWish& wish, FinishedRun& run,
                                sim::StackPool& stacks);
 
-/// Finds the strongest models that the run's histories satisfy and the weakest they violate, for
-/// its page and for its record.
+/// Finds the strongest consistency models that the run's histories satisfy and the weakest that
+/// they violate, and adds them to the result and the record.
 void find_borders(const ReadyScenario& ready, FinishedRun& run);
 
-/// Finds what led to the break of a property, if one speaks for the run, for its page.
+/// If a property determines the verdict, stores the chain of events that caused its violation in
+/// `run.result.causes`, for the report. May rerun the scenario.
 void find_causes(const ReadyScenario& ready, const RunWish& wish, FinishedRun& run,
                  sim::StackPool& stacks);
 
-/// Finds who waited for whom while nobody was served, or while nodes did not catch up, if that
-/// speaks for the run; for its page and for its record.
+/// If the verdict is due to an outage or a violated `eventually` property, finds the wait-for
+/// relations between nodes during that period and adds them to the result and the record. May rerun
+/// the scenario.
 void find_waits(const ReadyScenario& ready, const RunWish& wish, FinishedRun& run,
                 sim::StackPool& stacks);
 

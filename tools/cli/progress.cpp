@@ -11,7 +11,7 @@ namespace {
 
 constexpr double kSilentSeconds = 1.0;
 constexpr double kRewriteSeconds = 0.1;
-constexpr double kPlainSeconds = 5.0;  // between two lines that stay
+constexpr double kPlainSeconds = 5.0;  // minimum interval between plain lines
 constexpr int kBarColumns = 10;
 
 }  // namespace
@@ -31,7 +31,7 @@ double Progress::seconds() const {
   return std::chrono::duration<double>(Clock::now() - begin_).count();
 }
 
-// How much of it is over: of the seeds, or of the time, whichever ends first.
+// Returns the completed fraction of the seeds or of the time limit, whichever is larger.
 double Progress::share(std::uint64_t finished) const {
   const double of_seeds = static_cast<double>(finished) / static_cast<double>(planned_);
   if (!until_) return of_seeds;

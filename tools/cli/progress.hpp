@@ -1,7 +1,7 @@
 #pragma once
-// Progress of many seeds, on stderr, for whatever takes longer than a second: a line that is
-// rewritten on a terminal, else one per tenth, but not more often than every five seconds; or JSON
-// lines for programs.
+// Reports the progress of a sweep on stderr once it has run for a second. On a terminal, one line
+// is updated in place. Otherwise a line is printed for every 10% of progress, at most once every
+// five seconds. JSON lines are available for programs.
 
 #include <chrono>
 #include <cstdint>
@@ -17,12 +17,13 @@ class Progress {
  public:
   using Clock = std::chrono::steady_clock;
 
-  /// `until`: when it ends at the latest.
+  /// `what` labels the line, `planned` is the number of seeds, and `until` is the deadline, if any.
   Progress(Surroundings& around, ProgressMode mode, bool color, std::string what,
            std::uint64_t planned, std::optional<Clock::time_point> until);
 
+  /// Prints the progress if an update is due. The arguments are running totals.
   void update(std::uint64_t finished, std::uint64_t failures, std::int64_t simulated_ns);
-  /// Takes the live line away.
+  /// Erases the in-place progress line.
   void finish();
 
  private:

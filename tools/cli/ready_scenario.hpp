@@ -1,5 +1,5 @@
 #pragma once
-// Scenarios, read and ready to run; and what is wrong with those that are not.
+// Loads and validates scenario files for the subcommands, and prints their diagnostics.
 
 #include <optional>
 #include <string>
@@ -15,24 +15,26 @@
 
 namespace ordeal::tools {
 
+/// A validated scenario together with its protocol.
 struct ReadyScenario {
-  std::string file;  ///< as the user wrote it
+  std::string file;  ///< path as given by the user
   Scenario scenario;
   const protocols::Room* room = nullptr;
-  std::vector<std::string> sets = {};  ///< beside those of the command line
+  std::vector<std::string> sets = {};  ///< extra `--set` options, beyond the command line's
 
-  /// Those that its nodes may reach, without an operator.
+  /// Returns the failpoints that the scenario's nodes can reach without an operator command.
   std::vector<std::string> marks() const {
     return words_with(*room, fullest_settings(scenario, *room), room->marks);
   }
 };
 
 struct ReadyScenarios {
-  std::vector<ReadyScenario> scenarios;  ///< empty unless all of them are good
-  ExitCode exit = ExitCode::ok;          ///< invalid_file, not_found, or usage for a bad --set
+  std::vector<ReadyScenario> scenarios;  ///< empty unless all are valid
+  /// Otherwise `invalid_file`, `not_found`, or `usage` for a malformed `--set`.
+  ExitCode exit = ExitCode::ok;
 };
 
-/// What stands behind --set, each time. Empty when all is well.
+/// Parses the PATH=VALUE argument of each `--set` into `options`. Returns nullopt on success.
 std::optional<UsageError> read_sets(const std::vector<std::string>& sets,
                                     std::vector<SetOption>& options);
 
@@ -41,8 +43,8 @@ std::optional<UsageError> read_sets(const std::vector<std::string>& sets,
 std::vector<protocols::Room> permitted_protocols(std::vector<protocols::Room> rooms,
                                                  const Surroundings& around);
 
-/// Reads every file. Tells all errors and warnings of all of them on `around.err`, with the closing
-/// count, which ends in `consequence` ("nothing was run") if there was an error.
+/// Loads all `files` and prints their errors and warnings to `around.err`, followed by a count. If
+/// there was an error, the count line ends with `consequence`, e.g. "nothing was run".
 ReadyScenarios read_scenarios(const std::vector<std::string>& files,
                               const std::vector<std::string>& sets,
                               const std::vector<protocols::Room>& rooms, Surroundings& around,

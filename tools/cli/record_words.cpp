@@ -15,7 +15,7 @@ namespace {
 
 constexpr sim::Duration kDefaultSettle = std::chrono::seconds(15);
 
-// Workloads whose answers fit in a line of values.
+// Returns the workloads whose responses fit on a single line of values.
 Words workloads_to_record() {
   return {"set",   "register", "cas-register", "counter",    "list-append", "rw-register",
           "queue", "lock",     "log",          "unique-ids", "bank"};
@@ -44,7 +44,8 @@ std::string standard_folder() {
   return {text, size};
 }
 
-// The driver for all of them.
+// Sets `row` to the driver shared by all `stores`. Returns an error if they need different drivers
+// or the driver is unknown or unavailable.
 std::optional<UsageError> find_one_driver(const Words& stores, const DriverRow*& row) {
   for (const std::string& store : stores) {
     const DriverRow* its = find_driver(store);
@@ -89,7 +90,7 @@ std::optional<UsageError> read_stores(const RecordWords& words, const std::strin
   return std::nullopt;
 }
 
-// Who is asked: the stores that are named, or the user's own clients.
+// Selects the system under test: either the named stores or the user's own client command.
 std::optional<UsageError> read_system(const RecordWords& words, const std::string& workload,
                                       RecordingPlan& plan) {
   plan.command = words.command;

@@ -1,5 +1,5 @@
 #pragma once
-// The words of `sim record`: its flags, and what they ask for.
+// Defines and validates the command-line flags of `sim record`.
 
 #include <optional>
 #include <string>
@@ -12,33 +12,35 @@
 
 namespace ordeal::tools {
 
-/// As the user wrote them.
+/// The arguments of `sim record` as typed, before validation.
 struct RecordWords {
   std::optional<std::string> workload, clients, length, rate, patience, retries, settle;
   std::optional<std::string> fault, at, hold, heal;
   std::optional<std::string> output, picture, color, isolation;
   CheckWords check;  ///< the flags that are shared with `sim check`
-  Words stores;      ///< "postgres://..."
-  Words command;     ///< what stands behind `--`
+  Words stores;  ///< URLs, e.g. "postgres://..."
+  Words command;  ///< the arguments after `--`
 };
 
-/// What they ask for: a recording, or one for each time that the fault is held.
+/// The validated options: either a single recording or one recording per fault duration.
 struct RecordRequest {
-  RecordingPlan plan;              ///< without its file
-  std::vector<std::string> holds;  ///< "1s", "3s": a recording for each; or one that is empty
+  RecordingPlan plan;  ///< `plan.file` is set by `plan_of()`
+  /// Fault durations as typed ("1s", "3s"), one per recording. A single empty string if no fault is
+  /// held and then healed.
+  std::vector<std::string> holds;
   std::vector<sim::Duration> held_for;
   std::vector<std::string> patiences;
   std::string folder;
   CheckRequest check;
 
-  /// The plan of one of the recordings.
+  /// Returns the plan of the recording for `holds[index]`.
   RecordingPlan plan_of(std::size_t index) const;
 };
 
-/// The usage; reading fills the words.
+/// Returns the command-line definition. Parsing it stores the arguments in `words`.
 CommandLine record_command_line(RecordWords& words);
 
-/// What the words ask for, or what is wrong with them.
+/// Validates `words` and fills `request`. Returns the first error, if any.
 std::optional<UsageError> read_record_words(const RecordWords& words, RecordRequest& request);
 
 }  // namespace ordeal::tools

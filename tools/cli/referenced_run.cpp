@@ -18,7 +18,7 @@ void tell_no_run(const std::string& problem, const Style& style, Surroundings& a
   around.err << listed_line(style.painted(Tint::bad, "error[RUN001]:") + ' ', problem);
 }
 
-// Nobody can make it again.
+// Prints an error saying that `run` is nondeterministic and cannot be repeated.
 void tell_recorded(const StoredRun& run, const Style& style, Surroundings& around) {
   const std::filesystem::path picture = run.folder / kPictureFile;
   const bool is_drawn = std::filesystem::exists(picture);
@@ -30,7 +30,8 @@ void tell_recorded(const StoredRun& run, const Style& style, Surroundings& aroun
           run.history_file().string() + " judges it again");
 }
 
-// Of several runs with one name the first is meant: so the command that its page told stays true.
+// Prints a note if several saved runs share the name. The name resolves to the first, so that the
+// commands in that run's report remain valid.
 void tell_namesakes(const std::string& text, const RunReference& reference, Surroundings& around) {
   if (reference.namesakes < 2) return;
   around.err << listed_line("note: ", "of " + std::to_string(reference.namesakes) +

@@ -1,5 +1,6 @@
 #pragma once
-// A run that a command line names: its scenario, and what is kept of it if there is anything.
+// Resolves run references on the command line, such as "@last", to a scenario, a seed and the saved
+// run, if there is one.
 
 #include <functional>
 #include <optional>
@@ -16,14 +17,15 @@ struct ReferencedRun {
   ReadyScenario scenario;
   std::uint64_t seed = 1;
   std::optional<StoredRun> stored;
-  /// A run of this name and seed is kept, but of a scenario that says something else: the file was
-  /// edited since, or --set changed it.
+  /// True if a run with this name and seed is saved but its scenario differs, because the file was
+  /// edited since or `--set` changed it.
   bool is_other_kept = false;
 };
 
-/// Finds what `text` names ("raft-partition@17", a run's folder, "@last", a file with a seed or for
-/// seed 1). `sets` change keys of its scenario, as --set does. Empty, with `exit` and what is wrong
-/// told on `around.err`, when it names nothing.
+/// Resolves `text`, which is a name and seed ("raft-partition@17"), a run directory, "@last", or a
+/// scenario file with an optional seed (default: the scenario's first seed). `sets` changes
+/// scenario keys, as `--set` does. On failure, prints an error to `around.err`, sets `exit` and
+/// returns nullopt.
 std::optional<ReferencedRun> referenced_run(const std::string& text,
                                             const std::optional<std::string>& runs_dir,
                                             const std::string& color,
@@ -31,55 +33,60 @@ std::optional<ReferencedRun> referenced_run(const std::string& text,
                                             Surroundings& around, ExitCode& exit,
                                             const std::vector<std::string>& sets = {});
 
-/// The words that all verbs take whose subject is one run.
+/// The arguments common to all subcommands that operate on a single run.
 struct ReferenceWords {
-  std::vector<std::string> references;  ///< one, once they were read
+  std::vector<std::string> references;  ///< exactly one after parsing
   std::optional<std::string> runs_dir;
   std::optional<std::string> color;
 
   const std::string& reference() const { return references.front(); }
 };
+/// Registers the REF argument and the `--runs-dir` and `--color` flags.
 void add_reference(CommandLine& line, ReferenceWords& words);
 
-/// Reads the arguments of such a verb, and finds its run. `check_words` says what is wrong with the
-/// verb's own words, before any run is looked for. Empty: `exit` is what to end with.
+/// Parses the arguments of a single-run subcommand and resolves its run. `check_words`, if set,
+/// validates the subcommand's own flags before the lookup. A saved nondeterministic run is
+/// rejected, because it cannot be repeated. If the result is nullopt, the caller should exit with
+/// `exit`.
 std::optional<ReferencedRun> read_reference(
     CommandLine& line, const ReferenceWords& words, const std::vector<std::string>& arguments,
     const std::vector<protocols::Room>& rooms, Surroundings& around, ExitCode& exit,
     const std::function<std::optional<UsageError>()>& check_words = nullptr);
 
-/// Says so on `around.err` when the run that was made again has not the digest of the one kept.
+/// Prints a warning to `around.err` if `digest`, from a rerun, differs from the saved run's digest.
 void warn_of_another_trace(const ReferencedRun& run, std::uint64_t digest, Surroundings& around);
 
-/// Where runs are kept: what the flag says, else SIM_RUNS_DIR, else "runs".
+/// Returns the directory of saved runs: `flag` if set, else `SIM_RUNS_DIR`, else "runs".
 std::string runs_folder(const std::optional<std::string>& flag, const Surroundings& around);
 
-/// A file that a command line names, perhaps by the run it belongs to.
+/// A file named on the command line, either directly or through a run reference.
 struct NamedFile {
   std::string file;
-  std::optional<std::uint64_t> seed;  ///< of "FILE@17", a scenario without a kept run
+  std::optional<std::uint64_t> seed;  ///< set for "FILE@17" without a saved run
 };
 
-/// The same references where a verb takes files: "@last", "raft@17" and a run's folder are the file
-/// `of_run` in that folder. What is no reference stays as it is. Empty, with what is wrong told on
-/// `around.err`, when there is no such run.
+/// Resolves an argument of a subcommand that takes files. "@last", "raft@17" and a run directory
+/// resolve to the file `of_run` in that run's directory; an argument that is not a reference is
+/// returned unchanged. If the run does not exist, prints an error to `around.err` and returns
+/// nullopt.
 std::optional<NamedFile> named_file(const std::string& word, const std::string& runs,
                                     const std::string& of_run, Surroundings& around);
 
-/// Scenarios that a command line names.
+/// The scenario files named on a command line.
 struct NamedScenarios {
   std::vector<NamedFile> files;
-  std::vector<std::string> empty_folders;  ///< without a scenario below them
+  std::vector<std::string> empty_folders;  ///< directories that contain no scenario
 };
 
-/// The same of several words; a folder stands for all scenarios below it, in the order of paths.
+/// Applies `named_file()` to each argument. A directory expands to all scenarios under it, sorted
+/// by path.
 std::optional<NamedScenarios> named_scenarios(const std::vector<std::string>& words,
                                               const std::string& runs, Surroundings& around);
 
-/// "there is no scenario below regressions/"
+/// Returns a message such as "there is no scenario below regressions/".
 std::string empty_folder_text(const std::string& folder);
 
-/// What is told of a run that waits for nothing and does not end; ends the process.
+/// Reports a run that is spinning (it neither blocks nor ends) and terminates the process.
 [[noreturn]] void end_spinning(const sim::Failure& place);
 
 }  // namespace ordeal::tools

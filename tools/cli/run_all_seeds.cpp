@@ -13,9 +13,9 @@
 namespace ordeal::tools {
 namespace {
 
-constexpr std::uint64_t kKeptOfAKind = 3;  // folders of failures in which the same broke
+constexpr std::uint64_t kKeptOfAKind = 3;  // runs saved per kind of failure
 
-// One scenario's campaign, while it goes on.
+// The state of a sweep over one scenario's seeds.
 class SeedCampaign {
  public:
   SeedCampaign(RunSession& session, const ReadyScenario& ready, const SeedChoice& seeds)
@@ -49,7 +49,7 @@ class SeedCampaign {
     };
     many.take = [this](const RunRecord& record) { return take(record); };
     many.tick = [this](std::uint64_t finished) { return tick(finished); };
-    session_.around().out << std::flush;  // or a worker would say it again
+    session_.around().out << std::flush;  // or forked workers would print the buffer again
     const SeedsEnd end = run_many_seeds(many);
     if (end == SeedsEnd::interrupted) session_.interrupt(RunWatch::interrupted());
     progress_.finish();
@@ -94,7 +94,8 @@ class SeedCampaign {
     } else {
       failures_.push_back(record.seed);
     }
-    // So that nothing is lost if this process is killed. The rest comes with the summary.
+    // Save the record now in case this process is killed. The remaining files are written with the
+    // summary.
     if (record.died || session_.flags().keep != Keep::all) {
       keep_record(session_, ready_, record,
                   header_text(session_.plain_style(), ready_.scenario, record));
@@ -117,7 +118,7 @@ class SeedCampaign {
   void conclude(bool interrupted) {
     const auto wall = std::chrono::steady_clock::now() - begin_;
     const std::int64_t wall_ns = std::chrono::duration_cast<std::chrono::nanoseconds>(wall).count();
-    RunWatch::forget_interrupt();  // what follows is short, and part of reporting what finished
+    RunWatch::forget_interrupt();  // let the short final report complete
     session_.commit();
     if (seeds_.until) tally_.stop();
     const auto summary = [&](const Style& style) {
@@ -135,7 +136,8 @@ class SeedCampaign {
     session_.close(ready_, tally_);
   }
 
-  // A mark that is reached less often than that leaves its fault out.
+  // Returns true if every fault of the seed's combination was injected. A fault is not injected if
+  // its failpoint is reached too few times.
   static bool came_to_be(const sim::EachFault& each, const RunRecord& record) {
     const auto befallen = std::ranges::count_if(
         record.faults, [&](const auto& fault) { return fault.id.starts_with(each.id + '/'); });
@@ -151,13 +153,15 @@ class SeedCampaign {
                                       (each.pairs ? ", alone and in pairs" : ""));
   }
 
-  // Nobody typed the seeds of a sweep against time.
+  // Returns the command that repeats a failed time-limited sweep, since the user did not type its
+  // seed range.
   std::string again_text() const {
     if (!seeds_.until || tally_.failed() == 0) return {};
     return command_lines("  again    ", session_.again_command(ready_, tally_.range()));
   }
 
-  // Workers write their folders in any order.
+  // Points the latest-run link at the last seed, because workers save their runs in no particular
+  // order.
   void point_at_last_run() {
     if (tally_.run() == 0) return;
     const std::uint64_t seed = seeds_.range.first + tally_.run() - 1;
@@ -165,15 +169,16 @@ class SeedCampaign {
     point_latest(runs, run_folder(runs, alone(ready_.scenario, seed, session_.flags().overrides)));
   }
 
-  // The page of the first, the folders of the first few.
+  // Prints the report of the first failure and saves the first few failures of each kind.
   void show_failures() {
-    if (seeds_.until && tally_.failed() == 0) return;  // found, as expected: that is no news
+    if (seeds_.until && tally_.failed() == 0) return;  // only expected results
     const std::optional<std::uint64_t> shown = tally_.page_seed();
     if (shown && std::find(failures_.begin(), failures_.end(), *shown) == failures_.end()) {
       failures_.insert(failures_.begin(), *shown);
     }
     const bool keeps = session_.flags().keep != Keep::none;
-    // Whoever wants the end does not wait long for it: what the others are kept as has to do then.
+    // After an interrupt, spend at most five seconds on failures that are not shown. The rest keep
+    // only the records already saved.
     const auto end = std::chrono::steady_clock::now() + std::chrono::seconds(5);
     for (const std::uint64_t seed : failures_) {
       const bool is_shown = seed == shown;
@@ -185,7 +190,7 @@ class SeedCampaign {
         if (is_shown) attend_died(session_, ready_, *dead);
         continue;
       }
-      if (!is_shown && session_.flags().keep == Keep::all) continue;  // has its folder
+      if (!is_shown && session_.flags().keep == Keep::all) continue;  // already saved
       if (!is_shown && !keeps) continue;
       ShownRun run(session_, ready_, seed, false, stacks_);
       if (RunWatch::interrupted()) return;
@@ -198,12 +203,12 @@ class SeedCampaign {
   const ReadyScenario& ready_;
   const SeedChoice& seeds_;
   const RunOrigin origin_;
-  std::uint64_t covered_ = 0;  // combinations of each fault
+  std::uint64_t covered_ = 0;  // `each_fault` combinations that occurred
   sim::StackPool stacks_;
   Tally tally_;
   Progress progress_;
-  std::vector<std::string> unused_;      // overrides that no seed has asked for so far
-  std::vector<std::uint64_t> failures_;  // the first few of each kind
+  std::vector<std::string> unused_;  // overrides that no run has used so far
+  std::vector<std::uint64_t> failures_;  // seeds; the first few of each kind
   std::vector<RunRecord> died_;
   bool refused_ = false;
   std::chrono::steady_clock::time_point begin_ = std::chrono::steady_clock::now();

@@ -31,7 +31,7 @@ Problem read_seeds(const RunWords& words, const Surroundings& around, RunFlags& 
     if (!source.word || (source.name[0] == 'S' && source.word->empty())) continue;
     auto range = parse_seeds(*source.word);
     const bool is_number = source.word->find('.') == std::string::npos;
-    if (range && !source.one && is_number) range->first = 1;  // --seeds 20 wants twenty
+    if (range && !source.one && is_number) range->first = 1;  // "--seeds 20" means 1..20
     if (!range || range->first > range->last || (source.one && !is_number)) {
       return bad_value(
           source.name,
@@ -108,7 +108,7 @@ Problem read_overrides(const RunWords& words, RunFlags& flags) {
   return std::nullopt;
 }
 
-// Reads a flag that takes one of a few words into its enumeration.
+// Parses a flag whose argument names an enumerator. Leaves `value` unchanged if the flag is absent.
 template <class Enumeration>
 Problem read_choice(const std::string& flag, const std::optional<std::string>& word,
                     const std::vector<std::pair<std::string, Enumeration>>& choices,
@@ -225,8 +225,8 @@ bool RunFlags::replays(const Scenario& scenario) const {
 SeedChoice RunFlags::seeds_for(const Scenario& scenario) const {
   if (replays(scenario)) return {{scenario.seeds.first, scenario.seeds.first}, "the regression"};
   if (seeds) return *seeds;
-  // Where a violation is expected, the scenario says within which seeds it shows; and where nothing
-  // is left to luck, seeds do not differ.
+  // Two kinds of scenario keep their own seeds. One that expects a violation specifies the seeds
+  // that expose it, and one without randomness behaves the same for every seed.
   const bool has_own = scenario.expect.violation || scenario.luck == sim::Luck::none;
   if (time && !has_own) return {of_the_day, "new each day"};
   const bool is_default = scenario.seeds.first == 1 && scenario.seeds.last == 1;
@@ -313,7 +313,7 @@ std::variant<RunFlags, UsageError> read_run_flags(const RunWords& words,
   if (auto problem = read_limits(words, flags)) return *problem;
   if (flags.shard) {
     flags.format = Format::jsonl;
-    flags.keep = Keep::none;  // whoever has all results makes what is kept again
+    flags.keep = Keep::none;  // the merging invocation reruns and saves runs
   }
   return flags;
 }
@@ -357,7 +357,7 @@ std::optional<UsageError> check_choice(const std::string& flag, const std::strin
   }
   const std::string meant = probably_meant(word, choices);
   const std::string question = did_you_mean(meant);
-  constexpr std::size_t kListedMax = 6;  // more is no answer to a misspelt word
+  constexpr std::size_t kListedMax = 6;  // a longer list does not help with a typo
   if (!meant.empty() && choices.size() > kListedMax) {
     return UsageError{"CLI006", flag + " knows no \"" + word + '"' + question};
   }

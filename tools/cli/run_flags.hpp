@@ -1,6 +1,6 @@
 #pragma once
-// What `sim run` was asked for: its flags, then the environment, then the scenario, then the
-// default.
+// Defines and validates the options of `sim run`. In order of precedence, values come from flags,
+// the environment, the scenario and the defaults.
 
 #include <chrono>
 #include <cstdint>
@@ -18,62 +18,68 @@
 namespace ordeal::tools {
 
 enum class Format : std::uint8_t { human, json, jsonl };
+/// Selects which runs are saved. `standard` saves single runs and the failures of a sweep.
 enum class Keep : std::uint8_t { standard, fail, all, none };
 enum class ProgressMode : std::uint8_t { automatic, bar, plain, json, none };
 
-/// Which seeds, and who said so.
+/// A seed range and the source that specified it.
 struct SeedChoice {
   SeedRange range;
-  std::string source;  ///< "--seed", "SIM_SEEDS", "the scenario", "default"
-  /// With --for: no more of them are begun then.
+  std::string source;  ///< e.g. "--seed", "SIM_SEEDS", "the scenario", "default"
+  /// The deadline from `--for`. No seed is started after it.
   std::optional<std::chrono::steady_clock::time_point> until = {};
 };
 
-/// One of `count` equal parts of a scenario's seeds, from 1 on.
+/// Selects one of `count` equal parts of a scenario's seeds. `number` starts at 1.
 struct Shard {
   std::uint64_t number = 1;
   std::uint64_t count = 1;
 };
 
+/// The validated options of `sim run`.
 struct RunFlags {
   std::vector<std::string> files;
-  std::optional<SeedChoice> seeds;    ///< of flag or environment; else each scenario's own
-  std::optional<sim::Duration> time;  ///< by the wall clock, for all scenarios together
-  SeedRange of_the_day;               ///< with a time: what is expected to pass begins here
-  std::optional<Shard> shard;         ///< the part of the seeds that is run here
-  std::vector<std::string> results;   ///< files and folders of runs that were made elsewhere
+  std::optional<SeedChoice> seeds;  ///< if unset, each scenario uses its own
+  std::optional<sim::Duration> time;  ///< wall-clock limit for all scenarios together
+  SeedRange of_the_day;  ///< With `time`: the seeds for scenarios that are expected to pass.
+  std::optional<Shard> shard;  ///< the part of the seeds to run here
+  std::vector<std::string> results;  ///< paths of results from other machines
   std::vector<std::string> sets;
   sim::Overrides overrides;
   bool decisions = false;
   Format format = Format::human;
-  std::optional<std::string> junit;    ///< a file
-  std::optional<std::string> picture;  ///< a file: of the run whose page is shown
+  std::optional<std::string> junit;  ///< output path
+  std::optional<std::string> picture;  ///< output path for the reported run's diagram
   std::string runs_dir = "runs";
   std::string runs_dir_source = "default";
   Keep keep = Keep::standard;
-  int jobs = 1;  ///< as many as there are processors, unless somebody says otherwise
+  int jobs = 1;  ///< defaults to the number of processors
   std::string jobs_source = "default";
   bool quiet = false;
   std::string color = "auto";
   ProgressMode progress = ProgressMode::automatic;
-  std::optional<std::uint64_t> budget;  ///< steps of a checker's search, per key
-  bool verify = false;                  ///< the verdicts of checkers, by their certificates
-  bool border = false;                  ///< where the history stands among the models, always
+  std::optional<std::uint64_t> budget;  ///< checker search steps per key
+  bool verify = false;  ///< verify the checkers' certificates
+  /// Always find the strongest satisfied and weakest violated consistency models.
+  bool border = false;
   int stall_seconds = 10;
 
-  /// How long a run of it may stand still, in seconds. Programs from outside may take their time to
-  /// start, and have a limit of their own.
+  /// Returns how many wall-clock seconds a run may go without an event. External programs get ten
+  /// times as long, because they may start slowly and have their own limit.
   int stall_limit(const Scenario& scenario) const;
-  /// Is it replayed as a regression? So it is unless the command line asks for seeds.
+  /// Returns true if `scenario` is replayed as a regression. That is the case for a regression
+  /// scenario unless a flag specifies seeds.
   bool replays(const Scenario& scenario) const;
-  /// The seeds of one scenario.
+  /// Returns the seeds to run for `scenario`.
   SeedChoice seeds_for(const Scenario& scenario) const;
-  /// Those of them that are run here; none for what is left to whoever has all results: regressions
-  /// and single seeds, and ranges with fewer seeds than shards.
+  /// Returns this shard's part of the seeds. Empty for regressions and single seeds, which are left
+  /// to the invocation that merges the results, and if there are too few seeds for this shard to
+  /// get any.
+  /// REQUIRES: `shard` is set.
   std::optional<SeedRange> share_of(const Scenario& scenario) const;
 };
 
-/// The command line of `sim run`; its values are checked by read_run_flags().
+/// The arguments of `sim run` as typed. `read_run_flags()` validates them.
 struct RunWords {
   std::vector<std::string> files;
   std::vector<std::string> sets;
@@ -87,27 +93,30 @@ struct RunWords {
   bool json = false;
   bool quiet = false;
 };
+/// Returns the command-line definition. Parsing it stores the arguments in `words`.
 CommandLine run_command_line(RunWords& words);
 
-/// Flag > environment > default. The first thing that cannot be read is the error.
+/// Validates `words` and fills in missing values from the environment, then from the defaults.
+/// Returns the flags or the first error.
 std::variant<RunFlags, UsageError> read_run_flags(const RunWords& words,
                                                   const Surroundings& around);
 
-/// "17" or "1..200" with the smaller first. Empty for anything else.
+/// Parses "17" or an ascending range such as "1..200". Returns nullopt if `text` is malformed.
 std::optional<SeedRange> parse_seeds(const std::string& text);
 
-/// Ten million seeds that no other day of a century has: 2612230000001 is the first of 23 December
-/// 2026, in UTC.
+/// Returns a range of about ten million seeds that is unique to the UTC date within a century. For
+/// example, the range for 23 December 2026 starts at 2612230000001.
 SeedRange seeds_of_day(std::chrono::system_clock::time_point now);
 
-/// A whole number, perhaps with k, M or G for thousands, millions, billions.
+/// Parses an unsigned integer with an optional decimal suffix k, M or G. Returns nullopt if it is
+/// malformed or overflows.
 std::optional<std::uint64_t> parse_count(const std::string& text);
 
-/// One of `choices`, or error[CLI006] with a suggestion.
+/// Returns nullopt if `word` is in `choices`, or else error CLI006 with a spelling suggestion.
 std::optional<UsageError> check_choice(const std::string& flag, const std::string& word,
                                        const std::vector<std::string>& choices);
 
-/// The same for --color.
+/// Validates the argument of `--color` with `check_choice()`.
 std::optional<UsageError> check_color(const std::string& word);
 
 }  // namespace ordeal::tools

@@ -45,12 +45,12 @@ void run_one_seed(RunSession& session, const ReadyScenario& ready, std::uint64_t
   }
   if (!accept_overrides(session, ready, run.record())) return;
   if (replay != nullptr) run.conclude(*replay);
-  // Who wants nothing but the verdict has it sooner.
+  // Skip the rerun if only the verdict is needed.
   const bool makes_again = session.is_human() || flags.keep != Keep::none;
   run.examine({makes_again, is_kept(flags.keep, run.passed())});
   tally.add(run.record());
   if (flags.decisions && session.is_human()) list_decisions(session, run.result());
-  // A sweep against time has no page for what went as expected.
+  // With `--for`, print the full report only for unexpected results.
   const bool is_news = !flags.time || !run.record().expected;
   if (!is_news && session.is_human()) {
     session.show(header_text(session.style(), ready.scenario, run.record()));

@@ -177,7 +177,7 @@ void RunSession::commit() {
 
 void RunSession::report_cases() {
   if (flags_.junit) {
-    std::error_code ignored;  // writing says it better
+    std::error_code ignored;  // the write below reports a clearer error
     std::filesystem::create_directories(std::filesystem::path(*flags_.junit).parent_path(),
                                         ignored);
     const std::string problem = write_whole_file(*flags_.junit, junit_xml(cases_));
@@ -199,7 +199,7 @@ ExitCode RunSession::finish() {
   if (flags_.picture && !has_picture_ && !is_interrupted()) {
     warn("no run was shown, so there is no picture; --seed N shows one");
   }
-  campaign_.reset();  // a file alone, without what SQLite keeps beside an open one
+  campaign_.reset();  // close the database so that SQLite removes its side files
   const bool is_lesser = worse(exit_, ExitCode::violation) != exit_;
   const ExitCode exit = is_interrupted() && is_lesser ? interrupted_by(interrupted_by_) : exit_;
   if (is_human()) {

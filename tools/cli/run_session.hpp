@@ -1,6 +1,6 @@
 #pragma once
-// One `sim run`, from scenarios that are ready to the closing line: what it was asked for, where it
-// prints, what it keeps, and the counts so far.
+// Holds the state of one `sim run` invocation, from the loaded scenarios to the summary line:
+// options, output, saved results and running totals.
 
 #include <chrono>
 #include <cstdint>
@@ -29,49 +29,57 @@ class RunSession {
 
   const RunFlags& flags() const { return flags_; }
   const Style& style() const { return style_; }
-  /// Of the same pages in files.
+  /// Returns the colorless style used for reports that are written to files.
   Style plain_style() const { return {.color = false, .unicode = style_.unicode}; }
   Surroundings& around() { return around_; }
   const std::vector<std::string>& arguments() const { return arguments_; }
 
-  // --- printing ----------------------------------------------------------------------------------
+  // Output
   bool is_human() const { return flags_.format == Format::human; }
-  /// A page, or part of one; a blank line before it when the last one was long.
+  /// Prints a report or part of one. Long reports are set off by blank lines.
   void show(const std::string& page);
-  /// Adds to what is told of a scenario elsewhere than here: see TestCase.
+  /// Appends `page` to the current scenario's text for JUnit and CI output; see `TestCase`.
   void explain(const std::string& page);
-  /// The picture that --picture wants is written, or what was in the way. It changes no verdict.
+  /// Reports the outcome of writing the `--picture` file. `problem` is empty on success. An error
+  /// is printed as a warning and does not change the verdict.
   void tell_picture(const std::string& problem);
-  /// A warning on stderr, once however often it is said.
+  /// Prints a warning to stderr, suppressing duplicates.
   void warn(const std::string& text);
-  /// "sim run FILE --seed N", or "--seeds A..B", with the settings of this session.
+  /// Returns the command that reruns `seeds` with this session's settings, e.g. "sim run FILE
+  /// --seed N".
   std::string again_command(const ReadyScenario& ready, SeedRange seeds) const;
-  /// "sim replay raft@17": a command about a kept run.
+  /// Returns a command that operates on a saved run, e.g. "sim replay raft@17".
   std::string kept_command(const std::string& verb, const std::string& reference) const;
 
-  // --- runs of other machines --------------------------------------------------------------------
-  /// Finds what --results names. Empty, or what is wrong, in words.
+  // Results from other machines
+  /// Registers the files and directories given with `--results`. Returns an error message, or an
+  /// empty string on success.
   std::string find_results();
   const MadeRuns& made_runs() const { return made_runs_; }
-  /// What runs of that scenario are runs of, in this session.
+  /// Returns the scenario hash, overrides and sim version that identify this session's runs of
+  /// `scenario`.
   RunOrigin origin_of(const Scenario& scenario) const;
 
-  // --- counting ----------------------------------------------------------------------------------
-  /// A run has ended: the campaign, and the JSON, get it. `decisions`: if they were asked for.
+  // Totals
+  /// Adds a finished run to the campaign database and the JSON output. `decisions` is null unless
+  /// `--decisions` was given.
   void note(const ReadyScenario& ready, const RunRecord& record, const Json& decisions = {});
-  /// A scenario is done: its counts become the session's.
+  /// Adds a finished scenario's counts to the session's totals and exit code.
   void close(const ReadyScenario& ready, const Tally& tally);
-  /// A folder was to be run that holds no scenario: that is no pass.
+  /// Reports a directory that contains no scenario. This counts as inconclusive, not as a pass.
   void tell_empty(const std::string& folder);
-  /// A scenario whose turn never came, with so many seeds.
+  /// Counts a scenario as skipped, with `runs` runs that were not executed.
   void skip(const ReadyScenario& ready, std::uint64_t runs);
+  /// Raises the exit code to `exit` if that is more severe.
   void end_with(ExitCode exit) { exit_ = worse(exit_, exit); }
-  /// Somebody wants the end, by this signal: what has finished is told.
+  /// Records that `signal` requested an early exit. Completed runs are still reported.
   void interrupt(int signal) { interrupted_by_ = signal; }
   bool is_interrupted() const { return interrupted_by_ != 0; }
+  /// Commits pending rows to the campaign database. An error only produces a warning.
   void commit();
 
-  /// The closing line, or the JSON document; before it, what CI wants. Returns the exit code.
+  /// Writes the JUnit and CI output, prints the summary line or JSON document, and returns the exit
+  /// code.
   ExitCode finish();
 
  private:
@@ -100,7 +108,7 @@ class RunSession {
   Json scenarios_ = Json::array();
   std::vector<std::string> empty_folders_;
   TestCases cases_;
-  std::string page_;  // of the next one
+  std::string page_;  // text for the next test case
   std::chrono::steady_clock::time_point opened_ = std::chrono::steady_clock::now();
 };
 

@@ -27,7 +27,7 @@ std::string last_line_of(const RunRecord& record) {
   return counts_line(passed, 1 - passed, 0);
 }
 
-// Of a regression that did not fail.
+// Returns the check result for a regression that did not fail, i.e. one that is fixed or stale.
 CheckResult check_of(const Replay& replay) {
   CheckResult check;
   check.name = "trigger";
@@ -44,7 +44,7 @@ CheckResult check_of(const Replay& replay) {
   return check;
 }
 
-// `page` without its closing line.
+// Saves the run. `page` is the report without its summary line.
 void write_folder(RunSession& session, RunFolder& folder, const ReadyScenario& ready,
                   const RunRecord& record, const checkers::History* history,
                   const std::string& page, bool is_newest) {
@@ -80,12 +80,13 @@ void ShownRun::conclude(const Replay& replay) {
         "the run that was kept passes by now: an edit has moved it; this one near it fails");
   }
   if (replay.standing != Standing::fails) {
-    std::erase_if(result.checks, [](const CheckResult& check) {  // it stands for all the runs
+    // the check added below covers all runs
+    std::erase_if(result.checks, [](const CheckResult& check) {
       return check.verdict == RunVerdict::inconclusive;
     });
     result.checks.push_back(check_of(replay));
     result.verdict = result.checks.back().verdict;
-    result.failure.reset();  // a script that went otherwise
+    result.failure.reset();  // e.g. a script that diverged
   }
   const std::int64_t wall_ns = run_.record.wall_ns;
   run_.record = record_of(ready_.scenario, result);
@@ -144,15 +145,15 @@ std::vector<Blame> ShownRun::blames() {
   options.stacks = &stacks_;
   options.on_world = RunWatch::hook();
   std::vector<Blame> blames = blame_faults(ready_.scenario, *ready_.room, result, options);
-  if (RunWatch::interrupted()) blames.clear();  // some of those runs were cut short
+  if (RunWatch::interrupted()) blames.clear();  // some of the reruns were interrupted
   return blames;
 }
 
-// What costs little is done unasked.
+// Shrinks a violation automatically, within a small budget.
 void ShownRun::find_small_run() {
   const bool has_time = !session_.is_interrupted() && !RunWatch::interrupted();
   const bool is_small = run_.result.standing != Standing::none;
-  if (ready_.scenario.protocol == kExec) return;  // programs from outside take their time
+  if (ready_.scenario.protocol == kExec) return;  // external programs are too slow
   if (run_.result.verdict != RunVerdict::violation || !has_time || is_small) return;
   // `sim shrink` searches for longer, so its file is replaced only by a better one.
   std::optional<Scenario> known;
@@ -181,7 +182,8 @@ std::string ShownRun::page(const Style& style, const std::vector<Blame>& blames)
                    small_ ? small_run_text(small_->scenario, small_->is_minimal) : ""});
 }
 
-// Into the folder of a run that did not pass, and where --picture wants it.
+// Writes the diagram to the directory of a run that did not pass, and to the `--picture` path if
+// requested.
 void ShownRun::draw(const std::string& page, bool is_shown) {
   const bool is_wanted = is_shown && session_.flags().picture;
   if (!traced_ && is_wanted) traced_ = traced(ready_, wish_, run_.result, stacks_);

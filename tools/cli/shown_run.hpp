@@ -1,5 +1,5 @@
 #pragma once
-// One run that is looked at: its page, its folder.
+// Examines a single run in detail, prints its report and saves it to a run directory.
 
 #include <optional>
 #include <string>
@@ -16,31 +16,31 @@ namespace ordeal::tools {
 
 class ShownRun {
  public:
-  /// Runs it. All arguments must outlive this.
+  /// Executes the run. `session`, `ready` and `stacks` must outlive this object.
   ShownRun(RunSession& session, const ReadyScenario& ready, std::uint64_t seed,
            bool lists_decisions, sim::StackPool& stacks);
 
   const RunResult& result() const { return run_.result; }
   const RunRecord& record() const { return run_.record; }
-  /// It passed, and was expected to.
+  /// Returns true if the run passed and was expected to pass.
   bool passed() const { return record().expected && record().verdict == RunVerdict::pass; }
 
-  /// It is the run that shows how a regression stands.
+  /// Applies a regression's status (failing, fixed or stale) to this run's result.
   void conclude(const Replay& replay);
 
   /// See check_exec_determinism(). examine() includes this.
   void check_determinism() { check_exec_determinism(ready_, wish_, run_, stacks_); }
 
-  /// How closely to look.
+  /// Selects how much work `examine()` does.
   struct Care {
-    bool makes_again;  ///< does the same come of it? And what led to it, if it did not pass
-    bool keeps;        ///< it gets a folder; with its events, if it is made again and did not pass
+    bool makes_again;  ///< rerun to check determinism and to find the causes of a failure
+    bool keeps;  ///< save the run; includes the events of a failure if `makes_again`
   };
-  /// Finds out what the page, the record and the folder tell beside the verdict.
+  /// Gathers the details beyond the verdict that the report, the record and the run directory need.
   void examine(Care care);
-  /// Prints its page, if `is_shown`, with the smallest run that fails as a violation did, or else
-  /// the faults that it needed: one more run for each, and its record knows them from then on.
-  /// Writes its folder, if it is to be kept.
+  /// Prints the report if `is_shown`, and writes the run directory if the run is to be saved. The
+  /// report of a violation includes a minimal counterexample or, failing that, says which faults
+  /// were necessary. The latter takes one extra run per fault and is also stored in the record.
   void tell(bool is_shown);
 
  private:
@@ -62,17 +62,19 @@ class ShownRun {
   std::optional<TracedRun> traced_;
 };
 
-/// Keeps a run of which there is a record alone: it took its process with it, or a sweep goes on
-/// and has no time yet for the rest.
+/// Saves a run for which only a record is available, either because its process died or because a
+/// sweep in progress defers the other files.
 void keep_record(RunSession& session, const ReadyScenario& ready, const RunRecord& record,
                  const std::string& page);
 
-/// The page and the folder of a run that took its process with it.
+/// Reports and saves a run whose process died.
 void attend_died(RunSession& session, const ReadyScenario& ready, const RunRecord& record);
 
-/// Tells overrides that no run asked for, with what was probably meant; those that could not be
-/// read are an error. False when there is one: the run does not count.
+/// Prints an error for each override in `record` whose value could not be parsed. Returns false if
+/// there was any, in which case the run must not be counted.
 bool accept_overrides(RunSession& session, const ReadyScenario& ready, const RunRecord& record);
+/// Warns about each override in `unused`, which no run consulted. Reruns `seed` to list the
+/// decision names and suggest a spelling.
 void warn_of_unused(RunSession& session, const ReadyScenario& ready, std::uint64_t seed,
                     const std::vector<std::string>& unused, sim::StackPool& stacks);
 

@@ -15,14 +15,15 @@
 namespace ordeal::tools {
 namespace {
 
-constexpr std::uint64_t kSearchedEventsMax = 100'000'000;  // simulated: half a minute
+constexpr std::uint64_t kSearchedEventsMax = 100'000'000;  // about 30 s of simulation work
 
 std::string place_of(const ReferencedRun& run) {
   if (run.stored) return (run.stored->folder / kSmallFile).string();
   return run.scenario.scenario.name + "." + kSmallFile;
 }
 
-// What is to be made smaller; nothing after telling that it is no violation.
+// Repeats the run and returns its record. Prints an error and returns nullopt if it is not a
+// violation.
 std::optional<RunRecord> failure_of(const ReferencedRun& run, const std::string& reference,
                                     Surroundings& around) {
   sim::StackPool stacks(run.scenario.scenario.stack_size);
@@ -85,7 +86,7 @@ std::optional<SmallFile> find_small_file(const ReferencedRun& run, const std::st
 
 std::optional<Shrunk> quick_small_run(const Scenario& run, const protocols::Room& room,
                                       const RunRecord& failure, std::optional<Scenario> known) {
-  constexpr std::uint64_t kEventsMax = 3'000'000;  // simulated: a second
+  constexpr std::uint64_t kEventsMax = 3'000'000;  // about 1 s of simulation work
   return shrink(run, room, failure, {{processors(), kEventsMax}, std::move(known), {}});
 }
 

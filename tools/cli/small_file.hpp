@@ -1,5 +1,6 @@
 #pragma once
-// The smallest run of a failure, as a file in the folder of the run that it explains.
+// Shrinks a failing run to a minimal counterexample and saves it as a scenario file in the run's
+// directory.
 
 #include <optional>
 #include <string>
@@ -12,14 +13,16 @@ namespace ordeal::tools {
 
 inline constexpr const char* kSmallFile = "small.yaml";
 
-/// A scenario in brief, below two lines on what it is.
+/// Returns the file's contents: a two-line descriptive comment followed by the scenario in compact
+/// form.
 std::string small_file_text(const Shrunk& small, const protocols::Room& room);
 
 /// Returns the scenario that an earlier search wrote to `file`, or nullopt if it is missing or
 /// invalid.
 std::optional<Scenario> read_small_file(const std::string& file, const protocols::Room& room);
 
-/// How many processes a search may take.
+/// Returns the number of hardware threads (at least 1), which is the number of processes a search
+/// may use.
 int processors();
 
 /// The smallest run that fails as this violation did, if about a second finds one. The search
@@ -27,15 +30,16 @@ int processors();
 std::optional<Shrunk> quick_small_run(const Scenario& run, const protocols::Room& room,
                                       const RunRecord& failure, std::optional<Scenario> known = {});
 
+/// A minimal counterexample and the path it was written to.
 struct SmallFile {
   std::string file;
   Shrunk small;
 };
 
-/// The smallest run that fails as the one that `reference` names, written to `file` or, where that
-/// is empty, into the folder of the run, or beside the user. What stands there already is the
-/// beginning of the search, and each improvement is written at once. Empty, with `exit` and what is
-/// wrong told, when there is none.
+/// Shrinks `run` and writes the minimal counterexample to `file`. If `file` is empty, writes to the
+/// run's directory, or to the current directory if the run is not saved. An existing file is the
+/// starting point of the search, and each improvement is written immediately. On failure or
+/// interruption, sets `exit` and returns nullopt; errors are printed.
 std::optional<SmallFile> find_small_file(const ReferencedRun& run, const std::string& reference,
                                          std::string file, Surroundings& around, ExitCode& exit);
 

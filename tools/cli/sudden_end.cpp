@@ -15,8 +15,8 @@ SuddenEnd& sudden_end() {
 }
 
 void watch_worker(int stall_seconds) {
-  // The parent's watch was not inherited whole: timers are not. This one never ends, or exit(),
-  // which it watches for, would end it first.
+  // A forked process does not inherit the parent's timers, so it needs its own watch. The watch is
+  // leaked on purpose: otherwise `exit()`, which it must detect, would destroy it first.
   static const auto* const watch = new RunWatch(&report_sudden_end, nullptr, stall_seconds);
   static_cast<void>(watch);
 }

@@ -1,26 +1,30 @@
 #pragma once
-// What is printed when the code under test spins, or takes the process with it, and the process has
-// to end in the midst of a run.
+// Reports a run during which the process must terminate, because the code under test spins, crashes
+// or exits.
 
 #include "sim/core/failure.hpp"
 #include "tools/cli/run_session.hpp"
 
 namespace ordeal::tools {
 
-/// Whose run is under way. Null when nothing is; they must outlive the run.
+/// Identifies the run in progress. The pointers are null if there is none; otherwise their targets
+/// must outlive the run.
 struct SuddenEnd {
   RunSession* session = nullptr;
   const ReadyScenario* ready = nullptr;
-  const Tally* tally = nullptr;  ///< of the seeds before
-  int worker_fd = -1;            ///< in a worker: where its record goes
+  const Tally* tally = nullptr;  ///< counts for the preceding seeds
+  int worker_fd = -1;  ///< in a worker: descriptor for sending the record
 };
 
+/// Returns the process-wide context used by `report_sudden_end()`.
 SuddenEnd& sudden_end();
 
-/// In a worker, once, before its first run: what would take the process with it is reported first.
+/// Installs a `RunWatch` in a worker process so that crashes and stalls are reported before the
+/// process ends. Call once, before the worker's first run.
 void watch_worker(int stall_seconds);
 
-/// For RunWatch: the page of a broken run, the counts, and the end of the process.
+/// A `RunWatch` callback that prints the report of the broken run and the totals, then terminates
+/// the process. A worker sends the record to its parent instead of printing.
 [[noreturn]] void report_sudden_end(const sim::Failure& place);
 
 }  // namespace ordeal::tools

@@ -35,8 +35,9 @@ std::optional<std::string> environment_variable(const std::string& name) {
   return value == nullptr ? std::nullopt : std::optional<std::string>(value);
 }
 
-// share/ordeal beside the program's own bin/, wherever both were unpacked; then where programs are
-// installed. (XDG Base Directory Specification 0.8.) A bare chroot has no /proc to ask.
+// Returns the data directories: first share/ordeal next to the program's bin/, then the system
+// locations (XDG Base Directory Specification 0.8). The program's path comes from `AT_EXECFN`,
+// because a bare chroot has no /proc.
 std::vector<std::string> shared_folders() {
   namespace fs = std::filesystem;
   std::vector<std::string> folders;
@@ -60,7 +61,7 @@ std::vector<std::string> shared_folders() {
   return folders;
 }
 
-// COLUMNS where it is exported, else what the terminal says; 0 where there is none.
+// Returns `COLUMNS` if it is set, else the terminal's width, or 0 if stdout is not a terminal.
 std::uint64_t screen_columns(const Surroundings& around) {
   std::uint64_t columns = 0;
   if (around.has("COLUMNS") && parse_whole(*around.variable("COLUMNS"), columns)) return columns;

@@ -1,5 +1,6 @@
 #pragma once
-// What a command sees of the process it runs in.
+// Describes the process environment of a command: standard streams, environment variables, terminal
+// and installed data files.
 
 #include <filesystem>
 #include <functional>
@@ -16,29 +17,30 @@ namespace ordeal::tools {
 struct Surroundings {
   std::istream& in;
   std::ostream& out;  ///< results
-  std::ostream& err;  ///< progress and complaints
+  std::ostream& err;  ///< progress, warnings and errors
   bool out_is_terminal = false;
   bool err_is_terminal = false;
-  /// An environment variable; empty when it is not set.
+  /// Returns the value of an environment variable, or nullopt if it is unset.
   std::function<std::optional<std::string>(const std::string& name)> variable;
-  /// Folders with what came with the program: scenarios/ and guide/. The nearest first.
+  /// Directories of bundled data such as scenarios/ and guide/, in search order.
   std::vector<std::string> shared = {};
   Terminal terminal = {};
   bool no_exec = false;  ///< --no-exec was given: scenarios must not start external programs
 
-  /// Set and not the empty text.
+  /// Returns true if the environment variable is set and nonempty.
   bool has(const std::string& name) const;
 };
 
-/// The real ones.
+/// Returns the environment of the current process.
 Surroundings process_surroundings();
 
-/// How pages look here. `color` is the flag's word: auto, always or never. On auto: no colour when
-/// NO_COLOR is set or TERM is dumb, colour when CLICOLOR_FORCE is set or `terminal`. Drawn signs
-/// when the locale's character set is UTF-8.
+/// Returns the output style. `color` is the argument of `--color`: auto, always or never. For auto,
+/// `NO_COLOR` disables color; otherwise `CLICOLOR_FORCE` enables it; otherwise color is used if
+/// `terminal` is true and `TERM` is not "dumb". Unicode symbols are used if the locale is UTF-8.
 Style style_for(const Surroundings& around, const std::string& color, bool terminal);
 
-/// What came with the program under that name, "guide" or "example/keeper"; empty if nothing did.
+/// Returns the path of a bundled file or directory such as "guide" or "example/keeper". Empty if it
+/// is not found.
 std::filesystem::path find_shared(const Surroundings& around, const std::string& name);
 
 }  // namespace ordeal::tools

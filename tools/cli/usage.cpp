@@ -13,7 +13,7 @@ ExitCode tell_usage_error(const UsageError& error, const std::string& usage, con
   std::string text =
       listed_line(style.painted(Tint::bad, "error[" + error.code + "]:") + ' ', error.text);
   if (!usage.empty()) text += listed_line("  usage: ", usage);
-  around.err << text;  // quotes the user's words, whatever their characters
+  around.err << text;  // no `for_terminal()`: echo the user's input verbatim
   return ExitCode::usage;
 }
 

@@ -1,5 +1,5 @@
 #pragma once
-// How a bad command line is told.
+// Parses a subcommand's arguments and reports usage errors.
 
 #include <string>
 
@@ -9,16 +9,17 @@
 
 namespace ordeal::tools {
 
-/// error[CLI001]: ... on stderr, and the usage below it unless `usage` is empty.
+/// Prints "error[CLI001]: ..." to stderr, followed by `usage` unless it is empty. Returns
+/// `ExitCode::usage`.
 ExitCode tell_usage_error(const UsageError& error, const std::string& usage, const Style& style,
                           Surroundings& around);
 
-/// Reads a verb's arguments. True: go on. Else `exit` is what to end with: help was printed, or an
-/// error was told.
+/// Parses a subcommand's arguments. Returns true if the command should proceed. Returns false, with
+/// `exit` set, after printing help or an error.
 bool read_arguments(CommandLine& line, const std::vector<std::string>& arguments,
                     Surroundings& around, ExitCode& exit);
 
-/// The word as a shell takes it: in quotes where it needs them.
+/// Returns `word` quoted for a shell, or unchanged if it needs no quoting.
 std::string shell_word(const std::string& word);
 
 }  // namespace ordeal::tools

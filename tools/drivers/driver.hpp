@@ -1,8 +1,10 @@
 #pragma once
-// Drivers: what `sim` itself knows to say to a store. One row and one small file for each kind.
+// Defines the interface of the database drivers built into `sim`. Each kind of store has one
+// registry entry and one small file.
 //
-// A driver is written as if it had all the time in the world: where it would block it says what it
-// waits for, and other clients go on. Whoever has waited long enough destroys it where it stands.
+// A driver is written as blocking code without timeouts. Instead of blocking, it calls
+// `SocketWait`, which lets other clients run. On a timeout, the recorder destroys the driver in the
+// middle of the operation.
 
 #include <cstddef>
 #include <cstdint>
@@ -16,15 +18,16 @@
 
 namespace ordeal::tools {
 
-/// How a driver waits.
+/// The interface through which a driver waits for I/O.
 class SocketWait {
  public:
   virtual ~SocketWait() = default;
-  /// Returns when the socket can be read (POLLIN) or written (POLLOUT), or has failed.
+  /// Blocks until the socket is readable (POLLIN) or writable (POLLOUT), as selected by `events`,
+  /// or has failed.
   virtual void for_socket(int socket, short events) = 0;
 };
 
-/// One client's way to a store.
+/// One client's connection to a store.
 class Driver {
  public:
   virtual ~Driver() = default;
@@ -37,41 +40,44 @@ class Driver {
 /// A poll returns at most this many messages.
 constexpr std::int64_t kPollMessagesMax = 1000;
 
+/// The configuration of one driver instance.
 struct DriverPlace {
   /// The user's addresses, all of one kind. The list is shared by all clients, and drivers append
   /// the cluster members that they discover.
   std::shared_ptr<std::vector<std::string>> addresses;
-  /// The address that it turns to: what that one cannot do, because it is a copy that takes no
-  /// writes or is not there, is asked of the next that can.
+  /// Index of the preferred address. If that node is unreachable, or is a read-only replica and the
+  /// operation writes, the next suitable address is used.
   std::size_t home = 0;
-  std::string workload;   ///< "list-append"
-  std::string isolation;  ///< "repeatable read"; empty: what the store does unless it is told
+  std::string workload;  ///< e.g. "list-append"
+  std::string isolation;  ///< e.g. "repeatable read"; empty for the store's default
   /// Whether the store saves the result of each write under the operation's id, atomically with the
   /// write, so that a retry returns that result and has no second effect.
   bool deduplicates = false;
   SocketWait* waiting = nullptr;
 };
 
+/// The registry entry for one kind of store.
 struct DriverRow {
-  std::string_view name;                      ///< "PostgreSQL"
-  std::span<const std::string_view> schemes;  ///< "postgres": how its addresses begin
+  std::string_view name;  ///< e.g. "PostgreSQL"
+  std::span<const std::string_view> schemes;  ///< URL schemes, e.g. "postgres"
   std::span<const std::string_view> isolations;
-  /// Why it cannot be used here, with what to install; empty if it can.
+  /// Returns why the driver is unavailable and what to install, or an empty string if it is
+  /// available.
   std::string (*absence)();
   std::unique_ptr<Driver> (*make)(const DriverPlace& place);
 };
 
 std::span<const DriverRow> driver_table();
-/// The row for "postgres://...", or null.
+/// Returns the driver for a URL such as "postgres://...", or null.
 const DriverRow* find_driver(std::string_view address);
 
-/// Could a copy that takes no writes do it?
+/// Returns true if `operation` is read-only, so that a read-only replica can serve it.
 bool only_reads(const protocols::Operation& operation);
 
 /// Whether `operation` moves money between two accounts of the bank workload.
 bool is_bank_transfer(const protocols::Operation& operation);
 
-/// The workloads that every driver knows.
+/// Returns the workloads that all drivers support.
 std::span<const std::string_view> driver_workloads();
 
 }  // namespace ordeal::tools

@@ -1,5 +1,5 @@
 #pragma once
-// The rows of the table of drivers, two functions for each: see DriverRow.
+// Declares the factory and availability functions of the drivers in the registry; see `DriverRow`.
 
 #include <memory>
 #include <string>

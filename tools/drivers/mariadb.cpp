@@ -1,4 +1,4 @@
-// MariaDB and MySQL, by MariaDB's client library.
+// Implements the driver for MariaDB and MySQL, using MariaDB's client library.
 
 #include "tools/drivers/drivers.hpp"
 #include "tools/drivers/sql.hpp"
@@ -41,9 +41,9 @@ const Libmariadb& libmariadb() {
   return functions;
 }
 
-// Errors after which a statement, a commit too, has certainly done nothing.
+// Returns true if `error` guarantees that the statement, even a commit, had no effect.
 bool is_sql_refusal(unsigned error) {
-  constexpr unsigned kKnown[] = {ER_LOCK_DEADLOCK,  // and what Galera says when nodes disagree
+  constexpr unsigned kKnown[] = {ER_LOCK_DEADLOCK,  // also a conflict between Galera nodes
                                  ER_LOCK_WAIT_TIMEOUT,
                                  ER_UNKNOWN_COM_ERROR,  // Galera: the node is not ready
                                  ER_OPTION_PREVENTS_STATEMENT,
@@ -67,7 +67,7 @@ class MariadbLink final : public SqlLink {
   MariadbLink(const MariadbLink&) = delete;
   MariadbLink& operator=(const MariadbLink&) = delete;
   ~MariadbLink() override {
-    // What is under way is not waited for.
+    // Cancel a pending call instead of waiting for it.
     if (is_waiting_) libmariadb().cancel(link_);
     libmariadb().close(link_);
   }
@@ -120,7 +120,8 @@ class MariadbLink final : public SqlLink {
     return is_connected_;
   }
 
-  // The library says what it waits for, and is told what has come.
+  // Completes a nonblocking library call: waits for the events in `wants` and calls `go_on` until
+  // it returns 0.
   template <class Continue>
   void finish(int wants, Continue go_on) {
     while (wants != 0) {

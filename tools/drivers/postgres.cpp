@@ -1,4 +1,4 @@
-// PostgreSQL, by its own client library.
+// Implements the PostgreSQL driver, using libpq.
 
 #include "tools/drivers/drivers.hpp"
 #include "tools/drivers/sql.hpp"
@@ -45,11 +45,11 @@ const Libpq& libpq() {
   return functions;
 }
 
-// "ERROR:  deadlock detected\nDETAIL: ..." without its end.
+// Returns the first line of a message such as "ERROR:  deadlock detected\nDETAIL: ...".
 std::string first_line(const char* text) { return {text, std::strcspn(text, "\n")}; }
 
-// Classes of errors after which a statement, a commit too, has certainly done nothing. Others, such
-// as a shutdown or an internal error, may come when it is done.
+// Returns true if the SQLSTATE guarantees that the statement, even a commit, had no effect. Other
+// errors, such as a shutdown or an internal error, can occur after it took effect.
 bool is_refusal(std::string_view state) {
   constexpr std::string_view kCompletionUnknown = "40003";
   for (const std::string_view known : {"0A", "22", "23", "25", "28", "40", "42", "55"}) {
@@ -99,7 +99,8 @@ class PostgresLink final : public SqlLink {
 
   std::string error() const { return first_line(libpq().error_message(link_)); }
 
-  // False: the connection is gone.
+  // Flushes the query and collects its results in `answer`. Returns false if the connection is
+  // lost.
   bool hear(SqlAnswer& answer) {
     for (int left = 1; left > 0;) {
       left = libpq().flush(link_);

@@ -24,7 +24,8 @@ using Command = RedisLink::Command;
 constexpr int kRedisPort = 6379;
 constexpr int kRedirectsMax = 5;
 
-// Errors that come instead of doing anything. Others may come behind it.
+// Returns true if the error guarantees that the command had no effect. Other errors can occur after
+// it took effect.
 bool did_nothing(const RedisReply& reply) {
   constexpr std::string_view kKnown[] = {
       "READONLY",    "LOADING", "MASTERDOWN", "NOREPLICAS", "MISCONF",   "OOM",  "MOVED",   "ASK",
@@ -170,7 +171,7 @@ class RedisDriver final : public Driver {
     if (address.password.empty()) return link;
     Command login = {"AUTH", address.password};
     if (!address.user.empty()) login.insert(login.begin() + 1, address.user);
-    link->ask(login);  // if it is refused, the next answer says so
+    link->ask(login);  // a failed login shows up in the next reply
     return link;
   }
 

@@ -133,7 +133,7 @@ bool RedisLink::read_line(std::string_view& line) {
   return true;
 }
 
-// False: the connection was lost on the way.
+// Parses one reply. Returns false if the connection is lost first.
 bool RedisLink::read_reply(RedisReply& reply) {
   std::string_view line;
   if (!read_line(line)) return false;

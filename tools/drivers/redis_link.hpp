@@ -1,7 +1,6 @@
 #pragma once
-// A connection to a Redis, or to whatever speaks its protocol (RESP2). Our own few lines: the
-// packaged library would be one more thing to install for everybody who links Ordeal, and saves
-// none of them.
+// Implements a minimal client for the Redis protocol (RESP2). The packaged client library would add
+// a dependency for every program that links Ordeal without saving any code.
 
 #include <cstdint>
 #include <string>
@@ -23,18 +22,20 @@ struct RedisReply {
 
 class RedisLink {
  public:
-  /// Connects when it is asked first.
+  /// The connection is opened by the first call to `ask()`.
   RedisLink(std::string host, int port, SocketWait& waiting);
   RedisLink(const RedisLink&) = delete;
   RedisLink& operator=(const RedisLink&) = delete;
   ~RedisLink();
 
   using Command = std::vector<std::string>;
-  /// Sends them all, and returns their replies. Fewer than commands: the connection is lost.
+  /// Sends `commands` as a pipeline and returns their replies. Returns fewer replies than commands
+  /// if the connection is lost.
   std::vector<RedisReply> ask(const std::vector<Command>& commands);
+  /// Sends one command. A lost connection is returned as an error reply.
   RedisReply ask(const Command& command);
 
-  /// Says why the connection was lost: "127.0.0.1:6379: Connection refused"
+  /// Returns the reason why the connection was lost, e.g. "127.0.0.1:6379: Connection refused".
   const std::string& why() const { return why_; }
   std::string node() const { return host_ + ':' + std::to_string(port_); }
 
@@ -54,7 +55,7 @@ class RedisLink {
   bool is_lost_ = false;
   std::string why_;
   std::string heard_;
-  std::size_t read_ = 0;  // of what was heard
+  std::size_t read_ = 0;  // bytes of `heard_` already parsed
 };
 
 }  // namespace ordeal::tools

@@ -1,6 +1,6 @@
 #pragma once
-// A client library of somebody else's, loaded when it is used first: `sim` starts as fast without
-// it, and runs where it is not installed.
+// Loads a third-party client library on first use, so that it does not slow the startup of `sim`,
+// and so that `sim` runs on machines where it is not installed.
 
 #include <dlfcn.h>
 
@@ -10,14 +10,15 @@ namespace ordeal::tools {
 
 class SharedLibrary {
  public:
-  /// `name`: "libpq.so.5". It stays loaded.
+  /// Loads the library `name`, e.g. "libpq.so.5". It is never unloaded.
   explicit SharedLibrary(const char* name) : handle_(::dlopen(name, RTLD_NOW | RTLD_LOCAL)) {
     log_info("loading the client library ", name, ": ", is_there() ? "ok" : ::dlerror());
   }
 
   bool is_there() const { return handle_ != nullptr; }
 
-  /// A function, of the type that it is stored as; null where the library is not there.
+  /// A symbol's address, which converts to any function pointer type. Null if the library is not
+  /// loaded.
   struct Symbol {
     void* address;
     template <class F>

@@ -21,7 +21,8 @@ class SqlDriver final : public Driver {
       : place_(place), dialect_(dialect), nodes_(place.addresses->size()) {}
 
   Outcome run(const Operation& operation, const std::string& id) override {
-    // Sets are read in the end only, to see what is lost: a copy that lags has lost nothing.
+    // Sets are read only at the end, to find lost writes. Read them from a writable node, so that
+    // replica lag is not mistaken for loss.
     const bool writes = !only_reads(operation) || place_.workload == "set";
     std::string why;
     Node* node = node_for(writes, why);
@@ -42,7 +43,8 @@ class SqlDriver final : public Driver {
     bool may_set_deadlock_timeout = true;
   };
 
-  // The home, or the next that is there and can do it.
+  // Returns the first reachable node, starting from `home`, that accepts writes if `writes` is
+  // true. Returns null and sets `why` if there is none.
   Node* node_for(bool writes, std::string& why) {
     for (std::size_t i = 0; i < nodes_.size(); ++i) {
       const std::size_t index = (place_.home + i) % nodes_.size();
@@ -63,7 +65,7 @@ class SqlDriver final : public Driver {
       return false;
     }
     node.takes_writes = copy.values != std::vector<std::string>{"1"};
-    if (node.takes_writes) {  // somebody else may be making them: then they will be there
+    if (node.takes_writes) {  // ignore errors: another client may be creating the tables
       for (const char* table : sql_tables()) node.link->ask(table);
     }
     return true;
@@ -120,7 +122,7 @@ class SqlDriver final : public Driver {
 
   DriverPlace place_;
   const SqlDialect& dialect_;
-  std::vector<Node> nodes_;  // one for each address
+  std::vector<Node> nodes_;  // one per address
 };
 
 }  // namespace

@@ -13,8 +13,8 @@ namespace ordeal::tools {
 struct SqlAnswer {
   enum class End {
     done,
-    refused,  ///< the statement did nothing, and the server says so
-    unknown,  ///< nobody knows
+    refused,  ///< the statement definitely had no effect
+    unknown,  ///< the statement may or may not have taken effect
   };
   End end = End::unknown;
   std::vector<std::string> values{};  ///< the first column of each row
@@ -22,21 +22,22 @@ struct SqlAnswer {
   bool has_changed_rows = false;
 };
 
-/// One connection.
+/// A connection to a SQL database.
 class SqlLink {
  public:
   virtual ~SqlLink() = default;
-  /// Does one statement. Where it could not connect, every answer is `refused` and says why.
+  /// Executes one statement. If the connection cannot be established, returns `refused` with the
+  /// reason.
   virtual SqlAnswer ask(const std::string& statement) = 0;
-  /// False: the connection is gone, or the node takes no writes any more.
+  /// Returns false if the connection is lost or the node has stopped accepting writes.
   virtual bool is_usable() const = 0;
-  virtual std::string node() const = 0;  ///< "127.0.0.1:5432"
+  virtual std::string node() const = 0;  ///< e.g. "127.0.0.1:5432"
 };
 
-/// What differs between stores.
+/// The parts of a SQL driver that are specific to one database.
 struct SqlDialect {
   std::unique_ptr<SqlLink> (*connect)(const std::string& address, SocketWait& waiting);
-  const char* takes_no_writes;  ///< a query that answers "1" where that is so
+  const char* takes_no_writes;  ///< query that returns "1" on a read-only node
   /// Whether `begin` accepts an isolation level. If not, `set transaction` precedes it.
   bool begin_takes_isolation;
   /// Whether a statement outside a transaction commits regardless of the session's settings.
@@ -46,7 +47,7 @@ struct SqlDialect {
   /// Shortens deadlock detection for the current transaction, or null. Clients that wait in a
   /// deadlock find no anomalies. The user may lack the privilege for it.
   const char* short_deadlock_timeout;
-  const char* standby_isolation;  ///< the strongest that a node without writes knows; or null
+  const char* standby_isolation;  ///< strongest level on a read-only standby, or null
 };
 
 std::unique_ptr<Driver> make_sql_driver(const DriverPlace& place, const SqlDialect& dialect);

@@ -18,7 +18,8 @@ std::string decoded(std::string_view text) {
   return plain;
 }
 
-// Cuts off what stands before the mark, and the mark; all of it where there is none.
+// Returns the part of `text` before `mark`, and removes it and `mark` from `text`. Consumes all of
+// `text` if `mark` is absent.
 std::string_view cut(std::string_view& text, char mark) {
   const std::string_view before = text.substr(0, text.find(mark));
   text.remove_prefix(before.size() == text.size() ? before.size() : before.size() + 1);

@@ -1,6 +1,6 @@
 #pragma once
-// What happened right after what, as counters: the footprint of a run, for searches that go on from
-// runs that went where none has been.
+// Provides coverage feedback for coverage-guided fuzzers by counting pairs of consecutive events in
+// a run.
 
 #include <cstdint>
 #include <span>
@@ -9,9 +9,11 @@
 
 namespace ordeal::tools {
 
-/// Counts in these, up to 255 each, the pairs of telling events that follow each other: roles,
-/// marks, facts and machines that start or stop, each with the role of its node. Which node it is
-/// does not count. Watches the world to its end, which the counters must outlive.
+/// Hashes each pair of consecutive significant events to an entry of `counters` and increments it,
+/// saturating at 255. Significant events are role changes, failpoints, protocol trace events, and
+/// nodes starting, stopping or pausing. An event is identified together with its node's role, but
+/// not the node's identity.
+/// REQUIRES: `counters` outlives `world`.
 void count_pairs(sim::World& world, std::span<std::uint8_t> counters);
 
 }  // namespace ordeal::tools

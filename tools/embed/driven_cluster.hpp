@@ -1,7 +1,7 @@
 #pragma once
-// A checked cluster within somebody else's process, run again and again with other luck: what
-// stands behind ordeal.h, which says what the bytes mean. For programs in C++ with protocols of
-// their own:
+// Embeds a simulated, checked cluster in another program, which runs it repeatedly and supplies the
+// random choices as bytes. This class implements ordeal.h, which documents the meaning of the
+// bytes. C++ programs with their own protocols can use it directly:
 //
 //   static ordeal::tools::DrivenCluster cluster("scenarios/crashes.yaml", {mailbox_room()});
 //   if (cluster.run(bytes) == ordeal::tools::RunVerdict::violation) cluster.save("found.yaml");
@@ -21,30 +21,33 @@ namespace ordeal::tools {
 
 class DrivenCluster {
  public:
-  /// Reads the scenario. Where something is wrong with it, every run is broken and text() says why.
+  /// Loads the scenario. If that fails, every run returns `broken` and `text()` gives the reason.
   DrivenCluster(const std::string& scenario, std::vector<protocols::Room> rooms);
   DrivenCluster(const DrivenCluster&) = delete;
   DrivenCluster& operator=(const DrivenCluster&) = delete;
 
+  /// Executes one run and returns its verdict. The first eight bytes are the seed, and each further
+  /// byte determines one random decision.
   RunVerdict run(std::span<const std::uint8_t> bytes);
-  /// Returns what came of the last run; empty before the first.
+  /// Returns the result of the last run, or nullopt before the first run.
   const std::optional<RunResult>& result() const { return result_; }
-  /// The last run as a page.
+  /// Returns the report of the last run, or the scenario's load errors.
   std::string text() const;
-  /// Writes the last run as a scenario. Empty, or what went wrong, in words.
+  /// Writes a scenario file that reproduces the last run. Returns an error message, or an empty
+  /// string on success.
   std::string save(const std::string& file);
-  /// See ordeal_count(). The counters must outlive this.
+  /// Enables coverage counters; see `ordeal_count()`. `counters` must outlive this object.
   void count_in(std::span<std::uint8_t> counters) { counters_ = counters; }
 
  private:
   RunOptions options();
 
   const std::vector<protocols::Room> rooms_;
-  std::string problem_;  // with the scenario
+  std::string problem_;  // errors from loading the scenario
   std::optional<Scenario> scenario_;
   const protocols::Room* room_ = nullptr;
   std::optional<sim::StackPool> stacks_;
-  std::vector<std::uint8_t> bytes_;  // of the last run
+  std::vector<std::uint8_t> bytes_;  // input of the last run
   std::optional<RunResult> result_;
   std::int64_t wall_ns_ = 0;
   std::span<std::uint8_t> counters_;

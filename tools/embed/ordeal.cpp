@@ -11,8 +11,8 @@ struct ordeal_cluster {
   explicit ordeal_cluster(const char* scenario) : driven(scenario, ordeal::protocols::registry()) {}
 
   ordeal::tools::DrivenCluster driven;
-  std::string problem;  // with the last call
-  std::string text;     // handed out
+  std::string problem;  // error from the last call
+  std::string text;  // backs the pointer returned by ordeal_text()
 };
 
 namespace {

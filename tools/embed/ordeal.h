@@ -1,8 +1,8 @@
 #ifndef ORDEAL_H
 #define ORDEAL_H
 /*
- * Bytes in, verdict out: a whole cluster in your process, simulated and checked, whose luck is a
- * buffer of yours. So a fuzzer, or a library for property tests, can drive it:
+ * Runs a simulated, checked cluster inside the calling process. The caller supplies the random
+ * choices as a byte buffer, so a fuzzer or a property-testing library can drive it:
  *
  *   int LLVMFuzzerTestOneInput(const uint8_t* bytes, size_t size) {
  *     static ordeal_cluster* cluster;
@@ -11,14 +11,14 @@
  *     return 0;
  *   }
  *
- * The first eight bytes are the seed, the lowest first; what is missing of them is 0. Each further
- * byte answers one of the run's decisions, in the order in which they are asked: when a fault
- * comes and whom it befalls, how long a message takes, what a client asks for. 0 is the plainest
- * answer: the shortest span, the first choice, and what is unlikely does not happen. Behind the last
- * byte the seed decides. The same bytes give the same run, on every machine; eight bytes alone are
- * the run that `sim run FILE --seed N` shows.
+ * The first eight bytes are the seed, in little-endian order; missing bytes are 0. Each further
+ * byte determines one of the run's decisions, in the order they occur: the time and target of a
+ * fault, a message's latency, a client's next operation. A 0 selects the simplest value: the
+ * shortest duration, the first choice, or that an unlikely event does not happen. After the last
+ * byte, decisions are derived from the seed. The same bytes give the same run on every machine.
+ * Exactly eight bytes give the same run as `sim run FILE --seed N`.
  *
- * A cluster may be used by one thread at a time. Nothing here throws.
+ * Only one thread at a time may use a cluster. No function throws.
  */
 
 #include <stddef.h>
@@ -30,34 +30,34 @@ extern "C" {
 
 typedef struct ordeal_cluster ordeal_cluster;
 
-/* In the order of their weight. */
+/* In increasing order of severity. */
 typedef enum {
   ORDEAL_PASS = 0,
-  ORDEAL_INCONCLUSIVE = 1, /* a checker gave up, or the run showed nothing */
-  ORDEAL_BROKEN = 2,       /* the run came to no end: an exception, a deadlock; or no scenario */
-  ORDEAL_VIOLATION = 3     /* a check of the scenario is violated, expected or not */
+  ORDEAL_INCONCLUSIVE = 1, /* a checker gave up, or the run gave no evidence */
+  ORDEAL_BROKEN = 2,       /* an exception, a deadlock, or a scenario that failed to load */
+  ORDEAL_VIOLATION = 3     /* a check was violated, whether expected or not */
 } ordeal_verdict;
 
-/* Reads a scenario: a file, or the name of one that came with `sim`, raft/quiet_cluster. Never
- * NULL: where there is no such scenario, or something is wrong with it, every run is ORDEAL_BROKEN
- * and ordeal_text() says why. */
+/* Loads a scenario, given as a path or as the name of a bundled one such as raft/quiet_cluster.
+ * Never returns NULL. If the scenario is missing or invalid, every run returns ORDEAL_BROKEN and
+ * ordeal_text() gives the reason. */
 ordeal_cluster* ordeal_open(const char* scenario);
 
-/* One run, from the first event to its verdict. */
+/* Executes one complete run and returns its verdict. */
 ordeal_verdict ordeal_run(ordeal_cluster* cluster, const uint8_t* bytes, size_t size);
 
-/* The last run in words, as `sim run` tells it; UTF-8, until the next call with this cluster. */
+/* Returns the last run's report in UTF-8, as `sim run` prints it. The pointer is valid until the
+ * next call on this cluster. */
 const char* ordeal_text(ordeal_cluster* cluster);
 
-/* Writes the last run as a scenario, with what the bytes answered otherwise than the seed as
- * overrides: `sim run FILE` is that run, `sim shrink` and `sim keep` take it from there. 0, or -1,
- * and then ordeal_text() says why. */
+/* Writes a scenario that reproduces the last run with `sim run FILE`, for use with `sim shrink` and
+ * `sim keep`. Decisions for which the bytes differ from the seed are saved as overrides. Returns 0
+ * on success, or -1 with the reason in ordeal_text(). */
 int ordeal_save(ordeal_cluster* cluster, const char* file);
 
-/* From now on counts in these what happened right after what: roles taken, marks reached, facts
- * noted, nodes crashed or paused. For fuzzers that keep the inputs that led to something new; the
- * program under test lies in a library that they do not see into. The counters must outlive the
- * cluster, and are never set back here. */
+/* Enables coverage feedback for fuzzers that cannot instrument this library. Later runs increment
+ * `counters` for each pair of consecutive events: role changes, failpoints, protocol trace events,
+ * and node crashes or pauses. The counters must outlive the cluster and are never reset here. */
 void ordeal_count(ordeal_cluster* cluster, uint8_t* counters, size_t size);
 
 void ordeal_close(ordeal_cluster* cluster);

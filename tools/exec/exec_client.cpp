@@ -16,7 +16,7 @@ using protocols::Function;
 using protocols::Operation;
 using protocols::Outcome;
 
-// Machines are called c1, c2, ...
+// Returns the zero-based index of a client node named c1, c2, ...
 std::size_t index_of_client(const sim::Node& machine) {
   return static_cast<std::size_t>(std::stoul(machine.name().substr(1))) - 1;
 }
@@ -30,7 +30,8 @@ ExecClient::ExecClient(const protocols::Cluster& cluster, sim::Node& machine, in
       command_(command_of(cluster.settings)),
       timeout_(client.timeout),
       server_(cluster.nodes[index_of_client(machine) % cluster.nodes.size()]),
-      // A late answer to an earlier process of this machine must not look like one to this.
+      // Each process has its own range of message IDs, so that a late response to an earlier
+      // process on this node is not mistaken for a response to this process.
       last_request_(std::int64_t{process - 1} * 1'000'000),
       answers_(machine) {}
 
@@ -63,7 +64,7 @@ Outcome ExecClient::perform(const Operation& operation) {
                                     [&] { workload_.read(operation, *answer, outcome, next_); });
   if (!is_served) return outcome_of_error(operation, *answer);
   const Json commit = commit_after(operation, outcome);
-  if (!commit.is_null()) ask(node, commit);  // what was polled was polled, whatever becomes of it
+  if (!commit.is_null()) ask(node, commit);  // the poll succeeded even if the commit fails
   return outcome;
 }
 

@@ -1,6 +1,6 @@
 #pragma once
-// A client of programs that speak Maelstrom's protocol. It turns to one node and stays with it, as
-// Maelstrom's clients do.
+// Implements the client for programs that use the Maelstrom protocol. Like Maelstrom's clients,
+// each client is bound to one node.
 
 #include <functional>
 
@@ -19,7 +19,8 @@ class ExecClient final : public protocols::Client {
 
  private:
   std::optional<Json> ask(sim::NodeId node, Json request);
-  /// Does the node serve the request? Then `read` reads its answer; if it cannot, the run fails.
+  /// Returns false if `answer` is an error response. Otherwise calls `read` to decode it and
+  /// returns true. Fails the run if the response has the wrong type or `read` throws.
   bool understand(sim::NodeId node, const Json& request, const Json& answer,
                   const std::function<void()>& read);
   [[noreturn]] void fail(const std::string& node, const Json& request, const Json& answer,
@@ -27,7 +28,7 @@ class ExecClient final : public protocols::Client {
 
   sim::Node& machine_;
   const ExecWorkload& workload_;
-  std::vector<std::string> command_;  // what the nodes run
+  std::vector<std::string> command_;  // the nodes' command, for error messages
   sim::Duration timeout_;
   sim::NodeId server_;
   std::int64_t last_request_;

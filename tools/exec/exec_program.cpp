@@ -22,18 +22,18 @@ namespace {
 
 using std::chrono::milliseconds;
 
-constexpr const char* kHarness = "c0";  // who asks for init
+constexpr const char* kHarness = "c0";  // sender of `init`
 constexpr const char* kAlarms = "clock";
 constexpr auto kInitPatience = std::chrono::seconds(10);
 constexpr auto kPatience = std::chrono::seconds(2);
-constexpr auto kTick = milliseconds(1);  // of a program that goes on by itself
+constexpr auto kTick = milliseconds(1);  // poll interval while running in real time
 
 std::string shortened(const std::string& line) {
   constexpr std::size_t kShown = 200;
   return line.size() <= kShown ? line : line.substr(0, kShown) + " ...";
 }
 
-// What to do about a program that cannot be started.
+// Returns advice for a program that failed to start with errno `error`.
 std::string advice_on(const std::string& program, int error) {
   if (error == EACCES) return "a file that is run has to be executable: chmod +x FILE";
   std::string first_line;
@@ -49,7 +49,7 @@ std::string advice_on(const std::string& program, int error) {
 ExecProgram::ExecProgram(sim::Node& node, const ExecOptions& options)
     : node_(node), options_(options), log_(options.folder->log()) {}
 
-// All machines launch their programs before the first waits for its own.
+// The 1 ns sleep lets all nodes launch their programs before any node waits for its own.
 void ExecProgram::start() {
   for (const sim::NodeId node : options_.nodes) names_.push_back(node_.world().node(node).name());
   launch();
@@ -72,8 +72,8 @@ void ExecProgram::launch() {
   }
   const std::vector<std::string> variables = {
       "SIM_SEED=" + std::to_string(node_.kernel().seed()), "PYTHONHASHSEED=0",
-      // The collector of Go has timers of its own, unless it works by memory alone; and with some
-      // processors to spare nothing waits for its scheduler to look around.
+      // Go's garbage collector sets timers unless it is triggered by the memory limit alone. With
+      // spare processors, no goroutine has to wait for the scheduler's periodic check.
       "GOGC=off", "GOMEMLIMIT=256MiB", "GOMAXPROCS=4"};
   try {
     child_ = std::make_unique<Child>(options_.command, variables, log_.number(),
@@ -85,7 +85,8 @@ void ExecProgram::launch() {
   }
 }
 
-// Before it has answered init it hears nothing but answers: programs ask services on the way.
+// Until the program has answered `init`, only responses are delivered, since it may call services
+// while initializing. Other messages are queued.
 void ExecProgram::on(const WireMessage& message, sim::NodeId /*from*/) {
   if (!child_) return;
   if (is_initialised_ || number_at(Json::parse(message.body), "in_reply_to")) {
@@ -121,7 +122,8 @@ void ExecProgram::settle() {
   node_.spawn("real time", [this] { keep_pace(); });
 }
 
-// Languages with threads of their own pause for moments, which are no timers of the program's.
+// Waits up to 30 ms for the program to become idle. Runtime threads take short sleeps that must not
+// be mistaken for the program's own timers.
 void ExecProgram::wait_for_naps() {
   constexpr int kNap = 30;
   if (activity_ != Activity::dozes) return;
@@ -142,7 +144,8 @@ Activity ExecProgram::settle_child(std::chrono::nanoseconds patience) {
   }
 }
 
-// What a program does by itself would be something else on another machine, or on a busy one.
+// Fails the run unless the program becomes idle. Background activity would behave differently on
+// another machine or under load.
 void ExecProgram::wait_for_rest(std::chrono::nanoseconds patience) {
   constexpr int kNaps = 10;
   activity_ = settle_child(patience);
@@ -161,12 +164,13 @@ void ExecProgram::wait_for_rest(std::chrono::nanoseconds patience) {
         "node.after does."});
 }
 
-// Virtual time passes as real time does while the program goes on by itself. What a busy machine
-// has missed it makes up for, but no more than the program would take for a hiccup.
+// Advances virtual time in step with real time while the program is active on its own. If the host
+// falls behind, virtual time catches up by at most 100 ms, which the program would see as a mere
+// hiccup.
 void ExecProgram::keep_pace() {
   constexpr auto kMadeUpFor = milliseconds(100);
   using Clock = std::chrono::steady_clock;
-  const auto lead = [this] {  // of real time before virtual time
+  const auto lead = [this] {  // real time minus virtual time
     return Clock::now().time_since_epoch() - node_.kernel().now().time_since_epoch();
   };
   auto allowed = lead();
@@ -188,7 +192,7 @@ void ExecProgram::take_output() {
     take_line(line);
   }
   if (!child_->has_stopped_at_output()) return;
-  node_.sleep(sim::Duration(0));  // the fault that has waited for this message comes now
+  node_.sleep(sim::Duration(0));  // let a fault triggered by this message fire
   child_->go_on();
 }
 
@@ -235,7 +239,8 @@ void ExecProgram::send(const std::string& line, const Json& message) {
 void ExecProgram::hear_init_answer(const Json& body) {
   if (is_initialised_ || number_at(body, "in_reply_to") != 1) return;
   is_initialised_ = true;
-  // On a fiber of its own: what it is given now it answers behind what it is writing.
+  // Use a separate fiber, so that responses to the queued messages come after the output now being
+  // processed.
   node_.spawn("early messages", [this] {
     if (!options_.topology.empty()) tell_topology();
     for (const WireMessage& message : std::exchange(early_, {})) give(message);
@@ -248,8 +253,8 @@ void ExecProgram::tell_topology() {
   give({kHarness, on_one_line(message)});
 }
 
-// {"type": "sleep", "ms": 100}: answered when so much time of this machine has passed. With it a
-// program has timers that cost no waiting.
+// Handles {"type": "sleep", "ms": 100} by replying after that much simulated time on this node.
+// This gives programs timers that take no real time.
 void ExecProgram::set_alarm(const Json& body) {
   const std::int64_t span = std::max<std::int64_t>(number_at(body, "ms").value_or(0), 0);
   const WireMessage answer = {kAlarms, on_one_line(answer_to(body, "sleep_ok"))};
@@ -264,7 +269,8 @@ void ExecProgram::require_alive() {
 }
 
 void ExecProgram::require_init_answer() {
-  // Trap: while a script looks for the interpreter that it is a name for, nobody may seem to work.
+  // The program can appear idle while a wrapper script locates the real interpreter, so retry for
+  // up to 100 ms.
   for (int i = 0; i < 20 && !is_initialised_ && activity_ == Activity::rests; ++i) {
     std::this_thread::sleep_for(milliseconds(5));
     activity_ = child_->glance({});

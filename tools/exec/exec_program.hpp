@@ -1,13 +1,14 @@
 #pragma once
-// A node whose program is not ours: a process of the operating system, which is given each message
-// that reaches the node and whose messages go through our network.
+// Runs an external program as a simulated node. The program is an OS process that receives each
+// message delivered to the node, and whose own messages go through the simulated network.
 //
-// While it works, virtual time stands still: it has one message at a time, and the next when it
-// waits for input again (lockstep). Where it has timers or threads that go on by themselves, time
-// passes for the whole world as it does in reality, until they have ended (recorded).
+// Normally virtual time is frozen while the program works. It gets one message at a time, and the
+// next only when it waits for input again (lockstep). If it has timers or background threads,
+// virtual time in the whole simulation follows real time until they finish, and the run is
+// nondeterministic (`recorded`).
 //
-// Where a fault waits for a message, the program stands still behind each that it sends: a crash
-// there finds undone what comes next in the program's text.
+// If a fault is triggered by a message, the program is suspended after each send. A crash at that
+// point then takes effect before the code that follows the send.
 
 #include <chrono>
 #include <cstdint>
@@ -23,22 +24,26 @@
 
 namespace ordeal::tools {
 
-/// What the nodes of a cluster run.
+/// Configures the external program that a node runs.
 struct ExecOptions {
-  /// How time passes. watched: ours, and as in reality while a program goes on by itself. lockstep:
-  /// ours, and such a program has made a mistake. simulated: ours always. real: as in reality.
+  /// Selects how time advances.
+  /// - `watched`: simulated time, but real time while a program is active on its own.
+  /// - `lockstep`: simulated time; a program that is active on its own fails the run.
+  /// - `simulated`: simulated time, even if a program has timers pending.
+  /// - `real`: always real time.
   enum class Pace : std::uint8_t { watched, lockstep, simulated, real };
 
   std::vector<std::string> command;
   std::vector<sim::NodeId> nodes;
-  std::string topology;  ///< who is whose neighbour; empty for programs that are not told
+  std::string topology;  ///< shape for the `topology` message; empty: none is sent
   Pace pace = Pace::watched;
-  std::shared_ptr<const NodeFolder> folder;  ///< of this node, for all of its lives
+  std::shared_ptr<const NodeFolder> folder;  ///< shared by all incarnations of this node
 };
 
-/// A program began to go on by itself: from now on what the run does depends on the machine.
+/// Trace event emitted when a program becomes active on its own. From then on, the run depends on
+/// the host machine.
 struct RunsByItself {
-  std::string activity;  ///< "has a timer", "is busy"
+  std::string activity;  ///< "has a timer" or "is busy"
 };
 BOOST_DESCRIBE_STRUCT(RunsByItself, (), (activity))
 
@@ -50,11 +55,12 @@ class ExecProgram {
   void start();
   void on(const WireMessage& message, sim::NodeId from);
 
-  /// Its machine stands still, or goes on. Matters to a program whose time is the real one; of any
-  /// other the messages are held, and it notices nothing.
+  /// Suspends or resumes the OS process when the node is paused or resumed. This matters only while
+  /// the program runs in real time; otherwise its messages are held back and it cannot notice the
+  /// pause.
   void follow_pause(bool is_paused) const;
 
-  /// The end of what this life and those before wrote to their standard error.
+  /// Returns the last 1 MiB of stderr output from this and earlier incarnations.
   std::string log() const;
 
  private:
@@ -82,13 +88,13 @@ class ExecProgram {
   const Descriptor& log_;
   std::unique_ptr<Child> child_;
   Activity activity_ = Activity::rests;
-  std::vector<std::string> names_;  // of all nodes
+  std::vector<std::string> names_;  // names of all cluster nodes
   bool is_initialised_ = false;
-  bool has_asked_ = false;          // somebody, before it answered init
-  bool keeps_pace_ = false;         // there is a fiber that lets real time pass
-  std::uint64_t given_ = 0;         // messages
-  std::uint64_t taken_ = 0;         // lines
-  std::vector<WireMessage> early_;  // that came before it answered init
+  bool has_asked_ = false;  // sent a message before answering `init`
+  bool keeps_pace_ = false;  // a fiber is pacing virtual time to real time
+  std::uint64_t given_ = 0;  // messages written to the program
+  std::uint64_t taken_ = 0;  // lines read from the program
+  std::vector<WireMessage> early_;  // messages received before `init` was answered
 };
 
 }  // namespace ordeal::tools

@@ -15,7 +15,7 @@ namespace {
 
 using Word = std::optional<std::string>;
 
-// Reads the words of the command line, and remembers the first that it cannot read.
+// Parses argument values and records the first error.
 class MaelstromWords {
  public:
   explicit MaelstromWords(std::string& problem) : problem_(problem) {}
@@ -67,13 +67,13 @@ std::string list_text_of(const std::vector<std::string>& words) {
 std::vector<std::string> node_names(const MaelstromTest& test, MaelstromWords& words) {
   if (test.nodes && !test.node_count) return split_at_commas(*test.nodes);
   const std::int64_t count = words.count("--node-count", test.node_count, 5);
-  const int first = test.node_count ? 0 : 1;  // as Maelstrom counts them
+  const int first = test.node_count ? 0 : 1;  // matches Maelstrom's numbering
   std::vector<std::string> names;
   for (std::int64_t i = 0; i < count; ++i) names.push_back("n" + std::to_string(first + i));
   return names;
 }
 
-// "4n" is four for each node.
+// Parses `--concurrency`. "4n" means four clients per node.
 std::int64_t client_count(const MaelstromTest& test, std::size_t nodes, MaelstromWords& words) {
   const std::string word = test.concurrency.value_or("1n");
   const bool is_per_node = word.ends_with('n');
@@ -163,7 +163,7 @@ std::string workload_text_of(const MaelstromTest& test, const ExecWorkload& work
         "  parts_max: " + std::to_string(words.count("--max-txn-length", test.max_txn_length, 4)) +
         "\n";
   }
-  // Maelstrom's counters may be late, as long as they are right in the end.
+  // Maelstrom's counters need only be eventually consistent, so check just the final reads.
   if (workload.name == "counter") text += "  mix: {add: 100%}\n";
   if (workload.maelstrom == "pn-counter") text += "  subtract_max: 5\n";
   return text + "  final_reads: all\n";

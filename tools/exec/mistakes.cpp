@@ -24,8 +24,8 @@ constexpr std::array kMistakes = {
 
 struct Language {
   std::string_view name;
-  std::string_view files;     // how names of its files end
-  std::string_view programs;  // what runs them
+  std::string_view files;  // file extension
+  std::string_view programs;  // interpreter name
   std::string_view to_log;
   std::string_view to_flush;
   std::string_view to_end_line;
@@ -66,7 +66,8 @@ std::string_view remedy_in(const Language& language, Mistake mistake) {
   }
 }
 
-// In the program's language, or, for a program that does not tell its own, in those that have none.
+// Returns the fix in the program's language. If `command` does not reveal the language, returns the
+// fixes for all natively compiled languages.
 std::string remedies(Mistake mistake, const std::vector<std::string>& command) {
   std::string text;
   const auto known = std::ranges::find_if(

@@ -1,6 +1,6 @@
 #pragma once
-// What goes wrong with programs that are written for the first time, by name: what was seen, what
-// was expected, and how one mends it in the program's language.
+// Diagnoses common mistakes in external node programs. Each message says what was observed, what
+// was expected, and how to fix it in the program's language.
 
 #include <span>
 #include <string>
@@ -10,27 +10,27 @@
 namespace ordeal::tools {
 
 enum class Mistake {
-  ended,           ///< the program has ended before the run did
-  not_json,        ///< a line that is no message
-  no_newline,      ///< an answer whose line has no end
-  not_flushed,     ///< an answer that came when nobody could hear it any more
-  no_init_answer,  ///< it keeps silent
-  no_destination,  ///< nobody of that name
-  wrong_answer,    ///< to a client
-  never_waits,     ///< it does not come back for more input
+  ended,  ///< the program exited before the run ended
+  not_json,  ///< an output line is not a valid message
+  no_newline,  ///< a response has no trailing newline
+  not_flushed,  ///< a response stayed buffered until stdin was closed
+  no_init_answer,  ///< no response to `init`
+  no_destination,  ///< a message was sent to an unknown node
+  wrong_answer,  ///< a client received a malformed response
+  never_waits,  ///< the program does not wait for more input
 };
 
 struct MistakeRow {
   Mistake mistake;
-  std::string_view code;   ///< "NODE002"
-  std::string_view about;  ///< one sentence, for lists of codes
+  std::string_view code;  ///< e.g. "NODE002"
+  std::string_view about;  ///< one sentence for `sim list codes`
 };
 
-/// Every mistake that is told by name.
+/// Returns the descriptors of all mistakes.
 std::span<const MistakeRow> mistake_table();
 
-/// "NODE002: n1 wrote ...", then the lines that show it, each indented, and the remedy for the
-/// language that the command speaks of.
+/// Formats a diagnostic: the code and `title` ("NODE002: n1 wrote ..."), the indented `shown`
+/// lines, and a fix for the language inferred from `command`.
 std::string mistake_text(Mistake mistake, const std::string& title,
                          const std::vector<std::string>& shown,
                          const std::vector<std::string>& command);

@@ -12,9 +12,9 @@
 namespace ordeal::tools {
 namespace {
 
-// In memory, where that has plenty of room and nobody named another place. Ext4 sends a file to the
-// disk as soon as it is renamed over an older one, which is how programs save their state: exercise
-// 10 took 3.6 times as long there.
+// Returns /dev/shm if it has at least 1 GiB free and `TMPDIR` is unset, or else the temporary
+// directory. Programs save state by renaming a file over an older one, which makes ext4 flush it to
+// disk at once: exercise 10 took 3.6 times as long there.
 std::filesystem::path place_of_folders() {
   constexpr std::uintmax_t kPlenty = std::uintmax_t{1} << 30;
   const std::filesystem::path memory = "/dev/shm";
@@ -33,7 +33,7 @@ NodeFolder::NodeFolder() : log_(::memfd_create("log", MFD_CLOEXEC)) {
     throw std::system_error(errno, std::generic_category(), "a folder for a node");
   }
   path_ = name;
-  // Root's programs may run as somebody who may do less.
+  // A program started by root may run as an unprivileged user.
   if (::geteuid() == 0) std::filesystem::permissions(path_, std::filesystem::perms::all);
 }
 

@@ -1,7 +1,8 @@
 #pragma once
-// Where the program of a node runs: a folder of its own, empty when the run begins. What it writes
-// there survives its crashes, as on the disk of a machine, and is gone with the run. So is its log.
-// The folder is in memory where there is room, or else in TMPDIR.
+// Provides the private working directory and the log of a node's external program. The directory
+// starts empty. Like a disk, it survives crashes of the node, as does the log; both are deleted
+// when the run ends. The directory is in memory if there is enough space, and otherwise in
+// `TMPDIR`.
 
 #include <filesystem>
 
@@ -11,14 +12,14 @@ namespace ordeal::tools {
 
 class NodeFolder {
  public:
-  /// Throws std::system_error where no folder can be made.
+  /// Creates the directory. Throws `std::system_error` on failure.
   NodeFolder();
   NodeFolder(const NodeFolder&) = delete;
   NodeFolder& operator=(const NodeFolder&) = delete;
   ~NodeFolder();
 
   const std::filesystem::path& path() const { return path_; }
-  /// What all of its lives write to their standard error, one behind the other.
+  /// Returns the file to which all incarnations of the node append their stderr.
   const Descriptor& log() const { return log_; }
 
  private:

@@ -19,7 +19,8 @@ using protocols::MicroOperation;
 using protocols::Operation;
 using protocols::Outcome;
 
-// Keys are numbers to Maelstrom's programs: x, y, z, k4 are 0, 1, 2, 3.
+// Maps the keys x, y, z, k4, ... to 0, 1, 2, 3, ..., because Maelstrom programs expect integer
+// keys.
 std::int64_t key_number(const std::string& key) {
   if (key.size() == 1 && key[0] >= 'x' && key[0] <= 'z') return key[0] - 'x';
   std::int64_t number = 1;
@@ -27,7 +28,7 @@ std::int64_t key_number(const std::string& key) {
   return number - 1;
 }
 
-// An empty list is null in languages where a list that was never made is one (Go).
+// Treats null as an empty list, since Go encodes a nil slice as null.
 std::vector<std::int64_t> numbers_in(const Json& list) {
   return list.is_null() ? std::vector<std::int64_t>() : list.get<std::vector<std::int64_t>>();
 }
@@ -102,7 +103,7 @@ void read_transaction(const Operation& operation, const Json& answer, Outcome& o
     if (operation.parts[i].function != MicroFunction::read || seen.is_null()) continue;
     if (seen.is_array()) {
       seen.get_to(outcome.parts[i]);
-    } else if (seen != 0) {  // which nobody writes: a register that nobody wrote, in Go
+    } else if (seen != 0) {  // 0 is never written; Go returns it for an unwritten register
       outcome.parts[i].push_back(seen.get<std::int64_t>());
     }
   }
@@ -112,7 +113,7 @@ Json id_request(const Operation& /*operation*/, const Offsets& /*next*/) {
   return {{"type", "generate"}};
 }
 
-// Ids may be anything; what is no number counts by its text.
+// An ID may be any JSON value. Non-integer IDs are represented by a hash of their text.
 void read_id(const Operation& /*operation*/, const Json& answer, Outcome& outcome,
              Offsets& /*next*/) {
   const Json& id = answer.at("id");
@@ -154,7 +155,7 @@ void read_log(const Operation& operation, const Json& answer, Outcome& outcome, 
   if (!outcome.parts.empty()) next[key] = outcome.parts.back().at(0) + 1;
 }
 
-// Not one of Maelstrom's: a lock, and the file of its name that it guards.
+// The lock workload is not part of Maelstrom. Each lock guards a file of the same name.
 Json lock_request(const Operation& operation, const Offsets& /*next*/) {
   Json request = {{"type", protocols::row_of(operation).word}, {"lock", operation.key}};
   if (operation.function != Function::write) return request;
@@ -184,7 +185,8 @@ constexpr std::array kExecWorkloads = {
     ExecWorkload{"lock", "lock", true, &lock_request, &read_lock},
 };
 
-// Maelstrom's codes of errors that say for certain that nothing has happened.
+// Returns true for Maelstrom's definite error codes, which guarantee that the operation had no
+// effect.
 bool is_definite(std::int64_t code) {
   constexpr std::array<std::int64_t, 9> kDefinite = {1, 10, 11, 12, 14, 20, 21, 22, 30};
   return std::ranges::find(kDefinite, code) != kDefinite.end();

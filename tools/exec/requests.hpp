@@ -1,5 +1,5 @@
 #pragma once
-// What clients ask for, in the words of Maelstrom's workloads, and what an answer means.
+// Translates client operations into Maelstrom requests, and Maelstrom responses into outcomes.
 
 #include <cstdint>
 #include <map>
@@ -13,34 +13,38 @@
 
 namespace ordeal::tools {
 
-/// One of our workloads, as Maelstrom's programs know it.
+/// Maps an Ordeal workload to a Maelstrom workload.
 struct ExecWorkload {
-  std::string_view name;       ///< "register"
-  std::string_view maelstrom;  ///< "lin-kv"
-  bool has_keys;               ///< else there is one object
-  /// The offset that a client polls next, for each log.
+  std::string_view name;  ///< e.g. "register"
+  std::string_view maelstrom;  ///< e.g. "lin-kv"
+  bool has_keys;  ///< false if there is only a single object
+  /// The next offset that a client will poll, by log name.
   using Offsets = std::map<std::string, std::int64_t>;
-  /// The request without its number, for one operation.
+  /// Builds the request body for an operation, without `msg_id`.
   Json (*request)(const protocols::Operation& operation, const Offsets& next);
-  /// Reads what an ok answer tells. Throws if it is no such answer, with what was expected.
+  /// Decodes a successful response into `outcome`. If the response is malformed, throws an
+  /// exception that describes what was expected.
   void (*read)(const protocols::Operation& operation, const Json& answer,
                protocols::Outcome& outcome, Offsets& next);
 };
 
 std::span<const ExecWorkload> exec_workloads();
-/// Null if there is none of that name, ours or Maelstrom's.
+/// Finds a workload by its Ordeal or Maelstrom name. Returns null if there is none.
 const ExecWorkload* find_exec_workload(std::string_view name);
 
-/// A client that polls a log for the first time goes on where earlier ones have got to, as
-/// consumers of one group do: what it asks for that, or null if it need not ask; and what the
-/// answer tells.
+/// Returns the `list_committed_offsets` request to send before a client's first poll of a log, or
+/// JSON null if none is needed. The client resumes from the committed offset, like a member of a
+/// consumer group.
 Json question_before(const protocols::Operation& operation, const ExecWorkload::Offsets& next);
+/// Stores the offset from the response to `question_before()` in `next`.
 void read_committed(const protocols::Operation& operation, const Json& answer,
                     ExecWorkload::Offsets& next);
-/// What it says when it has got further; null if it has not.
+/// Returns the `commit_offsets` request to send after a poll that returned messages, or JSON null
+/// otherwise.
 Json commit_after(const protocols::Operation& operation, const protocols::Outcome& outcome);
 
-/// What became of an operation that was answered with an error.
+/// Converts an error response into an outcome: fail for reads and definite errors, info otherwise.
+/// A read of a missing key is ok, with a nil value.
 protocols::Outcome outcome_of_error(const protocols::Operation& operation, const Json& error);
 
 }  // namespace ordeal::tools

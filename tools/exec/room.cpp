@@ -11,7 +11,8 @@
 namespace ordeal::tools {
 namespace {
 
-// Watches whether the programs leave time to us, and keeps what they wrote to their logs.
+// Tracks whether the programs stay in lockstep with simulated time, forwards pauses to them, and
+// collects their logs.
 class ExecProperties final : public protocols::Properties {
  public:
   explicit ExecProperties(const protocols::Cluster& cluster) : cluster_(cluster) {
@@ -41,7 +42,7 @@ class ExecProperties final : public protocols::Properties {
   protocols::Determinism determinism_ = protocols::Determinism::unchecked;
 };
 
-// Programs begin in a folder of their own, and are to be found from there.
+// Makes file arguments absolute, because each program starts in its own directory.
 std::vector<std::string> whole_paths(std::vector<std::string> command) {
   std::error_code ignored;
   for (std::string& word : command) {
@@ -82,11 +83,12 @@ protocols::Room exec_room() {
   room.about = "programs in any language that speak Maelstrom's protocol: nodes: {exec: [COMMAND]}";
   for (const ExecWorkload& workload : exec_workloads()) {
     const bool is_known =
-        find_exec_workload(workload.name) != &workload;  // Maelstrom has two names
+        // one workload can have two Maelstrom names
+        find_exec_workload(workload.name) != &workload;
     if (!is_known) room.workloads.emplace_back(workload.name);
   }
   room.unserved = {"delete"};
-  room.roles.emplace();  // none
+  room.roles.emplace();  // no roles
   room.settings = {
       {"time", "watched|lockstep|simulated|real", "watched",
        "how it passes: as it likes while no program has a timer, and none may have one in "

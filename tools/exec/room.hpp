@@ -1,5 +1,6 @@
 #pragma once
-// The room of protocols in any language: each node runs a program that speaks Maelstrom's protocol.
+// Defines the `exec` protocol, in which each node runs an external program, written in any
+// language, that uses the Maelstrom protocol.
 
 #include <string>
 #include <vector>
@@ -8,15 +9,16 @@
 
 namespace ordeal::tools {
 
-/// What scenarios say instead of `run: NAME`, and what this room is called.
+/// The protocol's name, and the key that scenarios use instead of `run: NAME`.
 inline constexpr const char* kExec = "exec";
 
-// Settings that stand elsewhere in a scenario.
-/// What the nodes run: a list of words as JSON has it, which is YAML too.
+// These settings are derived from other keys of the scenario.
+/// The nodes' command, as a JSON array of strings (which is also valid YAML).
 inline constexpr const char* kCommandSetting = "command";
-/// What clients ask for, which decides about the words of their messages.
+/// The workload name, which determines the message format.
 inline constexpr const char* kWorkloadSetting = "workload";
 
+/// Encodes `command` as the value of `kCommandSetting`. `command_of()` decodes it.
 std::string command_setting(const std::vector<std::string>& command);
 std::vector<std::string> command_of(const protocols::Settings& settings);
 

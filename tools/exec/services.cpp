@@ -12,15 +12,15 @@
 namespace ordeal::tools {
 namespace {
 
-// Values by the text of their keys, which may be any JSON.
+// A key-value map. Keys may be any JSON value and are compared by their serialized text.
 class KeyValues {
  public:
   struct Entry {
     Json value;
-    std::uint64_t stamp = 0;  // of the last write, for who merges
+    std::uint64_t stamp = 0;  // logical time of the last write, for merging
   };
 
-  // The answer; `changed` tells whether there is anything new.
+  // Executes `request` and returns the response. Sets `changed` if it wrote to the map.
   Json apply(const Json& request, bool& changed) {
     const std::string type = request.at("type");
     const std::string key = on_one_line(request.value("key", Json()));
@@ -47,7 +47,7 @@ class KeyValues {
     return store(request, key, request.value("to", Json()), changed);
   }
 
-  // The last write wins.
+  // Merges `other` into this map; the last writer wins.
   void merge(const KeyValues& other) {
     clock_ = std::max(clock_, other.clock_);
     for (const auto& [key, entry] : other.entries_) {
@@ -67,7 +67,7 @@ class KeyValues {
   std::uint64_t clock_ = 0;
 };
 
-// Answers every request at once, in the order in which they come.
+// Base class for services, which answer each request immediately in arrival order.
 class Service {
  public:
   using Handles = sim::Handles<WireMessage>;
@@ -98,7 +98,8 @@ class Linearizable final : public Service {
   KeyValues state_;
 };
 
-// What changes nothing may meet one of the last states, none older than its client has seen.
+// A sequentially consistent store. A request that writes nothing may see any of the last 32 states,
+// but never one older than its client has already seen.
 class Sequential final : public Service {
  public:
   using Service::Service;
@@ -125,12 +126,13 @@ class Sequential final : public Service {
     return answer;
   }
 
-  std::deque<KeyValues> states_ = {KeyValues()};  // the last is the newest
-  std::uint64_t newest_ = 0;                      // its number
-  std::map<std::string, std::uint64_t> seen_;     // by client
+  std::deque<KeyValues> states_ = {KeyValues()};  // oldest first
+  std::uint64_t newest_ = 0;  // version of the last state
+  std::map<std::string, std::uint64_t> seen_;  // latest version seen, by client
 };
 
-// Two replicas, each of which may be asked, and which tell each other now and then.
+// An eventually consistent store with two replicas. Each request goes to a random replica, and the
+// replicas merge at random.
 class Eventual final : public Service {
  public:
   using Service::Service;

@@ -1,7 +1,7 @@
 #pragma once
-// The services that Maelstrom offers to programs, as machines of our world: a key-value store that
-// is linearizable (lin-kv), sequential (seq-kv) or eventually consistent (lww-kv), and a counter of
-// timestamps (lin-tso). They do not crash, and no partition cuts them off.
+// Implements Maelstrom's built-in services as simulated nodes: linearizable (lin-kv), sequentially
+// consistent (seq-kv) and eventually consistent (lww-kv) key-value stores, and a timestamp oracle
+// (lin-tso). They never crash and are never partitioned.
 
 #include <span>
 #include <string_view>
@@ -10,10 +10,10 @@
 
 namespace ordeal::tools {
 
-/// Their names.
+/// Returns the node names of the services.
 std::span<const std::string_view> service_names();
 
-/// Adds them to the world, running.
+/// Adds the services to `world` and starts them.
 void add_services(sim::World& world);
 
 }  // namespace ordeal::tools

@@ -1,5 +1,5 @@
 #pragma once
-// Who is whose neighbour: what Maelstrom tells the nodes of its broadcast workload.
+// Computes the neighbor map that Maelstrom sends to nodes in its broadcast workload.
 
 #include <string>
 #include <string_view>
@@ -9,11 +9,12 @@
 
 namespace ordeal::tools {
 
-/// The shapes there are: a line, a grid as wide as high, trees whose nodes have so many children,
-/// and everybody beside everybody.
+/// The supported shapes: a line, a square grid, trees with a fan-out of 2 to 4, and a complete
+/// graph.
 inline constexpr std::string_view kTopologies = "line|grid|tree2|tree3|tree4|total";
 
-/// {"n1": ["n2", "n4"], ...}. Requires a shape of kTopologies.
+/// Returns each node's neighbors, e.g. {"n1": ["n2", "n4"], ...}.
+/// REQUIRES: `shape` is listed in `kTopologies`.
 Json topology_of(const std::string& shape, const std::vector<std::string>& nodes);
 
 }  // namespace ordeal::tools

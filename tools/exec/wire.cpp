@@ -23,7 +23,8 @@ void pass_numbers(sim::Wire& wire, const std::string& name, Json& value) {
   }
 }
 
-// Numbers may change, and the line stays JSON. It is as long as its text.
+// Passes a message through `wire`, which may corrupt its integers. The result is still valid JSON.
+// The message's size on the wire is the length of its text.
 sim::Payload json_passed_over(sim::Wire& wire, const sim::Payload& box) {
   const auto& message = box.get<WireMessage>();
   Json body = Json::parse(message.body);
@@ -32,7 +33,8 @@ sim::Payload json_passed_over(sim::Wire& wire, const sim::Payload& box) {
   return boxed(message.source, body);
 }
 
-// One for each name that any program of this process has used. Nothing depends on which there are.
+// Returns the payload type for `name`, creating it on first use. The table is process-wide, but no
+// behavior depends on which names it holds.
 const sim::PayloadType& wire_type(const std::string& name) {
   static std::map<std::string, sim::PayloadType> types;
   const auto [row, is_new] = types.try_emplace(name);

@@ -1,7 +1,7 @@
 #pragma once
-// The messages of programs that speak Maelstrom's protocol, as they travel through our network:
+// Represents Maelstrom protocol messages in the simulated network. Programs read and write one JSON
+// object per line on stdin and stdout:
 //   {"src": "c1", "dest": "n1", "body": {"type": "echo", "msg_id": 1, "echo": "hello"}}
-// one JSON object a line on a program's standard input and output.
 
 #include <cstdint>
 #include <nlohmann/json.hpp>
@@ -14,26 +14,30 @@
 
 namespace ordeal::tools {
 
-/// One of them. It stays text on its way: nobody but its ends reads it.
+/// A message in transit. The body is kept as text, since only the endpoints interpret it.
 struct WireMessage {
-  std::string source;  ///< as the sender wrote it, who may forward what another has asked
-  std::string body;    ///< an object with a "type", a string
+  /// The `src` field as written. It may name another node if the message is being forwarded.
+  std::string source;
+  std::string body;  ///< a JSON object with a string "type"
 };
 BOOST_DESCRIBE_STRUCT(WireMessage, (), (source, body))
 
-/// The message in its box, which has the name of its type: "echo", so that faults, decisions and
-/// pictures tell it from others. Requires a body with a "type".
+/// Wraps a message in a payload whose type name is the body's "type", such as "echo", so that
+/// faults, decisions and diagrams can distinguish message types.
+/// REQUIRES: `body` has a string "type".
 sim::Payload boxed(std::string source, const Json& body);
 
-/// The line that a program is given. `id`: any number that is its own.
+/// Returns the line to write to the receiving program, without a newline. `id` is any unique
+/// number.
 std::string line_of(const WireMessage& message, std::string_view destination, std::uint64_t id);
 
-/// The number at that key of a body: "msg_id", "in_reply_to"; empty for none.
+/// Returns the integer field `key` of `body`, such as "msg_id". Empty if it is missing or not an
+/// integer.
 std::optional<std::int64_t> number_at(const Json& body, const char* key);
 
-/// An answer of that type to a request: {"type": "read_ok", "in_reply_to": 7}
+/// Returns a response body for `request`, e.g. {"type": "read_ok", "in_reply_to": 7}.
 Json answer_to(const Json& request, std::string_view type);
-/// {"type": "error", "in_reply_to": 7, "code": 20, "text": "..."}
+/// Returns an error body, e.g. {"type": "error", "in_reply_to": 7, "code": 20, "text": "..."}.
 Json refusal_of(const Json& request, int code, std::string_view text);
 
 }  // namespace ordeal::tools

@@ -1,6 +1,6 @@
 #pragma once
-// A run in the formats of other tools, so that nobody is locked in. One file per format; the table
-// of them is in formats.cpp.
+// Exports a run in the formats of other tools. Each format has its own source file and an entry in
+// the table in formats.cpp.
 
 #include <functional>
 #include <ostream>
@@ -12,26 +12,28 @@
 
 namespace ordeal::tools {
 
-/// A run that goes out.
+/// A run to export.
 struct ExportedRun {
   const Scenario& scenario;
-  const RunResult& result;  ///< its events need not be kept
-  /// Makes the run once more, and tells every event of it: so a run of any length goes out in
-  /// little memory.
+  const RunResult& result;  ///< Need not contain the events.
+  /// Replays the run and passes every event to the callback, so that a run of any length can be
+  /// exported with little memory.
   std::function<void(const OnEvent&)> retell;
 };
 
+/// Describes one export format.
 struct ExportFormat {
-  /// What `sim check --format` calls it, where that reads it.
+  /// The format's name. If `sim check --format` can read the format, it uses the same name.
   std::string_view name;
   std::string_view about;
   void (*write)(const ExportedRun& run, std::ostream& output);
-  bool is_of_clients = false;  ///< tells of their operations alone: there must be some
+  bool is_of_clients = false;  ///< Covers only client operations, so the run must have some.
 };
 
+/// Returns all supported formats.
 std::span<const ExportFormat> export_formats();
 
-// Each in its own file.
+// The writers. Each format is documented at the top of its source file.
 void write_perfetto(const ExportedRun& run, std::ostream& output);
 void write_shiviz(const ExportedRun& run, std::ostream& output);
 void write_otlp(const ExportedRun& run, std::ostream& output);

@@ -1,8 +1,10 @@
-// history.edn, as Jepsen writes it and Elle and Knossos read it: one event a line, a map each.
+// Writes history.edn in the format that Jepsen produces and that Elle and Knossos read, with one
+// map per event and line:
 //   {:index 4, :time 20104553, :process 4, :type :invoke, :f :write, :value ["x" 104]}
-// With more keys than one a value is [key value], as jepsen.independent has it; a transaction is
-// Elle's list of micro-operations. Faults are what the process :nemesis did: it starts and stops,
-// and each is told twice, when it is asked for and when it is done, since Jepsen pairs them so.
+//
+// With several keys, a value is a [key value] pair, as in jepsen.independent. A transaction is a
+// list of Elle micro-operations. Faults are :start and :stop operations of the :nemesis process.
+// Each is written twice, because Jepsen pairs an invocation with a completion.
 
 #include <algorithm>
 #include <string>
@@ -52,7 +54,7 @@ void add_edn(std::string& out, const ValuePool& pool, Value value) {
   }
 }
 
-// [[:append "x" 3] [:r "y" nil]]
+// Appends a transaction, such as [[:append "x" 3] [:r "y" nil]].
 void add_transaction(std::string& out, const ValuePool& pool, Value parts) {
   if (!parts.is_list()) return add_edn(out, pool, parts);
   out += '[';
@@ -87,7 +89,7 @@ class JepsenHistory {
   }
 
  private:
-  struct Act {  // of the nemesis
+  struct Act {  // A nemesis operation.
     std::int64_t time_ns;
     const char* function;
     std::string text;
@@ -135,7 +137,8 @@ class JepsenHistory {
     end();
   }
 
-  // What was asked, or what came back where something does.
+  // Appends the operation's output for a successful completion that has one, and otherwise its
+  // input.
   void add_value(const Operation& operation, bool is_completion) {
     const ValuePool& pool = history_.values();
     const Value told = is_completion && operation.is_ok() && !operation.output.is_nil()

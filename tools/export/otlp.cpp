@@ -1,10 +1,16 @@
-// OpenTelemetry's spans (OTLP 1) as JSON lines, as its file exporter writes them: one operation of
-// a client is one trace and one line. Its first span is the operation; a message that reaches a
-// machine because of it begins another, which lasts until the last thing that this led to there.
-// What happens once the client has its answer is in no trace: it kept nobody waiting.
-// A reply may have been set off by what another client asked for, as when a leader answers all that
-// waited for one round of heartbeats: then the operation has a link to that span.
-// Numbers of traces and spans follow from the run's digest and the events' numbers.
+// Writes OpenTelemetry spans (OTLP 1) as JSON lines, in the format of OpenTelemetry's file
+// exporter.
+//
+// Each client operation is one trace and one line. The root span is the operation. Every message
+// that the operation causes to be delivered starts a child span, which lasts until the last
+// resulting event on that machine. Events after the client has received its response are omitted,
+// because they add no latency.
+//
+// A response may be triggered by another client's request, for example when a leader answers all
+// requests that waited for the same round of heartbeats. The operation then has a link to the
+// triggering span.
+//
+// Trace and span IDs are derived from the run's digest and the event indices.
 
 #include <nlohmann/json.hpp>
 #include <optional>
@@ -22,23 +28,23 @@
 namespace ordeal::tools {
 namespace {
 
-enum SpanKind { kServer = 2, kClient = 3 };  // as the protocol numbers them
+enum SpanKind { kServer = 2, kClient = 3 };  // Values defined by OTLP.
 constexpr int kStatusError = 2;
 
 struct Span {
-  std::uint64_t event = 0;  // with which it begins
+  std::uint64_t event = 0;  // The event that starts the span.
   std::optional<std::size_t> parent;
   std::uint32_t machine = 0;
   sim::Time begin, end;
-  Json members;  // that tell more
+  Json members;  // Additional JSON fields.
 };
 
 struct OperationTrace {
-  std::vector<Span> spans;            // the first is the operation
-  std::vector<std::uint64_t> led_to;  // events
+  std::vector<Span> spans;  // The first is the root span.
+  std::vector<std::uint64_t> led_to;  // Events caused by the operation.
 };
 
-/// A span of an operation that is under way on that machine.
+/// Identifies a span of the operation that is in progress on `client`.
 struct SpanPlace {
   std::uint32_t client = 0;
   std::size_t span = 0;
@@ -112,7 +118,8 @@ class OperationTraces {
     remember(index, {sender.client, spans.size() - 1});
   }
 
-  // Steps only pass on what caused them. What a node notes is told, and what was lost on its way.
+  // Attributes an event to the span at `place`. Timers and wake-ups only propagate causality.
+  // `note` events and message drops are recorded as span events.
   void happen(std::uint64_t index, const sim::TraceEvent& event, SpanPlace place,
               sim::NodeNames names) {
     using enum sim::EventKind;
@@ -130,7 +137,8 @@ class OperationTraces {
          {"attributes", Json::array({attribute("text", event.payload.text(names))})}});
   }
 
-  // What another client's operation led to has answered this one.
+  // Links `own` to the span that triggered its response, if that span belongs to another client's
+  // operation.
   void link(SpanPlace own, SpanPlace other) {
     if (other.client == own.client) return;
     at(own).members["links"].push_back(
@@ -167,7 +175,7 @@ class OperationTraces {
     return json;
   }
 
-  // A machine is a service, whose spans stand together.
+  // Writes one trace. Each machine is a service, and spans are grouped by service.
   void write(const OperationTrace& trace) {
     Json resources = Json::array();
     for (std::uint32_t machine = 0; machine < open_.size(); ++machine) {
@@ -189,8 +197,10 @@ class OperationTraces {
 
   const ExportedRun& run_;
   std::ostream& output_;
-  std::vector<std::optional<OperationTrace>> open_;      // by machine: a client does one at a time
-  std::unordered_map<std::uint64_t, SpanPlace> led_to_;  // by event, as long as they are open
+  // Indexed by machine. A client has at most one operation in progress.
+  std::vector<std::optional<OperationTrace>> open_;
+  // Maps events to their spans, for open traces only.
+  std::unordered_map<std::uint64_t, SpanPlace> led_to_;
 };
 
 }  // namespace

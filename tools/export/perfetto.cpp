@@ -1,10 +1,12 @@
-// Chrome's Trace Event Format, which ui.perfetto.dev and chrome://tracing open. A machine is a
-// process there, with two threads:
-//   events   what happens at one moment because of one thing is a slice without length: a message
-//            that arrives, and within it what it led to. An arrow goes from each sending to where
-//            the message ended.
-//   state    of a node its roles, and that it is down or paused; of a client its operations.
-// Faults, the steps of a script and what the run failed of stand for themselves.
+// Writes Chrome's Trace Event Format, which ui.perfetto.dev and chrome://tracing can open. Each
+// machine is a process with two threads:
+// - "events": all events that share a cause and a timestamp form one zero-length slice, such as a
+//   message delivery with its effects nested inside. A flow arrow connects each send to the
+//   message's delivery or drop.
+// - "state": the roles of a node and the periods in which it is down or paused, or the operations
+//   of a client.
+//
+// Faults, script steps and the run's failure are shown separately from the machines.
 
 #include <algorithm>
 #include <string>
@@ -19,7 +21,8 @@ namespace {
 
 using sim::EventKind;
 
-// The format counts microseconds, and readers take three decimals for what they are.
+// Formats a time in microseconds, the unit of the format. Viewers accept three decimals, which
+// preserves nanoseconds.
 std::string microseconds(sim::Time time) {
   const std::int64_t ns = time.time_since_epoch().count();
   std::string fraction = std::to_string(ns % 1000);
@@ -33,7 +36,8 @@ std::string in_quotes(std::string_view text) {
   return out;
 }
 
-// {"event":193,"cause":192,"text":"Committed{through: 2, term: 1}"}: `sim trace` knows the numbers.
+// Returns the "args" member of a slice. The indices are the ones that `sim trace` uses:
+//   {"event":193,"cause":192,"text":"Committed{through: 2, term: 1}"}
 std::string told(std::uint64_t index, std::uint64_t cause, const std::string& text = {}) {
   std::string members = "\"event\":" + std::to_string(index);
   if (cause != 0) members += ",\"cause\":" + std::to_string(cause);
@@ -41,8 +45,8 @@ std::string told(std::uint64_t index, std::uint64_t cause, const std::string& te
   return ",\"args\":{" + members + '}';
 }
 
-/// A row of the picture. Numbers of threads are those of no process: readers that know Linux take a
-/// thread with its process's number for the first one.
+/// A row in the viewer. The thread IDs of machines differ from all process IDs, because viewers
+/// follow Linux and treat a thread whose ID equals its process ID as the main thread.
 struct Track {
   std::size_t process = 0;
   std::size_t thread = 0;
@@ -55,7 +59,7 @@ class TraceFile {
   TraceFile(const TraceFile&) = delete;
   TraceFile& operator=(const TraceFile&) = delete;
 
-  /// `more`: further members, with a comma before each.
+  /// Writes one event. `more` holds additional JSON members, each preceded by a comma.
   void add(char phase, Track track, sim::Time time, std::string_view name,
            const std::string& more = {}) {
     output_ << (is_first_ ? "\n" : ",\n") << "{\"ph\":\"" << phase << "\",\"pid\":" << track.process
@@ -67,7 +71,7 @@ class TraceFile {
   void name(const char* what, Track track, std::string_view name) {
     add('M', track, {}, what, ",\"args\":{\"name\":" + in_quotes(name) + '}');
   }
-  /// One end of the arrow of a message, which binds to the latest slice of its track.
+  /// Writes one end of a message's flow arrow, which binds to the latest slice on `track`.
   void arrow(char phase, Track track, sim::Time time, std::uint64_t sending) {
     add(phase, track, time, "message",
         ",\"cat\":\"message\",\"id\":" + std::to_string(sending) +
@@ -79,10 +83,10 @@ class TraceFile {
   bool is_first_ = true;
 };
 
-/// What happens at one machine, event by event.
+/// Converts the events of one machine into slices.
 class Machine {
  public:
-  /// `role_number`: what the number beside a role is, "term".
+  /// `role_number` is the protocol's name for the number that accompanies a role, such as "term".
   Machine(TraceFile& file, Track events, Track state, const std::string& role_number)
       : file_(file), events_(events), state_(state), role_number_(role_number) {}
 
@@ -112,11 +116,11 @@ class Machine {
   }
 
  private:
-  /// Steps that one thing led to at one moment.
+  /// The steps that result from one cause at one instant.
   struct Moment {
     sim::Time time;
     std::vector<std::uint64_t> steps;
-    std::string begin;  ///< of its slice, as long as nothing has happened in it
+    std::string begin;  ///< Name for the slice, which is opened at the first visible event.
     bool is_open = false;
   };
 
@@ -137,7 +141,7 @@ class Machine {
     moment_.steps.push_back(index);
   }
 
-  // A message, or the end of one.
+  // Handles the delivery, drop or hold of a message.
   void arrive(std::uint64_t index, const sim::TraceEvent& event, sim::NodeNames names) {
     begin_moment(index, event);
     std::string name = std::string(event.payload.type().name) + " from " + names.of(event.peer);
@@ -163,7 +167,7 @@ class Machine {
     if (is_sending) file_.arrow('s', events_, event.time, index);
   }
 
-  // False for what is neither the beginning nor the end of a client's operation.
+  // Handles the invocation or completion of a client operation. Returns false for any other event.
   bool operate(std::uint64_t index, const sim::TraceEvent& event) {
     if (!event.payload) return false;
     if (event.payload.holds<Invoked>()) {
@@ -204,7 +208,7 @@ class Machine {
   Track events_, state_;
   const std::string& role_number_;
   Moment moment_;
-  int states_ = 0;  // within one another
+  int states_ = 0;  // Nesting depth of open state slices.
 };
 
 void write_faults(const RunResult& result, sim::Time end, std::size_t process, TraceFile& file) {

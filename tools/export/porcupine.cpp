@@ -1,13 +1,16 @@
-// What Go's encoding/json reads into the types of github.com/anishathalye/porcupine:
-//   {"Operations":[{"ClientId":0,"Input":{"op":"write","key":"x","value":3},"Call":20104553,
-//                   "Output":null,"Return":24337187}, ...],
+// Writes JSON that Go's encoding/json can decode into the types of
+// github.com/anishathalye/porcupine:
+//   {"Operations":[{"ClientId":0,"Input":{"op":"write","key":"x","value":3},
+//                   "Call":20104553,"Output":null,"Return":24337187}, ...],
 //    "Annotations":[{"Tag":"faults","Start":...,"End":...,"Description":"crash n2"}, ...]}
-// Porcupine takes intervals for closed: what returns at the moment at which another is called is
-// concurrent with it. A run says more, it orders the events of one moment. So each event has a
-// moment of its own here, a nanosecond after the one before where it has to be.
-// To Porcupine every operation has happened. So one that failed is left out, and so is a read that
-// nobody knows the answer of; another in doubt returns "unknown", after everything else. "Outcome"
-// is for `sim check`, which reads this as well; Porcupine does not know it.
+//
+// Porcupine treats intervals as closed, so an operation that returns at the instant another is
+// called is concurrent with it. A run also orders events within one instant. To preserve that
+// order, every event gets a distinct timestamp, one nanosecond after its predecessor if necessary.
+//
+// Porcupine assumes that every operation took effect. Failed operations and indeterminate reads are
+// therefore omitted. Other indeterminate operations return "unknown" after all other events. The
+// "Outcome" field is for `sim check`, which also reads this format; Porcupine ignores it.
 
 #include <algorithm>
 #include <nlohmann/json.hpp>
@@ -37,10 +40,11 @@ Json json_of(const checkers::ValuePool& pool, Value value) {
 
 struct Interval {
   std::int64_t call = 0;
-  std::int64_t end = -1;  // -1: never
+  std::int64_t end = -1;  // -1 if the operation never completed.
 };
 
-// By operation. `last`: after all of them.
+// Returns the interval of each operation, indexed by operation ID. Sets `last` to a time after all
+// of them.
 std::vector<Interval> intervals_of(const checkers::History& history, std::int64_t& last) {
   std::vector<Interval> intervals(history.operations().size());
   last = -1;

@@ -1,11 +1,12 @@
-// A log for ShiViz (bestchai.bitbucket.io/shiviz): two lines an event, what happened and, below it,
-// who did it with its vector clock.
+// Writes a log for ShiViz (bestchai.bitbucket.io/shiviz). Each event takes two lines: a
+// description, then the host and its vector clock.
 //   0.021 s deliver Query{key: "x"} from c4
 //   n3 {"n3":2,"c4":3}
-// The first line is the regular expression that ShiViz reads the others with when it is given the
-// file, and the second, which would part several runs, is empty. ShiViz's own expression, which it
-// has when a log is pasted, reads the same events: the time stands in their text then. No event may
-// begin with a word and a brace, or that expression takes it for a clock.
+//
+// The first line of the file is the regular expression with which ShiViz parses an uploaded log.
+// The second line, the delimiter between executions, is empty. ShiViz's default expression, used
+// when a log is pasted, parses the same events but leaves the time in their text. No description
+// may start with a word followed by a brace, or the default expression would take it for a clock.
 
 #include <nlohmann/json.hpp>
 #include <string>
@@ -20,7 +21,8 @@ namespace {
 constexpr std::string_view kExpression =
     R"((?<time>\S* s) (?<event>.*)\n(?<host>\S*) (?<clock>{.*}))";
 
-// What only passes on what caused it would hide the rest, and drawing is slow there.
+// Returns true for events that go into the log. Events that only propagate causality are omitted:
+// they would obscure the others, and ShiViz draws slowly.
 bool is_in_log(const sim::TraceEvent& event) {
   using enum sim::EventKind;
   switch (event.kind) {

@@ -1,5 +1,6 @@
 #pragma once
-// answers.yaml: what a student answers to questions that need no program, one line for each.
+// Reads and creates answers.yaml, in which a student answers the questions that need no program,
+// one per line.
 
 #include <filesystem>
 #include <string>
@@ -11,15 +12,17 @@ namespace ordeal::tools {
 
 inline constexpr const char* kAnswersFile = "answers.yaml";
 
-/// The file to begin with: a line for each check. `help`: lines of comment above them.
+/// Returns the initial file: the comment lines in `help`, followed by an empty entry for each
+/// check.
 std::string empty_answers(const Exercise& exercise, const std::string& help);
 
 class Answers {
  public:
-  /// Reads the one in that folder. Problems are told by answer_to().
+  /// Reads answers.yaml from `folder`. Errors are reported later, by `answer_to()`.
   explicit Answers(const std::filesystem::path& folder);
 
-  /// Null where there is none yet; then `problem` says what to do.
+  /// Returns the answer to `check`. If it is missing or the file is malformed, returns null and
+  /// sets `problem` to a message for the student.
   const Value* answer_to(const std::string& check, std::string& problem) const;
 
  private:

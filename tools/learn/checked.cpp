@@ -43,10 +43,10 @@ CheckedPart run_check(const ReadyScenario& ready, const ExerciseCheck& check) {
     part.title = without_folder(run.record.title, ready.file);
     part.story = without_folder(brief_text(run.record, nullptr), ready.file);
     if (const auto& failure = run.result.failure) {
-      part.title = without_folder(run.record.broke, ready.file);  // fibers say nothing to a student
+      part.title = without_folder(run.record.broke, ready.file);  // omit fiber details
       const bool is_script = failure->kind == sim::FailureKind::script;
       part.story = is_script ? "That was at " + sim::seconds_text(failure->time.time_since_epoch())
-                             : lines_behind_first(failure->message);  // what the program said
+                             : lines_behind_first(failure->message);  // the program's output
     }
     return part;
   }

@@ -1,5 +1,5 @@
 #pragma once
-// What came of one check of an exercise, whatever kind of exercise it is.
+// Defines the result of one check of an exercise, common to all kinds of exercise.
 
 #include <cstdint>
 #include <optional>
@@ -17,13 +17,13 @@ struct CheckedPart {
   bool is_passed = false;
   std::uint64_t runs = 0;
   std::optional<std::uint64_t> failed_seed;
-  std::string title;              ///< of a failed one: what went wrong, in a line
-  std::string story;              ///< and why that is wrong, if anybody knows
-  std::vector<NextCommand> next;  ///< what a student may type to see more
+  std::string title;  ///< on failure: a one-line summary
+  std::string story;  ///< on failure: an explanation, if available
+  std::vector<NextCommand> next;  ///< commands the student can run for details
 };
 
-/// Runs the seeds of the scenario, up to the first that does not end as it expects. What the story
-/// says of files, it says as the student knows them.
+/// Runs the scenario's seeds in order and stops at the first unexpected result. The scenario's
+/// directory is stripped from the messages, so that file names match the student's copies.
 CheckedPart run_check(const ReadyScenario& ready, const ExerciseCheck& check);
 
 }  // namespace ordeal::tools

@@ -15,7 +15,8 @@ namespace {
 
 namespace fs = std::filesystem;
 
-// "# late: remembers only the last request" begins a wrong solution.
+// Returns the known misconceptions by check name. They come from the first line of each wrong
+// solution, e.g. "# late: remembers only the last request".
 std::multimap<std::string, std::string> known_ideas(const Exercise& exercise) {
   std::multimap<std::string, std::string> ideas;
   std::error_code ignored;

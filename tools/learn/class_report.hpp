@@ -1,5 +1,6 @@
 #pragma once
-// The grades of a class together: how many got how far, and which wrong idea is how common.
+// Summarizes the grades of a class: how many students failed each check, and the likely
+// misconceptions.
 
 #include <string>
 #include <vector>
@@ -9,20 +10,21 @@
 namespace ordeal::tools {
 
 struct Grade {
-  std::string name;  ///< of whoever handed it in: the folder's
+  std::string name;  ///< the submission's directory name
   int points = 0;
-  std::vector<std::string> failed;  ///< checks, in their order
-  bool is_graded = true;            ///< false: the grading itself did not end
+  std::vector<std::string> failed;  ///< names of the failed checks, in order
+  bool is_graded = true;  ///< false if grading did not complete
 };
 
-/// Reads what `sim learn --grade gradescope` printed.
+/// Parses the output of `sim learn --grade gradescope`.
 Grade read_grade(const std::string& name, const std::string& results);
 
-/// For people. A program is known by the first check that it fails: those behind it may fail for
-/// the same reason. The ideas that lead there are those of the exercise's own wrong solutions.
+/// Returns a human-readable summary. A program is counted only under the first check that it fails,
+/// because later checks may fail for the same reason. The suggested misconceptions come from the
+/// exercise's sample wrong solutions.
 std::string class_report(const Exercise& exercise, const std::vector<Grade>& grades);
 
-/// For spreadsheets: "name,points,of,failed" and a line each.
+/// Returns CSV with the header "name,points,of,failed" and one row per submission.
 std::string grade_table(const Exercise& exercise, const std::vector<Grade>& grades);
 
 }  // namespace ordeal::tools

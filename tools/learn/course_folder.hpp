@@ -1,6 +1,6 @@
 #pragma once
-// A term of the course as a folder: what students are given, what counts how much until when, and a
-// salt for the seeds of grades.
+// Generates the directory for one term of the course: handouts, points and due dates, and a salt
+// for the grading seeds.
 
 #include <chrono>
 #include <string>
@@ -10,8 +10,8 @@
 
 namespace ordeal::tools {
 
-/// Adds to the draft: README.md with points and due dates, handouts/ without any solution, and
-/// staff/salt, which is new each time. `due`: the end of the first week.
+/// Adds these to `draft`: README.md with points and due dates, handouts/ without solutions, and a
+/// newly generated staff/salt. `due` is the due date of the first week.
 void add_course(FolderDraft& draft, const std::vector<Exercise>& exercises,
                 std::chrono::sys_days due, const Classroom& classroom);
 

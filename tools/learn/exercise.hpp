@@ -1,7 +1,7 @@
 #pragma once
-// An exercise of the course: a folder with a text, a beginning for the student, and scenarios or
-// histories that check what the student hands in one step after the other. exercise.yaml says
-// which.
+// Defines and loads course exercises. An exercise is a directory with instructions, starter files,
+// and the scenarios or histories that check a submission step by step. Its exercise.yaml lists the
+// checks.
 
 #include <filesystem>
 #include <optional>
@@ -12,35 +12,35 @@
 
 namespace ordeal::tools {
 
-/// One thing that the answer has to get right.
+/// One requirement that a submission must meet.
 struct ExerciseCheck {
-  std::string name;     ///< "once"
-  std::string about;    ///< "a request that is sent again counts once"
-  std::string file;     ///< beside exercise.yaml: what it is checked by, `scenario` or `history`
-  std::string variant;  ///< the rule that is missing where an ordeal has to notice it; or empty
+  std::string name;  ///< e.g. "once"
+  std::string about;  ///< e.g. "a request that is sent again counts once"
+  std::string file;  ///< the `scenario` or `history` file, relative to exercise.yaml
+  std::string variant;  ///< the broken variant that the student's scenario must expose, or empty
   int points = 1;
-  std::vector<std::string> hints;  ///< each says more than the one before
+  std::vector<std::string> hints;  ///< from least to most revealing
 };
 
 struct Exercise {
-  std::filesystem::path folder;  ///< ".../03_exactly_once"; its name begins with the number
+  std::filesystem::path folder;  ///< e.g. ".../03_exactly_once"; starts with the number
   std::string title;
   std::string question;
-  std::string kind = "program";  ///< one of kinds.hpp
-  int week = 0;                  ///< of the term, in which it is set; its number, unless it says so
+  std::string kind = "program";  ///< see kinds.hpp
+  int week = 0;  ///< week of the term; defaults to the exercise's number
   std::vector<ExerciseCheck> checks;
 
   std::string name() const { return folder.filename().string(); }
   int number() const { return std::stoi(name()); }
-  int points() const;  ///< of all checks
+  int points() const;  ///< total over all checks
 };
 
-/// Reads the exercise of that folder. Empty, with what is wrong told in `diagnostics`, if it is
-/// none.
+/// Loads the exercise in `folder` and stores any errors in `diagnostics`. Returns nullopt if the
+/// exercise is invalid or has no checks.
 std::optional<Exercise> read_exercise(const std::filesystem::path& folder,
                                       std::vector<Diagnostic>& diagnostics);
 
-/// The folders of exercises below that one, in the order of their numbers.
+/// Returns the exercise directories directly under `below`, sorted by name and hence by number.
 std::vector<std::filesystem::path> exercise_folders(const std::filesystem::path& below);
 
 }  // namespace ordeal::tools

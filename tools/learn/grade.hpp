@@ -1,5 +1,5 @@
 #pragma once
-// A grade as teachers take it: for people, for CI, for Gradescope.
+// Formats a grade as plain text, JUnit XML or Gradescope JSON.
 
 #include <optional>
 #include <string>
@@ -9,8 +9,8 @@
 
 namespace ordeal::tools {
 
-/// `form`: "plain", "junit" or "gradescope" (its results.json); nullopt for any other. The same
-/// parts give the same bytes.
+/// Formats the results in `parts`. `form` is "plain", "junit" or "gradescope" (results.json);
+/// returns nullopt for any other value. The output is deterministic.
 std::optional<std::string> grade_text(const std::string& form, const Exercise& exercise,
                                       const std::vector<CheckedPart>& parts);
 

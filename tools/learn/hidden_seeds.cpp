@@ -7,7 +7,8 @@
 
 namespace ordeal::tools {
 
-// BLAKE2b may be used as a keyed hash in this way: nobody can continue a hash that he has seen.
+// Prefixing the secret is a sound way to key BLAKE2b, because it is not vulnerable to length
+// extension.
 std::uint64_t hidden_seed(const std::filesystem::path& salt, const std::string& check) {
   constexpr std::size_t kDigits = 12;
   const ShellRun run = run_in_shell("{ cat " + shell_word(salt.string()) + "; printf %s " +

@@ -1,5 +1,6 @@
 #pragma once
-// Seeds that a whole class has in common and that nobody can guess who does not know the salt.
+// Derives grading seeds that are the same for the whole class but cannot be guessed without the
+// salt.
 
 #include <cstdint>
 #include <filesystem>
@@ -7,10 +8,12 @@
 
 namespace ordeal::tools {
 
-/// How much to add to the seeds of that check, "03_exactly_once/late". `salt` is a file with any
-/// text. Staff can repeat it: the first twelve digits, in hexadecimal, of what this prints:
+/// Returns the offset to add to the seeds of `check`, a name such as "03_exactly_once/late". `salt`
+/// is a file with arbitrary text. Staff can reproduce the offset as the first twelve hex digits
+/// printed by:
 ///   { cat SALT; printf %s 03_exactly_once/late; } | b2sum
-/// Requires a file with something in it.
+/// Throws `std::runtime_error` if `b2sum` is unavailable.
+/// REQUIRES: `salt` is a nonempty file.
 std::uint64_t hidden_seed(const std::filesystem::path& salt, const std::string& check);
 
 }  // namespace ordeal::tools

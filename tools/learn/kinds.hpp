@@ -1,6 +1,6 @@
 #pragma once
-// The kinds of exercises. An exercise is data; its kind decides what a student begins with, and how
-// an answer is judged.
+// Declares the kinds of exercise. An exercise is only data; its kind determines the starter files
+// and how a submission is checked.
 
 #include <filesystem>
 #include <functional>
@@ -19,48 +19,50 @@
 
 namespace ordeal::tools {
 
-/// What beginning and judging take besides the exercise.
+/// The context needed to create a handout or check a submission.
 struct Classroom {
   const std::vector<protocols::Room>& rooms;
   Surroundings& around;
-  std::string language = "python";                 ///< to begin in: one of course_languages()
-  const Sandbox* sandbox = nullptr;                ///< where a grade is given
-  std::optional<std::string> seeds = {};           ///< "1..50", instead of the exercise's own
+  std::string language = "python";  ///< for starter files; see course_languages()
+  const Sandbox* sandbox = nullptr;  ///< set when grading
+  std::optional<std::string> seeds = {};  ///< e.g. "1..50"; overrides the exercise's
   std::optional<std::filesystem::path> salt = {};  ///< see hidden_seed()
 };
 
-/// Judges one check of an answer that was handed in.
+/// Evaluates one check against a submission.
 using AnswerCheck = std::function<CheckedPart(const ExerciseCheck&)>;
 
 /// Returns an AnswerCheck that fails every check with this title and explanation.
 AnswerCheck fail_every_check(const std::string& title, const std::string& story);
 
 struct ExerciseKind {
-  std::string_view name;  ///< "ordeal", as exercise.yaml says it
-  /// Adds to the draft what a student needs beside the text. Returns the file to work in.
+  std::string_view name;  ///< as written in exercise.yaml, e.g. "ordeal"
+  /// Adds the starter files, other than the instructions, to `draft`. Returns the name of the file
+  /// that the student edits.
   std::string (*begin)(FolderDraft& draft, const Exercise& exercise, const Classroom& classroom);
-  /// Reads what is in the folder, once for all checks. All arguments must outlive the answer. What
-  /// is wrong with what was handed in is told by each check.
+  /// Loads the submission in `folder` once for all checks. All arguments must outlive the returned
+  /// function. If the submission is invalid, each check reports the error.
   AnswerCheck (*open)(const Exercise& exercise, const std::filesystem::path& folder,
                       const Classroom& classroom);
 };
 
-/// The kind of that name, or null.
+/// Returns the kind called `name`, or null.
 const ExerciseKind* find_exercise_kind(std::string_view name);
 
-/// Puts all that a student begins with into the draft, and no solution. Returns the file to work
-/// in.
+/// Adds the instructions and starter files, but no solution, to `draft`. Returns the name of the
+/// file that the student edits.
 std::string add_handout(FolderDraft& draft, const Exercise& exercise, const Classroom& classroom);
 
-/// The scenario of a check, with its seeds for this class. Throws std::logic_error, and has told
-/// why, where it is not good: exercises are ours.
+/// Loads the scenario of `check`, applying `sets` and the classroom's seeds and salt. If the
+/// scenario is invalid, prints diagnostics and throws `std::logic_error`, because a broken bundled
+/// exercise is a bug in sim.
 ReadyScenario read_check(const Exercise& exercise, const ExerciseCheck& check,
                          const std::vector<std::string>& sets, const Classroom& classroom);
 
-// The rows, each in a file of its own.
-ExerciseKind program_kind();    // a program on the nodes
-ExerciseKind ordeal_kind();     // a scenario that tells a right protocol from a broken one
-ExerciseKind rule_kind();       // which rule was missing?
-ExerciseKind operation_kind();  // which operation is impossible?
+// The registry entries, each defined in its own file.
+ExerciseKind program_kind();  // write a node program
+ExerciseKind ordeal_kind();  // write a scenario that exposes a broken protocol
+ExerciseKind rule_kind();  // identify the omitted protocol rule
+ExerciseKind operation_kind();  // find a linearization or the impossible operation
 
 }  // namespace ordeal::tools

@@ -31,7 +31,8 @@ AskedHistory read_asked(const Exercise& exercise, const ExerciseCheck& check) {
   return asked;
 }
 
-// "2  c1  |----|   write x = 1  ok": a column of the bar for each event of the history.
+// Draws a timeline with one row per operation and one column per history event:
+//   2  c1  |----|   write x = 1  ok
 std::string drawn(const checkers::History& history) {
   std::string text;
   const std::size_t width = history.event_end();
@@ -66,7 +67,7 @@ std::string begin_operation(FolderDraft& draft, const Exercise& exercise, const 
   return kAnswersFile;
 }
 
-// Nothing, with `problem`, where it is no number of an operation.
+// Parses a one-based operation number. Returns nullopt and sets `problem` if it is invalid.
 std::optional<OperationId> read_number(const Value& value, const checkers::History& history,
                                        std::string& problem) {
   std::uint64_t number = 0;
@@ -78,7 +79,8 @@ std::optional<OperationId> read_number(const Value& value, const checkers::Histo
   return std::nullopt;
 }
 
-// The order is a certificate, which the verifier plays through. Empty if it proves the history.
+// Verifies the student's order as a linearizability certificate. Returns an error message, or an
+// empty string if the order is valid.
 std::string problem_with_order(const AskedHistory& asked, const Value& order) {
   checkers::Certificate certificate;
   certificate.orders.resize(asked.history.key_count());
@@ -97,7 +99,8 @@ std::string problem_with_order(const AskedHistory& asked, const Value& order) {
   return "that order explains nothing: " + verification.why;
 }
 
-// An operation is impossible beside the others if they can be explained without it, and not with.
+// Checks that the history is not linearizable, but becomes so without the marked operation. Returns
+// an error message, or an empty string if so.
 std::string problem_with_mark(const AskedHistory& asked, const Value& mark) {
   std::string problem;
   const auto marked = read_number(mark, asked.history, problem);

@@ -21,8 +21,8 @@ std::string begin_ordeal(FolderDraft& draft, const Exercise& exercise, const Cla
   return kOrdealFile;
 }
 
-// What describes the world is the student's. What runs in it, what is checked and what is expected
-// stays ours, so that no scenario can grade itself.
+// Copies only the environment, workload and faults from the student's scenario. The protocol,
+// checks and expected result stay those of the exercise, so that a submission cannot grade itself.
 void take_world(const Scenario& from, Scenario& to) {
   to.nodes = from.nodes;
   to.clients = from.clients;
@@ -63,7 +63,8 @@ class Ordeal {
   }
 
  private:
-  // Ours, in the student's world. Empty, with the reason in `problem`, where they do not fit.
+  // Returns the exercise's scenario combined with the student's environment. Returns nullopt and
+  // sets `problem` if their protocols or workload kinds differ.
   std::optional<ReadyScenario> scenario_of(const ExerciseCheck& check, std::string& problem) {
     std::vector<std::string> sets;
     if (!check.variant.empty()) sets.push_back("nodes.variant=" + check.variant);
@@ -80,7 +81,8 @@ class Ordeal {
     return ready;
   }
 
-  // Ours hold where the student leaves a setting as it is.
+  // Copies the protocol settings that the student changed from their defaults. The others keep the
+  // exercise's values.
   void take_settings(const Scenario& theirs, Scenario& ours) const {
     const auto room = std::ranges::find(classroom_.rooms, ours.protocol, &protocols::Room::name);
     for (const protocols::SettingRow& row : room->settings) {
@@ -129,7 +131,7 @@ class Ordeal {
   const Classroom& classroom_;
   const std::string file_;
   const LoadedScenario theirs_;
-  std::optional<bool> is_fair_;  // does the right protocol pass? Once somebody had to know
+  std::optional<bool> is_fair_;  // whether the correct protocol passes; computed lazily
 };
 
 AnswerCheck open_ordeal(const Exercise& exercise, const fs::path& folder,

@@ -10,7 +10,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
-// The beginning in the student's language, and the scenarios to play with.
+// Adds the starter code in the student's language, and copies of the scenarios to experiment with.
 std::string begin_program(FolderDraft& draft, const Exercise& exercise,
                           const Classroom& classroom) {
   const auto language =
@@ -42,8 +42,7 @@ AnswerCheck open_program(const Exercise& exercise, const fs::path& folder,
   const std::string complaint = build(*submission);
   if (!complaint.empty()) return fail_every_check("it does not compile", complaint);
   return [&exercise, &classroom, submission = *submission](const ExerciseCheck& check) {
-    // In lockstep a program has no time of its own, in which a busy machine could make a
-    // difference.
+    // In lockstep mode a program cannot use real time, so machine load cannot affect the result.
     const std::vector<std::string> sets = {"nodes.exec=" + submission.exec(),
                                            "nodes.settings.time=lockstep"};
     CheckedPart part = run_check(read_check(exercise, check, sets, classroom), check);

@@ -17,7 +17,7 @@ FinishedRun first_run(const ReadyScenario& ready) {
   return run;
 }
 
-// The page of the failure, without what would give the rule away: names of files, and commands.
+// Returns the failure report without the file names and commands that would reveal the answer.
 std::string page_of(const std::string& name, ReadyScenario ready) {
   ready.scenario.name = name;
   ready.scenario.place = {name, 0, 0};
@@ -40,7 +40,8 @@ std::string begin_rule(FolderDraft& draft, const Exercise& exercise, const Class
   return kAnswersFile;
 }
 
-// It was the rule without which the same happens: runs are compared, not names.
+// Accepts an answer if that variant produces the same trace digest as the original run. Names are
+// not compared.
 CheckedPart check_rule(const Answers& answers, const Exercise& exercise, const Classroom& classroom,
                        const ExerciseCheck& check) {
   CheckedPart part;

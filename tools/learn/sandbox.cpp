@@ -13,11 +13,11 @@ namespace {
 namespace fs = std::filesystem;
 using Line = std::vector<std::string>;
 
-constexpr const char* kSeenFolder = "/srv";  // is there on every machine, and mostly empty
+constexpr const char* kSeenFolder = "/srv";  // exists on every machine and is usually empty
 
 void add(Line& line, const Line& words) { line.insert(line.end(), words.begin(), words.end()); }
 
-// Home folders have keys in them.
+// Hides home directories, which contain private keys.
 void hide_homes(Line& walls) {
   const char* own = std::getenv("HOME");
   std::error_code ignored;
@@ -26,7 +26,8 @@ void hide_homes(Line& walls) {
   }
 }
 
-// Interpreters may live in a home folder: they are shown again. Others are where all programs are.
+// Makes the interpreter's installation visible again, since it may be in a hidden home directory.
+// Interpreters under /usr are already visible.
 void show_interpreter(Line& walls, const fs::path& program) {
   const bool is_seen = program.is_relative() || program.string().starts_with("/usr/") ||
                        program.string().starts_with(kSeenFolder);
@@ -66,8 +67,8 @@ Line walls_around(const std::vector<fs::path>& hidden) {
   return walls;
 }
 
-// Limits of processes are not for root. So whoever grades as root has them run by a user without a
-// name, another one in each grading.
+// Returns a command prefix that drops root privileges, or nothing if not root. Process limits do
+// not apply to root, so each grading runs under its own unnamed user ID.
 Line without_rights() {
   if (::geteuid() != 0) return {};
   const std::string user = std::to_string(1'000'000 + ::getpid());

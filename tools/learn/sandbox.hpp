@@ -1,8 +1,8 @@
 #pragma once
-// What keeps a program that somebody handed in from the machine that grades it. Limits of processor
-// time, memory, processes and file sizes are the kernel's, set by prlimit(1). Around them stands
-// bubblewrap: no network, no other process to be seen, nothing to be written but the folder that
-// the program runs in, and nothing to be read of the home folder and of what is hidden here.
+// Isolates untrusted submissions from the grading machine. prlimit(1) sets kernel limits on CPU
+// time, memory, processes and file size. Around that, bubblewrap removes network access, hides
+// other processes, allows writes only in the working directory, and hides home directories and any
+// specified paths.
 
 #include <filesystem>
 #include <string>
@@ -12,11 +12,12 @@ namespace ordeal::tools {
 
 class Sandbox {
  public:
-  /// Looks whether bubblewrap may do its work here. `hidden`: files and folders that no submission
-  /// may read, such as solutions and salts.
+  /// Tests whether bubblewrap works on this machine. `hidden` lists files and directories that
+  /// submissions must not read, such as solutions and salts.
   explicit Sandbox(const std::vector<std::filesystem::path>& hidden);
 
-  /// Why there are limits only; empty where there is a sandbox.
+  /// Returns the reason why bubblewrap is unavailable, in which case only resource limits apply.
+  /// Empty if the sandbox works.
   const std::string& warning() const { return warning_; }
 
   /// The command, as it is run in the sandbox. `folder` is what was handed in: it can be read, as
@@ -24,10 +25,11 @@ class Sandbox {
   /// its /tmp. With or without bubblewrap, it inherits no environment variable except PATH.
   std::vector<std::string> around(const std::vector<std::string>& command,
                                   const std::filesystem::path& folder) const;
+  /// Returns the path at which the submission `folder` appears inside the sandbox.
   std::filesystem::path seen_folder(const std::filesystem::path& folder) const;
 
  private:
-  std::vector<std::string> walls_;  // the command's beginning; empty: there are none
+  std::vector<std::string> walls_;  // bwrap command prefix; empty if unavailable
   std::string warning_;
 };
 

@@ -9,7 +9,7 @@
 namespace ordeal::tools {
 
 ShellRun run_in_shell(const std::string& command) {
-  constexpr std::size_t kKept = std::size_t{1} << 20;  // what a compiler says can be endless
+  constexpr std::size_t kKept = std::size_t{1} << 20;  // compiler output can be unbounded
   log_info("running ", command);
   close_descriptors_on_exec();
   std::FILE* output = ::popen(command.c_str(), "r");

@@ -1,16 +1,17 @@
 #pragma once
-// Programs that do a small thing for the course and end: a compiler, a hash.
+// Runs short-lived helper commands for the course, such as a compiler or a hash tool.
 
 #include <string>
 
 namespace ordeal::tools {
 
 struct ShellRun {
-  std::string output;  ///< standard output; of a long one, its beginning
+  std::string output;  ///< stdout, truncated after about 1 MiB
+  /// True if the command exited with status 0.
   bool is_good = false;
 };
 
-/// Runs the command with sh, up to its end.
+/// Runs `command` with sh and waits for it to exit.
 ShellRun run_in_shell(const std::string& command);
 
 }  // namespace ordeal::tools

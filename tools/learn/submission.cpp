@@ -13,7 +13,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
-constexpr std::string_view kOutput = ".server";  // of a compiler
+constexpr std::string_view kOutput = ".server";  // name of the compiled binary
 
 std::string first_line_of(const std::string& command) {
   const ShellRun run = run_in_shell(command);
@@ -88,7 +88,7 @@ std::optional<std::string> reason_to_refuse(const fs::path& folder) {
   return std::nullopt;
 }
 
-// It is made in a folder of its own: whoever grades writes nothing where a link may lead elsewhere.
+// Builds in a fresh directory, so that the grader never writes through a symlink in the submission.
 std::string build(const Submission& submission) {
   if (submission.language->build.empty()) return "";
   const NodeFolder made;

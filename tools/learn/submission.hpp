@@ -1,5 +1,5 @@
 #pragma once
-// What a student hands in: a folder with one program, in one of the languages that the course has.
+// Finds and builds a student's submission: a directory with one program in a supported language.
 
 #include <filesystem>
 #include <optional>
@@ -13,16 +13,16 @@
 namespace ordeal::tools {
 
 struct CourseLanguage {
-  std::string_view name;     ///< "python", as --language and the folders of beginnings say it
-  std::string_view file;     ///< "server.py"
-  std::string_view library;  ///< "node.py", which begins beside it
-  /// What makes a program of it, in its folder, up to the name of that program; empty for a
-  /// language that needs nothing made.
+  std::string_view name;  ///< e.g. "python"; used by `--language` and starter directories
+  std::string_view file;  ///< e.g. "server.py"
+  std::string_view library;  ///< support library in the handout, e.g. "node.py"
+  /// The build command, run in the submission's directory with the output path appended. Empty if
+  /// the language needs no build.
   std::string_view build;
-  /// What prints the interpreter's own path: its name may be that of a script that looks for it,
-  /// which takes longer than all the rest. Empty: there is none.
+  /// A command that prints the interpreter's real path, or empty if there is no interpreter. The
+  /// usual name may be a wrapper script that takes longer to start than everything else combined.
   std::string_view interpreter;
-  std::vector<std::string> command;  ///< what a node runs, in that folder
+  std::vector<std::string> command;  ///< the node's command, relative to the submission
 };
 
 std::span<const CourseLanguage> course_languages();
@@ -30,12 +30,12 @@ std::span<const CourseLanguage> course_languages();
 struct Submission {
   std::filesystem::path folder;
   const CourseLanguage* language = nullptr;
-  const Sandbox* sandbox = nullptr;  ///< null: whose program it is runs it
-  /// The command with whole paths, as scenarios take it.
+  const Sandbox* sandbox = nullptr;  ///< null if students run their own program
+  /// Returns the node command with absolute paths, as a JSON array for a scenario's `nodes.exec`.
   std::string exec() const;
 };
 
-/// The program in that folder; nullopt where there is none that the course knows.
+/// Returns the submission in `folder`, or nullopt if it has no program in a supported language.
 std::optional<Submission> find_submission(const std::filesystem::path& folder);
 
 /// Checks that reading a submission cannot reach any other file, or block. Returns the reason for
@@ -43,7 +43,8 @@ std::optional<Submission> find_submission(const std::filesystem::path& folder);
 /// resolve inside it, a special file, or an unreadable folder. Returns nullopt otherwise.
 std::optional<std::string> reason_to_refuse(const std::filesystem::path& folder);
 
-/// Makes the program where its language asks for it. Empty, or what the compiler said.
+/// Compiles the submission if its language requires it. Returns the compiler's output or another
+/// error message, or an empty string on success.
 std::string build(const Submission& submission);
 
 }  // namespace ordeal::tools

@@ -7,9 +7,9 @@
 namespace ordeal::tools {
 namespace {
 
-constexpr int kWordsHalf = 15;  // half the height of the words at an arrow
-constexpr int kApart = 4;       // that words are kept from each other
-constexpr int kEdge = 4;        // and from the left and the right edge
+constexpr int kWordsHalf = 15;  // Half the height of an arrow's label.
+constexpr int kApart = 4;  // Minimum gap between labels.
+constexpr int kEdge = 4;  // Minimum gap to the left and right edges.
 
 class ArrowPlacer {
  public:
@@ -39,7 +39,7 @@ class ArrowPlacer {
     return bar == scene_.bars.end() || bar->id != id ? nullptr : &*bar;
   }
 
-  // From where the one ended to where the other began.
+  // Places a real-time order arrow from the end of `from` to the start of `to`.
   static void place_before(const Bar& from, const Bar& to, Arrow& arrow) {
     arrow.from_x = from.end;
     arrow.from_y = from.middle();
@@ -49,8 +49,8 @@ class ArrowPlacer {
     arrow.label_y = (arrow.from_y + arrow.to_y) / 2;
   }
 
-  // Straight down or up where the two were under way together; each step of the circle has a place
-  // of its own, so that no two run over each other.
+  // Places one edge of a dependency cycle. The arrow is vertical if the two bars overlap enough.
+  // Each edge gets its own horizontal position, so that arrows do not cover each other.
   void place_step(std::size_t index, const Bar& from, const Bar& to, Arrow& arrow) {
     const int count = static_cast<int>(pointed_.precedences.size());
     const int number = static_cast<int>(index);
@@ -71,7 +71,7 @@ class ArrowPlacer {
     const bool goes_down = from.top < to.top;
     arrow.from_y = goes_down ? from.top + from.height : from.top;
     arrow.to_y = goes_down ? to.top : to.top + to.height;
-    // The words stand just outside of where it comes from, in the gap between two lanes.
+    // Put the label just outside the source bar, in the gap between two lanes.
     const int out = goes_down ? kWordsHalf + 7 : -kWordsHalf - 7;
     arrow.label_y = arrow.from_y + out;
     arrow.label_x = arrow.from_x + (arrow.to_x - arrow.from_x) * out /
@@ -79,7 +79,8 @@ class ArrowPlacer {
                                        (goes_down ? 1 : -1);
   }
 
-  // In one lane: from edge to edge, forwards or back; the second of two lower than the first.
+  // Places an arrow between the facing edges of two bars in the same lane. A backward arrow is
+  // drawn lower than a forward one.
   static void place_in_lane(const Bar& from, const Bar& to, Arrow& arrow) {
     const bool goes_on = from.end <= to.begin;
     arrow.from_x = goes_on ? from.end : from.begin;
@@ -89,7 +90,8 @@ class ArrowPlacer {
     arrow.label_y = goes_on ? from.top - kWordsHalf : from.top + from.height + kWordsHalf;
   }
 
-  // Right of all words in whose place they would be; the picture is as wide as they need.
+  // Moves the arrow's label to the right until it overlaps no other label, and widens the scene if
+  // necessary.
   void place_words(Arrow& arrow) {
     const std::string kind = shortened(kind_text(arrow.order), kArrowWordsMax);
     arrow.label_half =

@@ -7,7 +7,8 @@
 namespace ordeal::tools {
 namespace {
 
-constexpr std::int64_t kNearEdge = kChartEdge * 19 / 20;  // a text around it would be cut off
+// A centered label beyond this would be clipped.
+constexpr std::int64_t kNearEdge = kChartEdge * 19 / 20;
 
 std::string text_of_place(ChartPlace place) {
   return std::to_string(place.first) + ' ' + std::to_string(kChartEdge - place.second);
@@ -21,11 +22,12 @@ std::string path_markup(const std::string& css, const std::string& path) {
   return path.empty() ? "" : "<path" + attribute("class", css) + attribute("d", path) + "/>";
 }
 
-// The logarithm to the base 2 in 1024ths, by whole numbers: libm's last digit hangs on the machine.
+// Returns log2(value) in units of 1/1024. Uses integer arithmetic because libm results differ
+// between machines in the last digit.
 std::int64_t log2_of(std::int64_t value) {
   const auto bits = static_cast<std::uint64_t>(value);
   const auto whole = static_cast<int>(std::bit_width(bits)) - 1;
-  std::uint64_t rest = bits << (63 - whole) >> 32;  // from 1 to 2, in units of 2^-31
+  std::uint64_t rest = bits << (63 - whole) >> 32;  // Mantissa in [1, 2), in units of 2^-31.
   std::int64_t log = whole;
   for (int i = 0; i < 10; ++i) {
     rest = rest * rest >> 31;
@@ -44,7 +46,8 @@ std::string box_path(ChartPlace lower_left, ChartPlace upper_right) {
          std::to_string(kChartEdge - lower_left.second) + 'z';
 }
 
-// A line without length has round ends all the same: a dot that no stretching makes an ellipse.
+// Draws each dot as a zero-length line with round caps, which stays circular when the chart is
+// stretched.
 std::string dots_path(const std::set<ChartPlace>& dots) {
   std::string path;
   for (const ChartPlace& dot : dots) path += 'M' + text_of_place(dot) + "h0";

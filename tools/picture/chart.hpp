@@ -1,6 +1,6 @@
 #pragma once
-// One chart over virtual time as SVG that needs no script. It is stretched to the width there is;
-// its texts, lines and dots are not.
+// Renders one chart over virtual time as SVG that needs no JavaScript. The plot stretches to the
+// available width, while text, line widths and dots keep their size.
 
 #include <cstdint>
 #include <set>
@@ -11,43 +11,48 @@
 
 namespace ordeal::tools {
 
-/// Places in a chart, whatever its size on the screen, are counted from its lower left corner to
-/// kChartEdge each way.
+/// Chart coordinates run from 0 at the lower left corner to `kChartEdge` on both axes, regardless
+/// of the size on screen.
 inline constexpr std::int64_t kChartEdge = 1000;
 using ChartPlace = std::pair<std::int64_t, std::int64_t>;
 
+/// An axis label at chart coordinate `at`.
 struct Tick {
   std::int64_t at;
   std::string text;
 };
 
-/// Marks of one colour.
+/// A data series drawn in one color.
 struct Series {
-  std::string name;  ///< "in doubt"
-  std::string css;   ///< "first", "second" or "rest"; "dots" before it for a path of dots
+  std::string name;  ///< Legend text, such as "in doubt".
+  /// CSS class: "first", "second" or "rest", preceded by "dots" for a path of dots.
+  std::string css;
   std::string path;
 };
 
 struct Chart {
-  std::string title;  ///< for those who do not see it
+  std::string title;  ///< Accessible label for screen readers.
   std::vector<Tick> times;
   std::vector<Tick> scale;
   std::vector<Series> series;
-  std::string faults;  ///< a path, which is shaded behind everything
+  std::string faults;  ///< SVG path of the fault intervals, shaded in the background.
 };
 
+/// Returns the SVG path data of a rectangle.
 std::string box_path(ChartPlace lower_left, ChartPlace upper_right);
+/// Returns the SVG path data of a set of dots.
 std::string dots_path(const std::set<ChartPlace>& dots);
 
+/// Returns the HTML of the chart and its axes.
 std::string chart_markup(const Chart& chart);
-/// What the colours mean.
+/// Returns the HTML of a legend for the series.
 std::string legend_markup(const std::vector<Series>& all);
 
-/// The least of 1, 2, 5, 10, 20, ... that is no less.
+/// Returns the smallest of 1, 2, 5, 10, 20, ... that is at least `least`.
 std::int64_t round_number(std::int64_t least);
 
-/// Where `value` stands between `bottom` and `top` on a logarithmic scale: 0 to kChartEdge.
-/// Requires 0 < bottom < top.
+/// Maps `value` from [bottom, top] to [0, kChartEdge] on a logarithmic scale.
+/// REQUIRES: 0 < bottom < top.
 std::int64_t place_on_log_scale(std::int64_t value, std::int64_t bottom, std::int64_t top);
 
 }  // namespace ordeal::tools

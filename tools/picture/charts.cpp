@@ -13,14 +13,16 @@
 namespace ordeal::tools {
 namespace {
 
-constexpr std::int64_t kDotStep = 10;  // nearer ones are one dot: a million take no more room
+constexpr std::int64_t kDotStep = 10;  // Closer dots are merged, which bounds the output size.
 constexpr std::int64_t kLeastLatency = 1000;
-constexpr std::array kMarkColours = {"first", "second", "rest"};  // more are hard to tell apart
+// More colors would be hard to distinguish.
+constexpr std::array kMarkColours = {"first", "second", "rest"};
 constexpr std::array kOutcomes = {"ok", "in doubt", "failed"};
 
-// How often something happened in each part of a run.
+// Event counts per time bucket of a run.
 using ByPart = std::vector<std::uint64_t>;
-// Of several things, in the order of kMarkColours: each with those before it.
+// Stacked series in the order of `kMarkColours`. After `pile_up()`, each layer includes the layers
+// before it.
 using Layers = std::array<ByPart, kMarkColours.size()>;
 using LayerNames = std::array<std::string, kMarkColours.size()>;
 
@@ -37,12 +39,12 @@ void pile_up(Layers& layers) {
   for (std::size_t i = 1; i < layers.size(); ++i) add_to(layers[i], layers[i - 1]);
 }
 
-// In hundredths.
+// Converts a bucket's count to a rate per second, in hundredths.
 std::int64_t per_second(const ChartedRun& run, std::uint64_t count) {
   return static_cast<std::int64_t>(count) * 100'000'000 / (run.counts.part().count() / 1000);
 }
 
-// What an operation took, so far if it never ended.
+// Returns the latency in nanoseconds. A pending operation is measured up to the end of the run.
 std::int64_t latency_of(const ChartedRun& run, const checkers::Operation& operation) {
   const std::int64_t ended_ns =
       operation.is_pending() ? run.result.simulated.count() : operation.completed_ns;
@@ -82,7 +84,7 @@ class Charts {
   std::vector<Tick> times_;
 };
 
-// One that lasts no time is seen all the same.
+// Returns the SVG path of the fault intervals. A minimum width keeps instantaneous faults visible.
 std::string Charts::faults_of(const ChartedRun& run) const {
   constexpr std::int64_t kLeastWidth = 3;
   const auto place = [this](sim::Time time) { return x_of(time.time_since_epoch().count()); };
@@ -96,7 +98,7 @@ std::string Charts::faults_of(const ChartedRun& run) const {
   return path;
 }
 
-// A chart for each run, all of one scale.
+// Renders one chart per run, all on the same scale.
 std::string Charts::figure(const std::string& title, const std::vector<Tick>& scale,
                            const std::vector<std::vector<Series>>& of_runs) const {
   std::vector<Series> legend = of_runs.front();
@@ -113,7 +115,7 @@ std::string Charts::figure(const std::string& title, const std::vector<Tick>& sc
   return out;
 }
 
-// Each operation where it began.
+// Plots the latency of each operation at its invocation time.
 std::string Charts::latencies() const {
   std::int64_t least = sim::Duration(std::chrono::seconds(1)).count(), most = kLeastLatency;
   for (const ChartedRun& run : runs_) {
@@ -232,7 +234,7 @@ std::string Charts::messages() const {
   return rates("Messages a second", names, of_runs);
 }
 
-// A row for each role, with a dot where somebody takes it.
+// Plots one row per role, with a dot whenever a node takes that role.
 std::string Charts::roles() const {
   std::map<std::string, std::int64_t> rows;
   for (const ChartedRun& run : runs_) {

@@ -1,7 +1,7 @@
 #pragma once
-// The numbers of a run as charts over virtual time, and as a table. They need no scripts, and grow
-// with the page: SVG that is stretched, with texts that are not. Several runs stand above one
-// another on one scale.
+// Renders the metrics of a run as charts over virtual time and as a table. The charts are SVG that
+// needs no JavaScript; they stretch with the page without distorting their text. Several runs are
+// stacked vertically on a common scale.
 
 #include <string>
 #include <vector>
@@ -12,17 +12,18 @@
 
 namespace ordeal::tools {
 
-/// Borrows.
+/// One run to chart. The referenced objects are borrowed.
 struct ChartedRun {
-  std::string name;  ///< "A"; empty for the only one
+  std::string name;  ///< For example, "A". Empty if there is only one run.
   const Scenario& scenario;
   const RunResult& result;
-  const RunCounts& counts;  ///< of all its events
+  const RunCounts& counts;  ///< Counts over all events of the run.
 };
 
-/// A section of a page: latency, operations and messages a second, roles taken, with the faults
-/// behind; and the numbers. Bounded, however many operations there are. Equal runs give equal
-/// bytes. Requires a run.
+/// Returns an HTML section with charts of latency, operations per second, messages per second and
+/// role changes, with faults shaded in the background, followed by a table of metrics. The output
+/// is deterministic, and its size is bounded regardless of the number of operations.
+/// REQUIRES: `runs` is not empty.
 std::string charts_section(const std::vector<ChartedRun>& runs);
 
 }  // namespace ordeal::tools

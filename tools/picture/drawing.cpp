@@ -12,7 +12,7 @@ using checkers::Operation;
 using Part = DrawnOperation::Part;
 
 constexpr int kLaneNameEdge = 12;
-constexpr int kTooth = 4;  // of the torn edge of what never ended
+constexpr int kTooth = 4;  // Depth of the jagged edge of an open-ended bar.
 constexpr int kBaseline = 16;
 constexpr int kBadgeUp = 9;
 constexpr std::size_t kNameColumnsMax = 18;
@@ -43,7 +43,7 @@ std::string classes_of(const Bar& bar, const Operation& operation) {
   return css;
 }
 
-// A box; torn on the right when nobody knows the end.
+// Returns a rectangle, with a jagged right edge if the operation's end is unknown.
 std::string shape_of(const Bar& bar) {
   const int bottom = bar.top + bar.height;
   if (!bar.is_open) {
@@ -96,7 +96,7 @@ class Drawing {
   std::string view_box(int width) const {
     return attribute("viewBox", "0 0 " + px(width) + ' ' + px(scene_.height));
   }
-  // On paper both are made smaller alike.
+  // Exposes the width to CSS, so that both SVG elements shrink by the same factor when printed.
   static std::string style_of(int width) { return attribute("style", "--w:" + px(width)); }
 
   static std::string shown_name(const Lane& lane) { return shortened(lane.name, kNameColumnsMax); }

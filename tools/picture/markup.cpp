@@ -76,7 +76,7 @@ std::size_t picture_columns(std::string_view text) {
 std::string shortened(std::string_view text, std::size_t columns) {
   if (columns == 0) return {};
   std::size_t taken = 0;
-  std::size_t cut = 0;  // where the ellipsis would go
+  std::size_t cut = 0;  // Byte offset at which the ellipsis would go.
   for (std::size_t at = 0; at < text.size();) {
     const CodePoint letter = code_point_at(text, at);
     taken += columns_of_letter(letter.code);

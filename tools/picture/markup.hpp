@@ -1,6 +1,6 @@
 #pragma once
-// Text as HTML takes it. What comes from a history may hold anything; nothing of it may become
-// markup, hide, or turn the writing around it.
+// Escapes and measures text for HTML. Text from a history is untrusted: it must not inject markup,
+// contain invisible control characters, or change the direction of the surrounding text.
 
 #include <cstddef>
 #include <cstdint>
@@ -9,18 +9,21 @@
 
 namespace ordeal::tools {
 
-/// The text, good between tags and inside quotes: signs of markup as entities, and U+FFFD for bytes
-/// that are no UTF-8, for control characters, and for those that turn the direction of writing.
+/// Escapes `text` for use in element content or a quoted attribute. Markup characters become
+/// entities. Invalid UTF-8, bidirectional formatting characters, and control characters other than
+/// newline and tab become U+FFFD.
 std::string escaped(std::string_view text);
 
-/// ` name="value"`, escaped.
+/// Returns ` name="value"`, with the value escaped.
 std::string attribute(std::string_view name, std::string_view value);
 std::string attribute(std::string_view name, std::int64_t value);
 
-/// Columns in a font of one width: two for a letter of the wide scripts.
+/// Returns the width of `text` in a monospaced font. Wide characters, such as CJK, take two
+/// columns.
 std::size_t picture_columns(std::string_view text);
 
-/// At most so many columns; what is cut off is marked by an ellipsis. Empty if nothing fits.
+/// Truncates `text` to at most `columns` columns, marking the cut with an ellipsis. Returns an
+/// empty string if `columns` is 0.
 std::string shortened(std::string_view text, std::size_t columns);
 
 }  // namespace ordeal::tools

@@ -29,7 +29,7 @@ std::string element(std::string_view tag, std::string_view css, std::string_view
          escaped(text) + "</" + std::string(tag) + ">\n";
 }
 
-// One verdict: what it is, the drawing, why, and the operations in a table.
+// Renders one verdict: the heading, the diagram, the reasons, and a table of the operations.
 class Section {
  public:
   Section(const PictureOf& picture, std::size_t index)
@@ -91,7 +91,7 @@ class Section {
     return out + "</p>\n";
   }
 
-  // The verdict in a sentence, with the one operation that makes it so.
+  // Summarizes the verdict in a sentence, naming the impossible operation if there is one.
   std::string lead_text() const {
     if (!report_.refusal.empty()) return report_.refusal;
     if (report_.verdict == Verdict::kInvalid) {
@@ -125,7 +125,7 @@ class Section {
     return facts;
   }
 
-  // What is drawn, for those who cannot see it.
+  // Describes the diagram for screen readers.
   std::string description() const {
     std::string text =
         "A lane for each process, a bar for each operation from its invocation to "
@@ -238,7 +238,7 @@ class Section {
     return out + "</ol>\n";
   }
 
-  // "(rw x)" beside the reason of an edge.
+  // Returns the label, such as "rw x", shown beside the reason for a dependency edge.
   std::string edge_text(std::size_t reason) const {
     for (const Precedence& order : pointed_.precedences) {
       if (order.reason != reason || !order.is_of_cycle) continue;
@@ -311,7 +311,7 @@ class Section {
     return text;
   }
 
-  // What sim check prints of it, in full.
+  // Returns the full text report of `sim check` in a collapsible element.
   std::string printed() const {
     const Style plain;
     return "<details><summary>All of it in words</summary>\n<pre>" +

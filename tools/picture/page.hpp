@@ -1,6 +1,6 @@
 #pragma once
-// The picture of a judged history as a page: one file, which asks nothing of any network and says
-// everything without scripts.
+// Renders a checked history as a self-contained HTML page. The page makes no network requests and
+// shows all of its information without JavaScript.
 
 #include <string>
 #include <string_view>
@@ -10,28 +10,31 @@
 
 namespace ordeal::tools {
 
+/// The input of a history diagram.
 struct PictureOf {
-  std::string file;                     ///< the history's, as the user named it
-  std::string format;                   ///< which reader read it
-  std::vector<JudgedHistory> verdicts;  ///< of one history, one for each checker; at least one
+  std::string file;  ///< Path of the history, as the user typed it.
+  std::string format;  ///< Format in which the file was parsed.
+  /// One per checker, all for the same history. Must not be empty.
+  std::vector<JudgedHistory> verdicts;
 };
 
-/// How much of a history its picture shows.
+/// The number of operations drawn, and the total number in the history.
 struct PictureSize {
-  std::uint64_t drawn = 0;  ///< operations, of the first verdict
+  std::uint64_t drawn = 0;  ///< Operations drawn for the first verdict.
   std::uint64_t all = 0;
 };
 
-/// A section for each verdict.
+/// Returns one HTML section per verdict and sets `size`.
 std::string picture_sections(const PictureOf& picture, PictureSize& size);
 
-/// A page of that title around `main`, with this style and these scripts beside those that all
-/// pages have. Neither may hold the end of its element.
+/// Returns a complete HTML document around `main`. `style` and `script` are appended to the common
+/// style sheet and script.
+/// REQUIRES: `style` and `script` do not contain the closing tag of their element.
 std::string html_page(const std::string& title, const std::string& main, std::string_view style,
                       std::string_view script);
 
-/// The whole page. Equal verdicts of equal histories give equal bytes. Bounded: a few hundred
-/// operations are drawn, however many there are.
+/// Returns the complete page and sets `size`. The output is deterministic. At most a few hundred
+/// operations are drawn, however long the history is.
 std::string picture_page(const PictureOf& picture, PictureSize& size);
 
 }  // namespace ordeal::tools

@@ -1,13 +1,14 @@
 #pragma once
-// How the page of a picture looks, on light and dark screens and on paper, and what it does when
-// scripts may run: nothing that it does not also say.
+// Provides the style sheet (light, dark and print) and the script shared by all diagram pages. The
+// script only adds interaction; all information is visible without it.
 
 #include <string>
 #include <string_view>
 
 namespace ordeal::tools {
 
-std::string page_style();        ///< CSS
-std::string_view page_script();  ///< JavaScript; holds none of the signs of markup
+std::string page_style();  ///< Returns the CSS.
+/// Returns the JavaScript, which contains no HTML markup characters.
+std::string_view page_script();
 
 }  // namespace ordeal::tools

@@ -16,7 +16,7 @@ bool is_word(char c) {
   return (c >= '0' && c <= '9') || (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '_';
 }
 
-// Whether the text says so, and not as part of a longer word or number.
+// Returns true if `text` contains `words` other than as part of a longer word or number.
 bool says(std::string_view text, std::string_view words) {
   if (words.empty()) return false;
   for (auto at = text.find(words); at != text.npos; at = text.find(words, at + 1)) {
@@ -48,7 +48,8 @@ class ReasonReader {
   }
 
  private:
-  // Moments that only one operation of the witness has.
+  // An invocation or completion in the witness. It is used only if its timestamp is unique (`times`
+  // is 1).
   struct Moment {
     OperationId id;
     At at;
@@ -102,7 +103,8 @@ class ReasonReader {
     }));
   }
 
-  // One ended, and one that began after it: that is what the reason is about.
+  // Adds a real-time edge if the reason mentions exactly one completion and one later invocation of
+  // another operation.
   void find_precedence(std::size_t reason, const std::vector<Pointer>& pointers) {
     const auto end = std::ranges::find(pointers, At::end, &Pointer::at);
     const auto begin = std::ranges::find(pointers, At::begin, &Pointer::at);

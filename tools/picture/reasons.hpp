@@ -1,6 +1,6 @@
 #pragma once
-// What the numbered reasons of a verdict point at: operations, the moments when they began and
-// ended, and what came before what.
+// Links the numbered reasons of a verdict to the diagram elements they mention: operations, their
+// invocations and completions, and ordering constraints.
 
 #include <cstddef>
 #include <cstdint>
@@ -12,34 +12,37 @@
 
 namespace ordeal::tools {
 
+/// A reference from a reason to an operation, or to its invocation or completion.
 struct Pointer {
   enum class At : std::uint8_t { whole, begin, end };
-  std::size_t reason = 0;  ///< counts from 1, as the reasons are numbered
+  std::size_t reason = 0;  ///< 1-based number of the reason.
   checkers::OperationId id = 0;
   At at = At::whole;
 };
 
-/// What came before what, and why.
+/// An ordering constraint between two operations, drawn as an arrow.
 struct Precedence {
   checkers::OperationId from = 0;
   checkers::OperationId to = 0;
   checkers::Dependency kind = checkers::Dependency::kRealtime;
-  std::string key;         ///< that it is about, where one is told
-  std::size_t reason = 0;  ///< that tells it, counted from 1
+  std::string key;  ///< The key involved; empty if none is given.
+  std::size_t reason = 0;  ///< 1-based number of the reason that states it.
   bool is_of_cycle = false;
 };
 
+/// All diagram elements that the reasons of one verdict refer to.
 struct PointedAt {
-  std::map<checkers::OperationId, std::string> names;  ///< of transactions: "T1"
-  std::vector<Pointer> pointers;                       ///< in order of reasons, of the witness
-  std::vector<Precedence> precedences;                 ///< in order of reasons
+  std::map<checkers::OperationId, std::string> names;  ///< Transaction names, such as "T1".
+  std::vector<Pointer> pointers;  ///< Into the witness, ordered by reason.
+  std::vector<Precedence> precedences;  ///< Ordered by reason.
 };
 
-/// Of a cycle what the report says its reasons are about. Other reasons are read: only what is
-/// certain is pointed at; a moment that two operations of the witness share is not.
+/// Returns the elements that the reasons refer to. For a dependency cycle, they come from the
+/// report's structured steps. Otherwise the text of the reasons is searched, and only unambiguous
+/// matches are used: a timestamp shared by two operations of the witness is ignored.
 PointedAt read_reasons(const JudgedHistory& judged);
 
-/// "rw x", "process", ...
+/// Returns the label of an edge, such as "rw x" or "process".
 std::string kind_text(const Precedence& precedence);
 
 }  // namespace ordeal::tools

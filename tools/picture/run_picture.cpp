@@ -66,7 +66,8 @@ constexpr std::string_view kSpaceTime = R"html(<div class="live">
 <div class="panel" aria-live="polite"></div></div>
 )html";
 
-// What went wrong, why, what it took, and how to see it again: all that a preview of a mail shows.
+// Returns the summary: the failure, its explanation, the conditions that trigger it, and the replay
+// command. An email preview shows only this part.
 std::string story_of(const RunPicture& run) {
   std::string out;
   if (!run.record.title.empty()) {
@@ -91,7 +92,7 @@ std::string small_run_of(const RunPicture& run) {
          escaped(small_run_text(run.small->scenario, run.small->is_minimal)) + "</pre>\n";
 }
 
-// Clients' operations, of the checks that judged them.
+// Returns a history diagram for each checker that found a violation.
 std::string operations_of(const RunPicture& run) {
   PictureOf picture{run.scenario.name + ", seed " + std::to_string(run.record.seed), "run", {}};
   for (const CheckResult& check : run.result.checks) {

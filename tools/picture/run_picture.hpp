@@ -1,7 +1,8 @@
 #pragma once
-// The page of a run as a picture: one file, which asks nothing of any network. It begins with what
-// went wrong, why and what it took. Only walking through nodes and messages needs scripts: without
-// them, and on paper, the last messages before the moment that matters are drawn.
+// Renders a run as a self-contained HTML page that makes no network requests. The page starts with
+// the failure, its explanation and the conditions that trigger it. Only the interactive space-time
+// diagram needs JavaScript. Without it, and in print, a static diagram shows the last messages
+// before the failure.
 
 #include <string>
 
@@ -12,24 +13,24 @@
 
 namespace ordeal::tools {
 
-/// Borrows.
+/// The inputs of the page. The referenced objects are borrowed.
 struct RunPicture {
   const Scenario& scenario;
   const protocols::Room& room;
   const RunResult& result;
   const RunRecord& record;
-  const SpaceTime& space_time;  ///< of that run
-  std::string replay;           ///< the command that makes it again
-  std::string report;           ///< what the terminal shows of it, without colours
-  const Shrunk* small;          ///< a smaller run that fails so; null: none is known
-  const RunCounts& counts;      ///< of that run
+  const SpaceTime& space_time;  ///< Events collected from the run.
+  std::string replay;  ///< Command that reproduces the run.
+  std::string report;  ///< The terminal report, without colors.
+  const Shrunk* small;  ///< Minimal counterexample; null if none is known.
+  const RunCounts& counts;  ///< Event counts of the run.
 };
 
-/// Equal runs give equal bytes.
+/// Returns the HTML page. Identical runs produce identical bytes.
 std::string run_picture(const RunPicture& run);
 
-/// Where the picture opens: where a violation was complete, or the run broke; any other at its
-/// beginning.
+/// Returns the focus point of the diagram: the moment at which the violation was complete or the
+/// run broke. For any other run, returns the start of the run.
 TellingMoment telling_moment(const RunResult& result);
 
 }  // namespace ordeal::tools

@@ -17,15 +17,15 @@ namespace {
 using checkers::Operation;
 using Part = DrawnOperation::Part;
 
-constexpr int kAxis = 30;          // above the lanes
-constexpr int kLetterTenths = 73;  // about the width of a letter, in tenths
+constexpr int kAxis = 30;  // Height of the axis above the lanes.
+constexpr int kLetterTenths = 73;  // Approximate character width, in 0.1 pixels.
 constexpr int kLabelEdge = 7;
-constexpr int kBarEdge = 9;     // above and below the lines of a label, together
-constexpr int kDotLine = 15;    // below the label, for places in the order
-constexpr int kBadgeLine = 18;  // above the bar
+constexpr int kBarEdge = 9;  // Total vertical padding of a label.
+constexpr int kDotLine = 15;  // Space below the label for order markers.
+constexpr int kBadgeLine = 18;  // Space above the bar for badges.
 constexpr int kBadgeWidth = 17;
 constexpr int kLaneGap = 6;
-constexpr int kArrowGap = 50;  // between lanes that arrows go between
+constexpr int kArrowGap = 50;  // Extra space between lanes joined by arrows.
 constexpr int kOthersGap = 28;
 constexpr int kMarkApart = 84;
 constexpr std::size_t kLanesByName = 16;
@@ -82,7 +82,7 @@ class Layout {
       std::string text = bar_text(history_, operation(bar));
       const auto name = pointed_.names.find(bar.id);
       if (name != pointed_.names.end()) text = name->second + "  " + text;
-      // Of transactions in a circle nobody is more to blame than the others.
+      // No transaction in a cycle is more at fault than the others.
       if (!pointed_.names.empty()) bar.is_culprit = false;
       if (bar.is_culprit) text += "  \xE2\x86\x90 impossible";
       bar.label = {text};
@@ -106,8 +106,9 @@ class Layout {
     return bar == scene_.bars.end() || bar->id != id ? nullptr : &*bar;
   }
 
-  // Processes of the witness first, as it comes to them; then the others, by their names' order or,
-  // when these are many, as they come, so that what is near in time is near in the picture.
+  // Assigns lanes. The processes of the witness come first, in order of appearance. The others are
+  // sorted by name or, if there are many, by appearance, so that operations close in time stay
+  // close in the diagram.
   void choose_lanes() {
     std::map<checkers::ProcessId, std::size_t> lanes;
     const auto add = [&](const Bar& bar) {
@@ -161,7 +162,8 @@ class Layout {
     scene_.width = places_.back();
   }
 
-  // Steps between two of one lane have their words above and below it.
+  // Returns true if a cycle edge connects two bars in `lane`. Such edges need space for labels
+  // above and below the lane.
   bool steps_in_lane(std::size_t lane) {
     return std::ranges::any_of(pointed_.precedences, [&](const Precedence& order) {
       const Bar* from = bar_of(order.from);
@@ -213,7 +215,8 @@ class Layout {
     }
   }
 
-  // Where the moment is that a reason speaks of: at the beginning, the end, or beside the first.
+  // Puts each badge at the end of the bar if its reason refers to the completion, and otherwise at
+  // the start. Several badges at one end are placed side by side.
   void place_badges() {
     for (Bar& bar : scene_.bars) {
       int from_left = bar.begin + kBadgeWidth / 2;
@@ -247,7 +250,7 @@ class Layout {
     }
   }
 
-  // Moments of the witness first, others where there is room for their words.
+  // Labels the axis. Timestamps of the witness have priority; others are added where they fit.
   void place_axis() {
     std::vector<int> taken;
     const auto try_mark = [&](std::size_t moment) {
@@ -286,8 +289,8 @@ class Layout {
   Timeline timeline_;
   Scene scene_;
   std::size_t witness_lanes_ = 0;
-  std::vector<int> places_;  // of the moments
-  std::vector<int> dots_;    // after each moment
+  std::vector<int> places_;  // X coordinate of each moment.
+  std::vector<int> dots_;  // Number of dots after each moment.
   std::vector<std::size_t> slots_;
 };
 

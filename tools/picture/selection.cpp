@@ -35,7 +35,8 @@ class Selector {
     return !selection_.key || *selection_.key == operation.key;
   }
 
-  // All of them, if they are not too many; else the impossible one and those nearest before it.
+  // Selects the whole witness or, if it is too large, the impossible operation and the members
+  // closest to it.
   void choose_witness() {
     std::vector<OperationId> members = report_.witness;
     if (members.size() > kWitnessDrawnMax) {
@@ -55,7 +56,8 @@ class Selector {
     for (const OperationId id : members) selection_.operations.push_back({id, Part::witness});
   }
 
-  // When some of the witness was under way, as intervals that do not touch, in their order.
+  // A period during which at least one operation of the witness was in progress.
+  // `witness_intervals()` returns them disjoint and sorted.
   struct Interval {
     EventNumber begin;
     EventNumber end;
@@ -73,8 +75,9 @@ class Selector {
     return intervals;
   }
 
-  // Those first that were under way together with the impossible one, then those nearest to it;
-  // what never ended last, for it is under way together with everything.
+  // Selects operations concurrent with the witness. Prefers those concurrent with the impossible
+  // operation, then those closest to it. Indeterminate operations rank last, because they are
+  // concurrent with every later operation.
   void choose_neighbours() {
     if (!history_.has_real_time()) return;
     const std::vector<Interval> intervals = witness_intervals();
@@ -95,7 +98,8 @@ class Selector {
       if (interval == intervals.end()) break;
       if (!is_in_scope(operation) || operation.effect_before() < interval->begin) continue;
       const bool is_read = operation.function == checkers::Function::kRead;
-      if (is_read && operation.is_info()) continue;  // it says nothing, and would be in the way
+      // An indeterminate read carries no information.
+      if (is_read && operation.is_info()) continue;
       const bool meets_last = operation.invoke_event < last.effect_before() &&
                               last.invoke_event < operation.effect_before();
       nearest.emplace(operation.is_info(), !meets_last, id > culprit ? id - culprit : culprit - id,
@@ -107,7 +111,8 @@ class Selector {
     }
   }
 
-  // The key whose budget ran out, or the one with the most operations; no key if all fit.
+  // Restricts the selection to the key whose budget ran out, or else to the key with the most
+  // operations. Does nothing if all operations fit.
   void choose_key() {
     if (history_.operations().size() <= kWindowMax || report_.keys.size() < 2) return;
     std::vector<std::uint64_t> counts(history_.key_count());
@@ -121,7 +126,7 @@ class Selector {
     selection_.key = KeyId(key);
   }
 
-  // So many operations around the moment when the most of them were under way.
+  // Selects up to `kWindowMax` operations around the point of highest concurrency.
   void choose_window() {
     choose_key();
     std::vector<OperationId> ids;
@@ -141,8 +146,8 @@ class Selector {
     }
   }
 
-  // The position of the one at whose invocation the most were under way. What never ends would be
-  // under way ever after, and does not count.
+  // Returns the index in `ids` of the operation at whose invocation concurrency was highest.
+  // Indeterminate operations are not counted, because they would stay in progress forever.
   std::size_t busiest_of(const std::vector<OperationId>& ids) const {
     std::priority_queue<EventNumber, std::vector<EventNumber>, std::greater<>> under_way;
     std::size_t busiest = 0;

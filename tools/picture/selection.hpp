@@ -1,6 +1,7 @@
 #pragma once
-// Which operations of a judged history are drawn. However long the history is, these are few: what
-// the verdict is about, and what was under way meanwhile.
+// Selects the operations of a checked history to draw. The selection stays small however long the
+// history is: it consists of the operations behind the verdict and of operations concurrent with
+// them.
 
 #include <cstdint>
 #include <optional>
@@ -13,42 +14,46 @@
 
 namespace ordeal::tools {
 
-/// What a picture is made of. Borrows; the report is about this history.
+/// A history and its checker report, both borrowed. `report` must have been computed from
+/// `history`.
 struct JudgedHistory {
   const checkers::History& history;
   const checkers::Report& report;
-  const checkers::Certification* certification = nullptr;  ///< where one was made
-  std::span<const checkers::FaultNote> faults = {};        ///< what was done to the system
+  const checkers::Certification* certification = nullptr;  ///< Null if not certified.
+  std::span<const checkers::FaultNote> faults = {};  ///< Faults injected into the system.
 };
 
-/// No picture has more of the witness, more of what was under way meanwhile, or, of a history
-/// without a witness, more than a window of so many operations.
+/// Limits on the operations drawn: members of the witness, operations concurrent with them, and the
+/// window shown for a history without a witness.
 inline constexpr std::size_t kWitnessDrawnMax = 200;
 inline constexpr std::size_t kNeighboursDrawnMax = 24;
 inline constexpr std::size_t kWindowMax = 100;
 
 struct DrawnOperation {
   enum class Part : std::uint8_t {
-    witness,    ///< one of the few that are impossible together
-    neighbour,  ///< under way at the same time as one of those
-    plain,      ///< of a valid history
-    undecided,  ///< of what the verdict is unknown of
+    witness,  ///< Belongs to the witness of a violation.
+    neighbour,  ///< Concurrent with an operation of the witness.
+    plain,  ///< Belongs to a valid history.
+    undecided,  ///< Belongs to a history whose verdict is unknown.
   };
   checkers::OperationId id = 0;
   Part part = Part::plain;
-  /// That are not drawn and were invoked since the one before (of the same key, if one is drawn).
+  /// Number of omitted operations invoked since the previous drawn operation. If `Selection::key`
+  /// is set, only operations on that key are counted.
   std::uint64_t left_out_before = 0;
 };
 
 struct Selection {
-  std::vector<DrawnOperation> operations;  ///< ids ascending
-  std::optional<checkers::KeyId> key;      ///< only operations of this key are drawn
-  /// What is not drawn: of other keys; invoked before the first that is drawn, after the last, and
-  /// between them. Of the witness: these are counted among the others too.
+  std::vector<DrawnOperation> operations;  ///< Sorted by ID.
+  std::optional<checkers::KeyId> key;  ///< If set, only operations on this key are drawn.
+  /// Numbers of omitted operations: those on other keys, and those invoked before, after and
+  /// between the drawn operations. `of_witness` counts omitted members of the witness, which are
+  /// also included in the other counts.
   std::uint64_t other_keys = 0, before = 0, after = 0, between = 0, of_witness = 0;
 };
 
-/// Takes a few passes over the history, and 4 bytes an operation.
+/// Returns the operations to draw. Takes a few passes over the history and 4 bytes of memory per
+/// operation.
 Selection select_operations(const JudgedHistory& judged);
 
 }  // namespace ordeal::tools

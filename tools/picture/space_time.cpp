@@ -14,11 +14,11 @@ namespace ordeal::tools {
 namespace {
 
 constexpr std::size_t kKeptMax = 50'000;
-constexpr std::size_t kKeptBeforeMax = 40'000;  // of the telling moment
+constexpr std::size_t kKeptBeforeMax = 40'000;  // Events kept before the focus point.
 
 std::int64_t nanoseconds(sim::Time time) { return time.time_since_epoch().count(); }
 
-// Timers, wakes, disks and marks only pass on what caused them.
+// Timer, wake, disk, failpoint and operation events are not drawn; they only propagate causality.
 bool is_drawn(sim::EventKind kind) {
   using enum sim::EventKind;
   return kind != timer && kind != wake && kind != disk && kind != mark && kind != operation;
@@ -33,22 +33,22 @@ std::string role_text(const sim::TraceEvent& event, const std::string& number) {
   return event.label + of;
 }
 
-// Does something else arrive than was sent?
+// Returns true if the delivered payload differs from the payload that was sent.
 bool differ(const sim::TraceEvent& arrival, const sim::TraceEvent& sending) {
   return arrival.kind == sim::EventKind::deliver && sending.kind == sim::EventKind::send &&
          arrival.payload && sending.payload &&
          arrival.payload.content_hash() != sending.payload.content_hash();
 }
 
-// The longest that a message takes on a link that nothing disturbs; where there is no such limit,
-// what all but few of them take.
+// Returns the maximum latency of a healthy link or, for an unbounded distribution, a latency that
+// few messages exceed.
 sim::Duration usual_latency(const sim::Distribution& latency) {
   if (latency.kind == sim::Distribution::Kind::constant) return latency.low;
   if (latency.kind == sim::Distribution::Kind::uniform) return latency.high;
   return latency.low + 5 * latency.high;
 }
 
-// The columns of the table of events; words that come again stand there once.
+// Builds the event table in columnar form. Repeated strings are stored once.
 class Columns {
  public:
   Columns(const RunResult& result, std::int64_t from)
@@ -67,7 +67,7 @@ class Columns {
     if (is_damaged) damaged_.push_back(text_.size() - 1);
   }
 
-  /// Where the text stands among those that are told once, from 1; 0 for none.
+  /// Interns `text` and returns its 1-based index, or 0 if it is empty.
   std::size_t number_of(std::string text) {
     if (text.empty()) return 0;
     const auto [known, is_new] = known_.emplace(text, texts_.size() + 1);
@@ -92,7 +92,8 @@ class Columns {
     return node == sim::kNoNode ? -1 : static_cast<std::int64_t>(node.value);
   }
 
-  // What arrives was told when it was sent, unless it is damaged.
+  // Returns the event's text. A delivery omits the payload, which its send event already has,
+  // unless the payload was corrupted.
   std::string text_of(const sim::TraceEvent& event, bool is_damaged) const {
     if (event.kind == sim::EventKind::role) return role_text(event, role_number_);
     const bool is_known = event.kind == sim::EventKind::deliver && event.cause != 0 && !is_damaged;
@@ -138,7 +139,7 @@ Json operations_of(const RunResult& result, std::int64_t from, std::int64_t to) 
   return all;
 }
 
-// On which side each lane is, and which sides do not reach which: see LinkSet.
+// Returns the side of each lane and the affected pairs of sides. See `LinkSet`.
 Json links_of(const sim::LinkSet& links) {
   Json hit = Json::array();
   for (std::size_t from = 0; from < sim::LinkSet::kSidesMax; ++from) {
@@ -179,7 +180,7 @@ void SpaceTime::add(std::uint64_t index, const sim::TraceEvent& event) {
   if (!is_over_ && events_.size() > kKeptBeforeMax) forget_first();
 }
 
-// A line for each row: its name, its settled cells, the others.
+// Encodes each row as one line with tab-separated fields: name, settled cells, unsettled cells.
 void SpaceTime::add_state(std::uint64_t index, const sim::Node& node,
                           const std::vector<protocols::StateRow>& rows) {
   std::string text;
@@ -224,8 +225,9 @@ void SpaceTime::forget_first() {
   }
 }
 
-// In events_: the last drawn one up to the moment. Who notes an answer may ask again at once: there
-// the first note of that instant is meant.
+// Returns the index in `events_` of the last drawn event up to the focus point. A client that
+// records a response may send its next request at the same instant, so if a node is given, its
+// first `note` event at that instant is chosen.
 std::size_t SpaceTime::telling_place() const {
   std::size_t place = 0;
   bool is_noted = false;
@@ -248,7 +250,7 @@ const sim::TraceEvent* SpaceTime::telling_event() const {
 std::vector<SpaceTime::Arrow> SpaceTime::last_arrows(std::size_t most) const {
   if (events_.empty()) return {};
   const std::uint64_t first = events_.front().index;
-  std::set<std::size_t> causes;  // by place; the telling event among them
+  std::set<std::size_t> causes;  // Indices into `events_`, including the focus event.
   std::set<sim::NodeId> lanes;
   for (std::size_t place = telling_place(); causes.insert(place).second;) {
     const sim::TraceEvent& event = events_[place].event;
@@ -271,7 +273,8 @@ std::vector<SpaceTime::Arrow> SpaceTime::last_arrows(std::size_t most) const {
   return arrows;
 }
 
-// The message that ended with that event, if one did that was not the node's to itself.
+// Returns the message delivered or dropped at `events_[place]`, if any. Messages from a node to
+// itself are ignored.
 std::optional<SpaceTime::Arrow> SpaceTime::arrow_to(std::size_t place) const {
   const sim::TraceEvent& event = events_[place].event;
   const std::uint64_t first = events_.front().index;
@@ -291,7 +294,9 @@ std::string SpaceTime::data(const Scenario& scenario, const protocols::Room& roo
   const sim::Time end = events_.empty() ? sim::Time{} : events_.back().event.time;
   const std::int64_t from = all_ == kept() ? 0 : nanoseconds(events_.front().event.time);
   Columns columns(result, from);
-  std::vector<std::size_t> shown(events_.size());  // of each kept one: itself, or what caused it
+  // For each kept event, its 1-based row in the output or, if it is not drawn, the row of its
+  // nearest drawn cause.
+  std::vector<std::size_t> shown(events_.size());
   const std::size_t telling = events_.empty() ? 0 : telling_place();
   std::size_t count = 0, moment = 0;
   for (std::size_t i = 0; i < events_.size(); ++i) {

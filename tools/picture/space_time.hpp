@@ -1,7 +1,8 @@
 #pragma once
-// What happened in a run, as its space-time picture draws it: lanes, messages, roles and faults
-// (L. Lamport, Time, Clocks, and the Ordering of Events in a Distributed System, 1978, figure 1).
-// The parts in script/ draw it and answer questions about it.
+// Collects the data for the space-time diagram of a run: lanes, messages, roles and faults. The
+// JavaScript in script/ draws the diagram and makes it interactive.
+// Source: L. Lamport, "Time, Clocks, and the Ordering of Events in a Distributed System", 1978,
+// figure 1.
 
 #include <cstdint>
 #include <deque>
@@ -14,45 +15,47 @@
 
 namespace ordeal::tools {
 
-/// The moment that a picture opens on, and what it says of it.
+/// The focus point of a diagram: the moment at which it opens, usually that of the failure.
 struct TellingMoment {
   sim::Time time;
-  std::uint64_t event = 0;  ///< index into the trace; 0: whatever happened last by that time
-  sim::NodeId node = sim::kNoNode;  ///< there; kNoNode: anywhere
+  std::uint64_t event = 0;  ///< Trace index; 0 means the last event up to `time`.
+  sim::NodeId node = sim::kNoNode;  ///< Node of the event; `kNoNode` means any node.
 };
 
-/// Takes the events of one run in their order, and keeps those around its telling moment: all, or
-/// 50,000 of them, four fifths before it.
+/// Consumes the events of one run in order and keeps those around the focus point. A long run is
+/// cut to 50,000 events, of which at most 40,000 precede the focus point.
 class SpaceTime {
  public:
   explicit SpaceTime(const TellingMoment& moment) : moment_(moment) {}
 
+  /// Adds the next event of the trace.
   void add(std::uint64_t index, const sim::TraceEvent& event);
-  /// That node holds this since the event of that index.
+  /// Records the state of `node` as of the event `index`.
   void add_state(std::uint64_t index, const sim::Node& node,
                  const std::vector<protocols::StateRow>& rows);
-  /// What that node's clocks show from now on.
+  /// Records the reading and drift of the node's clock, which apply from `now` on.
   void add_clock(sim::Time now, const sim::Node& node);
-  /// The event of that index is a part of that cut: see protocols::TellCut.
+  /// Records that the event `index` belongs to the cut named `cut`. See `protocols::TellCut`.
   void add_cut(std::uint64_t index, const std::string& cut, const std::string& words);
-  /// A message on its way to the telling moment.
+  /// A message shown in the static diagram.
   struct Arrow {
     sim::Time sent, ended;
     sim::NodeId from, to;
     std::string type;
     bool is_lost;
   };
-  /// The last messages, at most `most`, that caused the telling moment, step by step, or went
-  /// between the nodes that did; up to half of them may be others than causes. In the order in
-  /// which they ended. Where none led there, the first of all.
+  /// Returns up to `most` messages that precede the focus point, ordered by end time. They are the
+  /// last messages on its causal chain, together with other messages between the nodes on that
+  /// chain, up to half of `most`. If there are no such messages, returns the first messages kept.
   std::vector<Arrow> last_arrows(std::size_t most) const;
-  /// The event at which the picture opens; null if there is none.
+  /// Returns the event at the focus point, or null if there are no events.
   const sim::TraceEvent* telling_event() const;
-  /// How many of all are kept.
+  /// Return the number of events kept and the total number of events.
   std::uint64_t kept() const { return events_.size(); }
   std::uint64_t all() const { return all_; }
 
-  /// As JSON without any sign of markup. Requires the result of that run.
+  /// Returns the data as JSON with '<' escaped, so that it can be embedded in a script element.
+  /// REQUIRES: `result` belongs to the run whose events were added.
   std::string data(const Scenario& scenario, const protocols::Room& room,
                    const RunResult& result) const;
 
@@ -61,10 +64,10 @@ class SpaceTime {
     std::uint64_t index;
     sim::TraceEvent event;
   };
-  /// What a lane was when the first kept event happened.
+  /// The role and status of a node just before the first kept event.
   struct Before {
     std::string role;
-    std::string up;  ///< "down", "paused", or empty
+    std::string up;  ///< "down", "paused", or empty.
   };
 
   struct State {
@@ -76,7 +79,7 @@ class SpaceTime {
     sim::NodeId node;
     sim::Time at;
     sim::Duration shown;
-    std::int64_t drift_ppm;  // minus a million: it stands still
+    std::int64_t drift_ppm;  // -1,000,000 for a frozen clock.
   };
   struct CutPart {
     std::uint64_t index;
@@ -92,11 +95,12 @@ class SpaceTime {
   TellingMoment moment_;
   std::deque<Kept> events_;
   std::uint64_t all_ = 0;
-  bool is_over_ = false;                   // the telling moment
-  std::vector<Before> before_;             // by node
-  std::vector<std::deque<State>> states_;  // by node: the last before the first kept event, and on
-  std::vector<ClockReading> clocks_;       // in the order of time
-  std::deque<CutPart> cuts_;               // in the order of events
+  bool is_over_ = false;  // The focus point has passed.
+  std::vector<Before> before_;  // Indexed by node.
+  // Indexed by node: the last state before the first kept event, and all later states.
+  std::vector<std::deque<State>> states_;
+  std::vector<ClockReading> clocks_;  // In time order.
+  std::deque<CutPart> cuts_;  // In event order.
 };
 
 }  // namespace ordeal::tools

@@ -84,14 +84,15 @@ class Still {
     if (!one.is_lost) {
       return stroke("message", x, y, end_x, end_y) + label(one, x, y, end_x, end_y, labels);
     }
-    end_x = x + (end_x - x) * 3 / 4;  // it ends before it gets there
+    end_x = x + (end_x - x) * 3 / 4;  // A dropped message stops short of its target.
     end_y = y + (end_y - y) * 3 / 4;
     return stroke("lost", x, y, end_x, end_y) +
            stroke("lost", end_x - 4, end_y - 4, end_x + 4, end_y + 4) +
            stroke("lost", end_x + 4, end_y - 4, end_x - 4, end_y + 4) +
            label(one, x, y, end_x, end_y, labels);
   }
-  // Beside its arrow, where nothing else is written; if there is no such place, nowhere.
+  // Labels an arrow with its message type at a free position. Returns an empty string if there is
+  // none.
   static std::string label(const SpaceTime::Arrow& one, int x, int y, int end_x, int end_y,
                            std::vector<Label>& labels) {
     for (const int part : {50, 25, 75}) {
@@ -120,7 +121,7 @@ class Still {
   std::vector<SpaceTime::Arrow> arrows_;
   const sim::TraceEvent& telling_;
   std::set<sim::Time> times_;
-  std::vector<sim::NodeId> lanes_;  // clients first, as in the picture that moves
+  std::vector<sim::NodeId> lanes_;  // Clients first, as in the interactive diagram.
 };
 
 }  // namespace

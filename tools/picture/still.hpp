@@ -1,5 +1,6 @@
 #pragma once
-// The moment that matters as a drawing that needs no script: for mail and paper.
+// Draws a static space-time diagram of a run's focus point, for email and print, where JavaScript
+// is unavailable.
 
 #include <string>
 #include <vector>
@@ -8,9 +9,9 @@
 
 namespace ordeal::tools {
 
-/// Inline SVG: the last messages that led to the telling moment, on the lanes that they touch.
-/// Their order is true, their distance is not. Empty if no message led there. Of the names the
-/// first `nodes` are the protocol's machines, the others clients.
+/// Returns inline SVG that shows the last messages before the focus point, on the lanes they touch.
+/// Events are in order but not to scale. The first `nodes` entries of `node_names` are protocol
+/// nodes and the rest are clients. Returns an empty string if there are no messages to draw.
 std::string still_picture(const SpaceTime& space_time, const std::vector<std::string>& node_names,
                           std::size_t nodes);
 

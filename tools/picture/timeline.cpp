@@ -11,14 +11,14 @@ namespace {
 using checkers::Operation;
 
 constexpr int kLeftEdge = 14;
-constexpr int kStepMin = 8;      // from a moment to the next
-constexpr int kStepMax = 34;     // where there are few
-constexpr int kWidthAim = 700;   // that moments are spread over
-constexpr int kStepLonger = 20;  // more than that, when much time passes
-constexpr int kDot = 19;         // room that a place in the order takes
-constexpr int kGap = 150;        // room for the words about what is left out
+constexpr int kStepMin = 8;  // Minimum distance between moments.
+constexpr int kStepMax = 34;  // Base distance if there are few moments.
+constexpr int kWidthAim = 700;  // Target width of the timeline.
+constexpr int kStepLonger = 20;  // Maximum extra distance for a long interval.
+constexpr int kDot = 19;  // Width of an order marker.
+constexpr int kGap = 150;  // Width of a "not drawn" label.
 constexpr int kRightEdge = 12;
-constexpr std::uint64_t kToldGap = 4;  // fewer that are left out are worth no room
+constexpr std::uint64_t kToldGap = 4;  // Fewer omitted operations get no label.
 
 }  // namespace
 
@@ -61,12 +61,12 @@ void Timeline::add_moments(const checkers::History& history, const Selection& se
   }
 }
 
-// What is left out is told where no bar is in the way of the words.
+// Marks omitted operations only where no bar would cover the label.
 void Timeline::find_gaps(const Selection& selection) {
   std::vector<int> under_way(moments_.size() + 1);
   for (std::size_t i = 0; i < begins_.size(); ++i) {
     if (is_open(i)) continue;
-    ++under_way[begins_[i] + 1];  // from just after its beginning
+    ++under_way[begins_[i] + 1];  // Starts just after the invocation.
     --under_way[std::min(ends_[i] + 1, moments_.size())];
   }
   int count = 0;
@@ -89,7 +89,8 @@ std::optional<std::size_t> Timeline::moment_before(checkers::EventNumber event) 
   return static_cast<std::size_t>(later - moments_.begin()) - 1;
 }
 
-// Four times what passes from one moment to the next more often than not.
+// Returns four times the median nonzero interval between moments, in nanoseconds, or 0 if there is
+// none.
 std::int64_t Timeline::usual_step() const {
   std::vector<std::int64_t> steps;
   for (std::size_t i = 1; i < moments_.size(); ++i) {

@@ -1,5 +1,5 @@
 #pragma once
-// Where the moments of drawn operations are, from left to right.
+// Computes the horizontal positions of the drawn operations.
 
 #include <cstddef>
 #include <cstdint>
@@ -11,34 +11,39 @@
 
 namespace ordeal::tools {
 
+/// The sorted sequence of moments in a history diagram. A moment is an invocation or a completion,
+/// identified by its index in the sequence.
 class Timeline {
  public:
-  /// The moments of these operations: their beginnings and, of those that ended, their ends. A
-  /// history without real time has only the order of each process: its first operations are drawn
-  /// below each other, then its second ones.
+  /// Collects the invocations and known completions of the selected operations. A history without
+  /// real time has only per-process order, so the n-th operations of all processes are aligned
+  /// vertically.
   Timeline(const checkers::History& history, const Selection& selection);
 
-  /// By position in the selection. The end of what never ended is the last one.
+  /// Return the moments of the operation at `index` in the selection. An operation without a known
+  /// completion ends at `last()`.
   std::size_t begin_of(std::size_t index) const { return begins_[index]; }
   std::size_t end_of(std::size_t index) const { return ends_[index]; }
   bool is_open(std::size_t index) const { return ends_[index] == last(); }
-  /// The moment at the right edge, after all others.
+  /// Returns the sentinel moment at the right edge, which follows all others.
   std::size_t last() const { return moments_.size(); }
-  /// Requires: moment < last().
+  /// Returns the timestamp label of a moment.
+  /// REQUIRES: moment < last().
   const std::string& text_of(std::size_t moment) const { return moments_[moment].text; }
   bool is_of_witness(std::size_t moment) const { return moments_[moment].is_of_witness; }
-  /// Operations that are not drawn, invoked between the moment before and this one, when they are
-  /// several and nothing that ended is drawn there.
+  /// Returns the number of omitted operations invoked just before `moment`. Returns 0 if there are
+  /// only a few, or if the bar of a completed operation spans the gap.
   std::uint64_t left_out_before(std::size_t moment) const { return moments_[moment].left_out; }
 
-  /// The last moment that is no later than this event. Requires: real time, and that there is one.
+  /// Returns the last moment at or before `event`.
+  /// REQUIRES: the history has real time, and such a moment exists.
   std::size_t moment_at(checkers::EventNumber event) const;
 
-  /// The last moment before this event. Nothing where all are drawn on one side of it.
+  /// Returns the last moment before `event`, or nullopt if all moments lie on one side of `event`.
   std::optional<std::size_t> moment_before(checkers::EventNumber event) const;
 
-  /// Places every moment, last() included. `widths`: that each bar needs at least; `dots`: how many
-  /// stand between a moment and the next.
+  /// Returns the x coordinate of every moment, including `last()`. `widths` gives the minimum width
+  /// of each bar, and `dots` gives the number of order markers between each moment and the next.
   std::vector<int> places(const std::vector<int>& widths, const std::vector<int>& dots) const;
 
  private:

@@ -8,7 +8,7 @@ namespace {
 
 using checkers::OperationId;
 
-// The orders there are: the report's, one for each key, or the certificate's.
+// Returns the report's per-key orders or, if it has none, the certificate's orders.
 std::vector<std::span<const OperationId>> known_orders(const JudgedHistory& judged) {
   std::vector<std::span<const OperationId>> orders;
   for (const checkers::KeyReport& key : judged.report.keys) {
@@ -16,7 +16,7 @@ std::vector<std::span<const OperationId>> known_orders(const JudgedHistory& judg
   }
   if (!orders.empty() || judged.certification == nullptr) return orders;
   const checkers::Certificate& certificate = judged.certification->certificate;
-  // In an order of causes a read need not have seen the latest write ahead of it.
+  // Skip these orders: in a causal order, a read need not observe the latest preceding write.
   if (certificate.is_by_process || certificate.is_causal_order) return orders;
   for (const auto& order : certificate.orders) orders.emplace_back(order);
   return orders;
@@ -38,7 +38,7 @@ DrawnOrder drawn_order(const JudgedHistory& judged, const Selection& selection) 
   for (const DrawnOperation& one : selection.operations) is_drawn[one.id] = true;
   for (const auto order : orders) {
     const auto first = drawn.places.size();
-    std::vector<OperationId> seen;  // drawn ones, in order of their first places
+    std::vector<OperationId> seen;  // Drawn operations, in order of first appearance.
     checkers::EventNumber after = 0;
     for (std::size_t i = 0; i < order.size(); ++i) {
       const OperationId id = order[i];

@@ -1,5 +1,6 @@
 #pragma once
-// The order that explains a valid history, as far as its operations are drawn.
+// Extracts the order that explains a valid history, such as a linearization, restricted to the
+// drawn operations.
 
 #include <cstdint>
 #include <string>
@@ -9,24 +10,28 @@
 
 namespace ordeal::tools {
 
-/// One place in the order.
+/// The position of one operation in the order.
 struct PlaceInOrder {
   checkers::OperationId id = 0;
-  std::string number;    ///< "7"; of a transaction that is there twice "7 reads", "9 writes"
-  bool follows = false;  ///< the place before it, in the same order, is drawn too
-  /// It can have taken effect right after this event: everything before it in the order had begun.
+  /// "7", or "7r" and "9w" for the read and write points of a transaction that appears twice.
+  std::string number;
+  bool follows = false;  ///< The previous position in the same order is also drawn.
+  /// The earliest event after which the operation can have taken effect: by then, it and all its
+  /// predecessors in the order had been invoked.
   checkers::EventNumber after = 0;
 };
 
 struct DrawnOrder {
-  std::vector<PlaceInOrder> places;  ///< order by order, in their order
-  std::uint64_t orders = 0;          ///< of so many keys
-  std::uint64_t size = 0;            ///< of these orders, places in all
+  std::vector<PlaceInOrder> places;  ///< Grouped by order, then by position.
+  std::uint64_t orders = 0;  ///< Number of orders drawn, one per key.
+  std::uint64_t size = 0;  ///< Total length of those orders.
   bool is_commit_order = false;
-  bool keeps_time = true;  ///< each can have taken effect between its beginning and its end
+  /// Every operation can take effect between its invocation and completion.
+  bool keeps_time = true;
 };
 
-/// Empty where no order is known, or where it takes one for each process.
+/// Returns the positions of the drawn operations. The result is empty if no order is known or if
+/// the certificate has a separate order for each process.
 DrawnOrder drawn_order(const JudgedHistory& judged, const Selection& selection);
 
 }  // namespace ordeal::tools

@@ -19,13 +19,14 @@ extern char** environ;  // NOLINT(readability-redundant-declaration): not every 
 namespace ordeal::tools {
 namespace {
 
-// Killed, and not reaped yet: to wait for one of them would hold up all clients.
+// Returns the processes that were killed but not yet reaped. Waiting for one would stall all
+// clients.
 std::vector<pid_t>& killed_programs() {
   static std::vector<pid_t> pids;
   return pids;
 }
 
-// Both ends of a pipe, closed in whatever is started later.
+// Both ends of a close-on-exec pipe.
 struct Pipe {
   int read = -1;
   int write = -1;
@@ -45,7 +46,8 @@ pid_t start_process(const std::vector<std::string>& command, int in, int out, in
   ::posix_spawn_file_actions_adddup2(&files, in, STDIN_FILENO);
   ::posix_spawn_file_actions_adddup2(&files, out, STDOUT_FILENO);
   ::posix_spawn_file_actions_adddup2(&files, err, STDERR_FILENO);
-  // What we ignore, a program would ignore too, and `client | head` would never end.
+  // Restore the default signal dispositions. The child would otherwise inherit ignored signals, and
+  // `client | head` would never end.
   sigset_t usual;
   ::sigemptyset(&usual);
   for (const int signal : {SIGPIPE, SIGINT, SIGTERM}) ::sigaddset(&usual, signal);
@@ -100,7 +102,7 @@ ClientProgram::~ClientProgram() {
   }
 }
 
-// A request is shorter than any pipe's room, and there is never a second one in it.
+// This does not block: a request is smaller than the pipe buffer, and at most one is outstanding.
 bool ClientProgram::tell(std::string_view line) {
   while (!line.empty()) {
     const ssize_t written = ::write(to_, line.data(), line.size());

@@ -1,6 +1,6 @@
 #pragma once
-// A client of the system under test: a program of the user's, which is told an operation in a line
-// and says in a line how it ended.
+// Runs a user-supplied client of the system under test. The program receives each operation as one
+// line and replies with the outcome as one line.
 
 #include <sys/types.h>
 
@@ -11,29 +11,29 @@
 
 namespace ordeal::tools {
 
-/// One running program, in a process group of its own, with pipes to and from it. Whatever it
-/// started itself ends with it.
+/// A running program in its own process group, connected by pipes. Its descendants are killed with
+/// it.
 class ClientProgram {
  public:
-  /// Starts the command. `complaints`: an open file for what it writes to stderr. Where it cannot
-  /// be started, is_running() is false and `error` says why.
+  /// Starts `command`, with stderr redirected to the descriptor `complaints`. On failure, sets
+  /// `error`, and `is_running()` returns false.
   ClientProgram(const std::vector<std::string>& command, int complaints, std::string& error);
   ClientProgram(const ClientProgram&) = delete;
   ClientProgram& operator=(const ClientProgram&) = delete;
-  /// Kills it, and leaves its process to be reaped: see reap_ended().
+  /// Kills the process group without waiting; `reap_ended()` reaps the process later.
   ~ClientProgram();
 
   bool is_running() const { return pid_ > 0; }
-  /// Ready to be read when it has said something, or has ended.
+  /// Returns a descriptor that becomes readable when the program writes output or exits.
   int output() const { return from_; }
 
-  /// False: it does not listen any more.
+  /// Writes `line`, which must include its newline. Returns false if the program's stdin is closed.
   bool tell(std::string_view line);
-  /// The next line of what it has said. Nothing where there is no whole one yet, or none will come:
-  /// see has_ended().
+  /// Returns the next line of output without blocking. Returns nullopt if there is no complete line
+  /// yet or the program has exited; see `has_ended()`.
   std::optional<std::string> heard();
   bool has_ended() const { return has_ended_; }
-  /// Behind the line that was heard last.
+  /// Returns true if more output was received after the line last returned by `heard()`.
   bool has_said_more() const { return !text_.empty(); }
 
  private:
@@ -44,12 +44,12 @@ class ClientProgram {
   std::string text_;
 };
 
-/// Starts a process with these as its stdin, stdout and stderr, in a group of its own. Its id, or
-/// -1 with the reason in `error`.
+/// Starts a process in a new process group with the given stdin, stdout and stderr. Returns its
+/// PID, or -1 with the reason in `error`.
 pid_t start_process(const std::vector<std::string>& command, int in, int out, int err,
                     std::string& error);
 
-/// Frees what is left of processes that ended, without waiting for any.
+/// Reaps killed client processes that have exited. Does not block.
 void reap_ended();
 
 }  // namespace ordeal::tools

@@ -16,7 +16,7 @@ using protocols::Outcome;
 
 constexpr std::string_view kBetween = " \t,";
 
-// What stands at one place of an answer: a value, a list, or nothing.
+// One item of a response: a value, a list, or nil.
 struct Told {
   std::vector<std::int64_t> values;
   bool is_list = false;
@@ -26,7 +26,8 @@ bool is_nil_token(std::string_view token) {
   return token == "nil" || token == "null" || token == "None";
 }
 
-// "17 nil [1, 2]", however a language writes a list: [1 2], (1, 2), {1,2}. Nothing for other words.
+// Parses items such as "17 nil [1, 2]". Accepts the list syntax of common languages: [1 2], (1, 2)
+// or {1,2}. Returns nullopt if `text` is malformed.
 std::optional<std::vector<Told>> read_told(std::string_view text) {
   std::vector<Told> told;
   bool in_list = false;
@@ -62,8 +63,9 @@ bool sees_something(Function function) {
   return std::ranges::find(kBlind, function) == std::end(kBlind);
 }
 
-// Of a transaction, each read has its own place; of anything else there is one, and the elements of
-// a set may stand without brackets. False where the places are not those.
+// Stores the parsed items in `outcome`. A transaction has one item per read. Other operations have
+// a single item, except that a set's elements may appear without brackets. Returns false if the
+// items do not match the operation.
 bool take_told(const protocols::Operation& operation, std::vector<Told> told, Outcome& outcome) {
   if (operation.function == protocols::Function::transaction) {
     std::size_t next = 0;

@@ -27,7 +27,8 @@
 
 namespace ordeal::tools {
 
-/// The line without its end. `mark` is what names of keys end with: no two recordings share a key.
+/// Returns the request line without a newline. `mark` is a suffix added to every key, so that
+/// different recordings do not share keys.
 std::string request_line(checkers::HistoryBuilder& history, const checkers::Invocation& invocation,
                          const protocols::Operation& operation, std::string_view mark);
 

@@ -31,7 +31,7 @@ std::vector<std::string> last_lines(int file, off_t offset) {
   const ssize_t size = ::pread(file, text.data(), text.size(), from);
   text.resize(static_cast<std::size_t>(std::max<ssize_t>(0, size)));
   std::vector<std::string> lines;
-  if (from > offset) text.erase(0, text.find('\n') + 1);  // the rest of a line
+  if (from > offset) text.erase(0, text.find('\n') + 1);  // drop the partial first line
   std::istringstream stream(text);
   for (std::string line; std::getline(stream, line);) {
     std::ranges::replace_if(

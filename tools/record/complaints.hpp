@@ -1,5 +1,6 @@
 #pragma once
-// What the user's programs write to stderr: too much to be shown, and of use when nothing works.
+// Captures the stderr of the user's programs. It is too verbose to show normally, but helps to
+// diagnose a failed recording.
 
 #include <sys/types.h>
 
@@ -14,7 +15,7 @@ std::vector<std::string> last_lines(int file, off_t offset = 0);
 /// The lines as the end of a message: "; its output: one | two". Empty if there are none.
 std::string quoted_output(const std::vector<std::string>& lines);
 
-/// A file without a name, which is gone with us.
+/// An unlinked temporary file, which disappears when it is closed.
 class Complaints {
  public:
   Complaints();
@@ -23,7 +24,7 @@ class Complaints {
   ~Complaints();
 
   int file() const { return file_; }
-  /// The last few lines, each once.
+  /// Returns up to five distinct lines from the end of the file.
   std::vector<std::string> latest() const { return last_lines(file_); }
 
  private:

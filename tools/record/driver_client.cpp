@@ -15,7 +15,7 @@ namespace {
 using protocols::Operation;
 using protocols::Outcome;
 
-// Client libraries look up names and check certificates on it.
+// Client libraries need a large stack for name resolution and certificate checks.
 constexpr std::size_t kDriverStack = 512 * 1024;
 
 struct DriverFibers {
@@ -85,7 +85,7 @@ class DriverClient final : public SystemClient, SocketWait {
   std::unique_ptr<Driver> driver_;
   Operation operation_;
   std::string id_;
-  sim::Fiber* fiber_ = nullptr;  // while something is under way
+  sim::Fiber* fiber_ = nullptr;  // set while an operation is pending
   std::optional<Outcome> outcome_;
   pollfd awaits_ = {-1, 0, 0};
 };
@@ -98,7 +98,7 @@ StartClient start_drivers(const DriverPlan& plan, const std::string& mark, int c
   return [=, pools = std::make_shared<DriverFibers>()](
              std::size_t client, std::size_t life,
              std::string& /*error*/) -> std::unique_ptr<SystemClient> {
-    // Whoever got no answer turns to the next.
+    // A client that is restarted after getting no response moves to the next address.
     const std::size_t home = (client + life) % addresses->size();
     const StoreAddress address = read_store_address((*addresses)[home]);  // without the password
     log_at(life == 0 ? LogLevel::kInfo : LogLevel::kDebug, "client ", client, " uses the ",

@@ -1,6 +1,7 @@
 #pragma once
-// Clients that are drivers of ours. Each runs on a fiber of its own, and all of them on one thread:
-// no operation waits for a thread to wake, which would take longer than many a store needs.
+// Implements clients that use the built-in database drivers. Each client runs on its own fiber and
+// all share one thread, because waking a thread takes longer than many stores need for an
+// operation.
 
 #include <memory>
 #include <string>
@@ -13,7 +14,7 @@ namespace ordeal::tools {
 
 struct DriverPlan {
   std::vector<std::string>
-      addresses;  ///< of stores, all of one kind; empty: no driver is asked for
+      addresses;  ///< URLs of one kind of store; empty if no driver is used
   std::string workload;
   std::string isolation;      ///< see DriverPlace
   bool deduplicates = false;  ///< see DriverPlace
@@ -22,8 +23,8 @@ struct DriverPlan {
   bool failed_cas_is_evidence = false;
 };
 
-/// `mark`: see request_line(). `complaints`: an open file, to which goes why operations were not
-/// ok.
+/// Returns a factory for driver clients. `mark` is the key suffix; see `request_line()`. The errors
+/// of unsuccessful operations are written to the descriptor `complaints`.
 StartClient start_drivers(const DriverPlan& plan, const std::string& mark, int complaints);
 
 }  // namespace ordeal::tools

@@ -12,7 +12,7 @@
 namespace ordeal::tools {
 namespace {
 
-// The end of the file is no end as long as it is not whole.
+// A stream buffer that waits for more data at end of file until `is_whole` is set.
 class GrowingText final : public std::streambuf {
  public:
   GrowingText(const std::string& name, const std::atomic<bool>& is_whole)

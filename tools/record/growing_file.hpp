@@ -1,5 +1,6 @@
 #pragma once
-// A history that is read while it is written, so that it can be judged as soon as it ends.
+// Parses a history file while it is being written, so that checking can start as soon as the
+// recording ends.
 
 #include <atomic>
 #include <string>
@@ -9,16 +10,18 @@
 
 namespace ordeal::tools {
 
-/// Reads on a thread of its own, in the pauses of whoever records.
+/// Reads the file on a background thread, during the recorder's idle time.
 class GrowingFile {
  public:
-  /// Requires a file that is there.
+  /// Starts reading.
+  /// REQUIRES: the file exists.
   explicit GrowingFile(const std::string& name);
   GrowingFile(const GrowingFile&) = delete;
   GrowingFile& operator=(const GrowingFile&) = delete;
   ~GrowingFile();
 
-  /// Nothing more is written. Returns the whole when the rest is read. Once.
+  /// Signals that the file is complete, waits for the rest to be parsed, and returns the history.
+  /// Call at most once.
   checkers::HistoryFile finish();
 
  private:

@@ -27,7 +27,7 @@ struct Read {
 struct Key {
   std::vector<Write> added, written;
   std::vector<Read> reads;
-  std::vector<Value> taken;  // out of a queue
+  std::vector<Value> taken;  // dequeued values
   std::size_t dequeues_in_doubt = 0;
   bool is_queue = false;
   bool is_drained = true;
@@ -95,7 +95,7 @@ class HarmCount {
     }
   }
 
-  // Of a queue, what never came out; it is emptied in the end.
+  // A queue is drained at the end, so an element that was never dequeued is lost.
   void count_lost(const Key& key) {
     const auto last = std::ranges::max_element(
         key.reads, {}, [&](const Read& read) { return history_.operation(read.by).invoke_event; });
@@ -122,10 +122,11 @@ class HarmCount {
     }
   }
 
-  // A value is overwritten when a write that began after its own was over is over, too.
+  // A value counts as overwritten once another write, invoked after the value's own write
+  // completed, has also completed.
   void count_stale(const Key& key) {
     std::vector<OperationId> earliest(
-        key.written.size());  // over first, of this one and later ones
+        key.written.size());  // first to complete among writes i and later
     std::map<Value, OperationId> writers;
     for (std::size_t i = key.written.size(); i-- > 0;) {
       const OperationId by = key.written[i].by;

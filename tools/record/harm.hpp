@@ -1,6 +1,6 @@
 #pragma once
-// How much went wrong, beside the one case that a checker explains: what was acknowledged and is
-// gone, and reads of what had been overwritten. It tells a rollback from a copy that lags behind.
+// Counts lost writes and stale reads in a history, whereas a checker explains only one anomaly. The
+// counts distinguish a rollback from a lagging replica.
 
 #include <cstdint>
 #include <vector>
@@ -10,18 +10,19 @@
 namespace ordeal::tools {
 
 struct Harm {
-  /// Operations that were told to have added an element to a set, a list or a queue before its last
-  /// read began, once for each element.
+  /// Operations that added an element to a set, list or queue and were acknowledged before its last
+  /// read began. An operation appears once per element.
   std::vector<checkers::OperationId> acknowledged;
-  /// Those of them whose element was not there.
+  /// The entries of `acknowledged` whose element was missing.
   std::vector<checkers::OperationId> lost;
-  /// Reads, of registers alone, of a value that had been overwritten before they began.
+  /// Register reads that returned a value overwritten before the read began.
   std::vector<checkers::OperationId> stale;
-  /// The longest time since when one of them had been overwritten.
+  /// The maximum staleness: the time from an overwrite to the start of a stale read.
   std::int64_t stale_for_ns = 0;
 };
 
-/// Requires a history whose values are written once.
+/// Finds the lost writes and stale reads in `history`.
+/// REQUIRES: each value is written at most once.
 Harm harm_of(const checkers::History& history);
 
 }  // namespace ordeal::tools

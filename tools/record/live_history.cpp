@@ -12,7 +12,7 @@ namespace ordeal::tools {
 namespace {
 
 constexpr std::size_t kTextMax = 1 << 16;
-constexpr std::uint64_t kWordsMax = 1 << 16;  // operations whose values are remembered
+constexpr std::uint64_t kWordsMax = 1 << 16;  // operations between resets of the value pool
 
 void add_text_member(std::string& out, std::string_view name, std::string_view text) {
   if (text.empty()) return;

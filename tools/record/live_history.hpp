@@ -1,6 +1,6 @@
 #pragma once
-// A history that is written while it is made: whatever ends the recording, what had finished is
-// there, and `sim check` reads it.
+// Writes a history incrementally, so that the completed operations are in the file however the
+// recording ends. `sim check` can read the file.
 
 #include <cstdint>
 #include <fstream>
@@ -18,29 +18,34 @@ enum class OperationRole {
   final_read,  ///< marked as final in the history
 };
 
-/// An operation that is under way.
+/// An operation that has been invoked and has not completed.
 struct AskedOperation {
   protocols::Operation operation;
   checkers::Function function{};
   OperationRole role = OperationRole::ordinary;
   std::string id;       ///< unique among all operations of all recordings
-  std::string request;  ///< the line for the client
-  std::string subject;  ///< its function and key, and its value, as JSON has them
+  std::string request;  ///< request line for the client program
+  std::string subject;  ///< JSON text of the function and key
+  /// JSON text of the invocation's value.
   std::string value;
 };
 
 class LiveHistory {
  public:
-  /// `mark`: see request_line(). is_written() tells whether the file can be written.
+  /// Creates `file`. `mark` is the key suffix; see `request_line()`. `is_written()` returns false
+  /// if the file cannot be written.
   LiveHistory(const std::string& file, const Generator& generator, std::string mark);
 
+  /// Appends an invocation event and returns the state to pass to `complete()`.
   AskedOperation invoke(std::int64_t time_ns, std::int64_t process,
                         const protocols::Operation& operation, OperationRole role);
+  /// Appends the completion event of `asked`.
   void complete(std::int64_t time_ns, std::int64_t process, const AskedOperation& asked,
                 const protocols::Outcome& outcome);
+  /// Appends a nemesis event for the start or healing of a fault, and flushes.
   void note_fault(std::int64_t time_ns, std::string_view command, bool heals);
 
-  /// Hands over what has finished. To be called now and then; events are kept back only for speed.
+  /// Writes buffered events to the file. Call periodically; events are buffered only for speed.
   void flush();
   bool is_written() const { return file_.good(); }
   std::uint64_t operation_count() const { return operations_; }
@@ -51,7 +56,7 @@ class LiveHistory {
   std::ofstream file_;
   const Generator& generator_;
   std::string mark_;
-  checkers::HistoryBuilder words_;  // keeps no operation: it only knows what values are
+  checkers::HistoryBuilder words_;  // only interns values; stores no operations
   std::string text_;
   std::uint64_t events_ = 0;
   std::uint64_t operations_ = 0;

@@ -43,7 +43,7 @@ void pass_on(int from, int to) {
   }
 }
 
-// Whichever side ends, the other one hears of it.
+// Relays one connection in both directions. When either side closes, the other is shut down.
 void serve_link(int client, int to) {
   const int server = ::socket(AF_INET, SOCK_STREAM, 0);
   const sockaddr_in place = loopback(to);
@@ -96,7 +96,8 @@ LoopbackProxy::~LoopbackProxy() {
   ::waitpid(process_, nullptr, 0);
 }
 
-// Its threads go on until one of them has taken the signal, which takes long on a busy machine.
+// Waits until the process has stopped. Its threads keep running until one of them handles the
+// signal, which can take a long time under load.
 void LoopbackProxy::cut() {
   ::kill(process_, SIGSTOP);
   siginfo_t stop{};

@@ -1,6 +1,6 @@
 #pragma once
-// A link between programs of this machine that can be cut: it listens at one port, and passes on
-// what comes to another.
+// Provides a TCP proxy between two local ports, whose link can be cut to simulate a network
+// partition.
 
 #include <sys/types.h>
 
@@ -10,18 +10,20 @@
 
 namespace ordeal::tools {
 
-/// Works in a process of its own, which ends with us.
+/// The proxy runs in a child process, which dies with this process.
 class LoopbackProxy {
  public:
-  /// Both ports are those of 127.0.0.1. `error` says why it cannot listen.
+  /// Forwards connections from port `from` to port `to` on 127.0.0.1. Sets `error` if the proxy
+  /// cannot be started.
   LoopbackProxy(int from, int to, std::string& error);
   LoopbackProxy(const LoopbackProxy&) = delete;
   LoopbackProxy& operator=(const LoopbackProxy&) = delete;
   ~LoopbackProxy();
 
-  /// Once this returns nothing comes through, and nobody is told: what is sent waits on its way, as
-  /// packets do that are sent again and again.
+  /// Stops forwarding. After this returns, no data gets through and neither endpoint is notified.
+  /// Data that is sent is delayed until `mend()`, as with TCP retransmission.
   void cut();
+  /// Resumes forwarding.
   void mend();
   /// Whether a connection is open or waits to be accepted. REQUIRES: the link is cut.
   bool is_in_use() const;

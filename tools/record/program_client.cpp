@@ -26,7 +26,7 @@ std::optional<Outcome> ProgramClient::answer(const AskedOperation* asked) {
   }
   if (asked == nullptr) return Outcome::in_doubt("not asked: " + *line);
   Outcome outcome = read_answer(asked->operation, asked->function, *line);
-  // The second of two lines would be taken for the next answer.
+  // A second line would be mistaken for the response to the next request.
   if (program_.has_said_more()) outcome = Outcome::in_doubt("more than a line: " + *line);
   if (outcome.ending == protocols::Ending::info) oddities_.note(*line);
   return outcome;

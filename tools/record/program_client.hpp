@@ -1,5 +1,5 @@
 #pragma once
-// Clients that are programs of the user's: see client_words.hpp for what is said between us.
+// Implements clients that run a user-supplied program. See client_words.hpp for the protocol.
 
 #include <cstdint>
 #include <map>
@@ -11,7 +11,7 @@
 
 namespace ordeal::tools {
 
-/// Answers that made no sense: the first few, and how often each came.
+/// Counts unrecognized response lines. Only the first three distinct lines are tracked.
 class Oddities {
  public:
   void note(const std::string& line);
@@ -23,7 +23,8 @@ class Oddities {
 
 class ProgramClient final : public SystemClient {
  public:
-  /// Requires that `oddities` outlives it. For the rest see ClientProgram.
+  /// Starts the program; see `ClientProgram` for the arguments.
+  /// REQUIRES: `oddities` outlives this object.
   ProgramClient(const std::vector<std::string>& command, bool sends_ids, int complaints,
                 Oddities& oddities, std::string& error)
       : program_(command, complaints, error), sends_ids_(sends_ids), oddities_(oddities) {}

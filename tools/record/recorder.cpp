@@ -19,9 +19,10 @@
 namespace ordeal::tools {
 namespace {
 
-constexpr sim::Duration kTurn = std::chrono::milliseconds(100);  // between looks at anything else
-constexpr sim::Duration kBeginMax = std::chrono::seconds(60);    // until anybody is answered
-constexpr sim::Duration kOthersMax = std::chrono::seconds(10);   // until all others are, too
+constexpr sim::Duration kTurn = std::chrono::milliseconds(100);  // between housekeeping passes
+constexpr sim::Duration kBeginMax = std::chrono::seconds(60);  // timeout for the first success
+// further wait for the other clients
+constexpr sim::Duration kOthersMax = std::chrono::seconds(10);
 constexpr sim::Duration kFinalReadTimeout = std::chrono::seconds(30);  // without any progress
 
 // The suffix of all keys of a recording: the time in milliseconds and our process id, in base 36.

@@ -1,11 +1,14 @@
 #pragma once
-// A recording of a real system, from the first request to the last read, by the wall clock.
+// Records the history of a real system in wall-clock time, from the first request to the final
+// reads.
 //
-// What recorders of one's own get wrong, nearly always so that a history looks valid:
-// - a client that nobody answers is given up after its patience, and goes on as another process, by
-//   a program started anew: a late answer is never taken for that of the next operation;
-// - an answer without a value is not "nothing was there": a client has to say `nil`;
-// - all who still wait are waited for, and then everything is read once more, by new programs.
+// The recorder avoids mistakes that are common in ad hoc recorders, and that nearly always make a
+// history look valid:
+// - A client that times out is restarted and continues as a new process, so a late response is
+//   never attributed to the next operation.
+// - A response without a value does not mean that the key was absent. The client must reply `nil`.
+// - At the end, the recorder waits for all pending operations and then reads everything again with
+//   new clients.
 
 #include <cstdint>
 #include <functional>
@@ -24,32 +27,34 @@
 namespace ordeal::tools {
 
 struct RecordingPlan {
-  /// Starts a client; `{client}` in it is its number, from 1. Empty: `stores` says whom to ask.
+  /// The command that starts a client. `{client}` is replaced by the client's number, starting at
+  /// 1. If empty, the drivers in `stores` are used.
   std::vector<std::string> command;
   DriverPlan stores;
   Workload workload;
   std::size_t clients = 10;
   sim::Duration length{};  ///< from the end of the fault, or else from the clients' first responses
-  std::vector<sim::Duration> patience;  ///< the clients have them in turn
+  std::vector<sim::Duration> patience;  ///< timeouts, assigned round-robin to clients
   int retries = 0;  ///< how often an operation with an unknown outcome is sent again
   std::optional<FaultPlan> fault;
   sim::Duration quiet_period{};    ///< between the last operation and the final reads
   sim::Duration settle{};          ///< see LastReads
   bool marks_final_reads = false;  ///< for checkers of eventual consistency
-  std::string file;                ///< the history's
+  std::string file;  ///< path of the history file
   std::uint64_t seed = 1;
-  /// Called a few times a second with what has been done so far: for progress.
+  /// Progress callback, called several times a second with the elapsed time and operation count.
   std::function<void(std::int64_t time_ns, std::uint64_t operations)> on_progress;
 };
 
 struct Recording {
-  std::string error;  ///< why it ended before it was of any worth
+  std::string error;  ///< set if the recording failed and is unusable
   std::uint64_t operations = 0;
-  checkers::HistoryFile history;                  ///< what the file holds, read already
-  Silence silence;                                ///< before the last reads
-  int signal = 0;                                 ///< by which somebody wanted the end
-  std::map<std::string, std::uint64_t> oddities;  ///< answers that made no sense: the first kinds
-  std::vector<std::string> complaints;            ///< the last lines that programs wrote to stderr
+  checkers::HistoryFile history;  ///< the file's parsed contents
+  Silence silence;  ///< longest outage before the final reads
+  int signal = 0;  ///< the signal that interrupted it, or 0
+  /// counts of the first few unrecognized responses
+  std::map<std::string, std::uint64_t> oddities;
+  std::vector<std::string> complaints;  ///< the last lines of the programs' stderr
   std::vector<std::string> fault_failures;        ///< see FaultInjector::failures()
   bool is_server_lost = false;                    ///< it did not come back after the fault
   std::vector<std::string> warnings;
@@ -58,7 +63,8 @@ struct Recording {
   std::uint64_t missing = 0;  ///< see LastReads::missing()
 };
 
-/// Whatever ends it, faults are healed, and the file holds what was finished.
+/// Makes a recording. Even if it ends early, faults are healed and the file contains all completed
+/// operations.
 Recording record(const RecordingPlan& plan);
 
 }  // namespace ordeal::tools

@@ -26,7 +26,8 @@ std::string worth_text(const Worth& worth, const Silence& silence) {
          simulated_text(silence.since_ns);
 }
 
-// "from 2.4 to 9.1 s, 0.4 s after the fault": when these began, or ended.
+// Describes the time span of the operations `ids`, e.g. "from 2.4 s to 9.1 s, the first 0.4 s after
+// the fault". `moment` selects the invocation or completion time.
 std::string when_text(const checkers::HistoryFile& file, std::span<const OperationId> ids,
                       std::int64_t checkers::Operation::*moment) {
   const auto time_of = [&](OperationId id) { return file.history->operation(id).*moment; };

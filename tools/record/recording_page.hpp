@@ -1,6 +1,6 @@
 #pragma once
-// What is said of a recording beside its verdict: how hard the system was tried, what was done to
-// it, and how much went wrong.
+// Formats the summary of a recording that accompanies its verdict: the load, the injected faults,
+// and the lost writes and stale reads.
 
 #include <cstdint>
 #include <string>
@@ -11,24 +11,27 @@
 
 namespace ordeal::tools {
 
-/// A few lines, above the page of `sim check`. Requires a file that has a history.
+/// Returns the summary lines printed above the `sim check` report.
+/// REQUIRES: `file.history` is set.
 std::string recording_text(const checkers::HistoryFile& file, const Silence& silence);
 
-/// One recording of a sweep.
+/// One recording in a sweep over fault durations.
 struct HeldFault {
-  std::string hold;     ///< "3s"
-  std::string verdict;  ///< "invalid  SET001 lost element"
+  std::string hold;  ///< fault duration, e.g. "3s"
+  std::string verdict;  ///< e.g. "invalid  SET001 lost element"
   std::uint64_t operations = 0;
   Silence silence;
-  /// For clients of each patience: "1,204 of 3,010 lost", "nothing".
+  /// One summary per client timeout, e.g. "1,204 of 3,010 lost" or "none lost".
   std::vector<std::string> harms;
 };
 
-/// What happened to the clients of each patience, of whom there are `clients` in all.
+/// Summarizes lost writes or stale reads for each group of clients that share a timeout. `clients`
+/// is the total number of clients and `patiences` is the number of timeouts.
 std::vector<std::string> harms_by_patience(const checkers::History& history, std::size_t clients,
                                            std::size_t patiences);
 
-/// The table of a sweep, a line for each recording. `patiences`: "1s", "10s".
+/// Formats a sweep as a table with one row per recording. `patiences` holds the timeouts as text,
+/// e.g. "1s" and "10s".
 std::string sweep_table(const std::vector<HeldFault>& rows,
                         const std::vector<std::string>& patiences);
 

@@ -20,7 +20,7 @@ const ServerFaultKind* kind_in(std::string_view text) {
   return std::ranges::find(kKinds, text.substr(0, text.find(':')), &ServerFaultKind::name);
 }
 
-// 0 for what is no port.
+// Parses a port number. Returns 0 if it is invalid.
 int port_in(std::string_view text) {
   int port = 0;
   const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), port);
@@ -52,7 +52,7 @@ ServerFault::ServerFault(std::string_view text, std::string& error, int signal)
     }
     places_.push_back(link);
   }
-  if (!is_cut) {  // of several, some may be down
+  if (!is_cut) {  // it is enough that one of the servers is up
     for (const Link& place : places_) {
       error.clear();
       const LocalServer server(place.to, error);

@@ -1,14 +1,14 @@
 #pragma once
-// Ctrl-C and its like while something is recorded: the first wish ends the work, the second one the
-// waiting, too.
+// Handles SIGINT, SIGTERM and SIGHUP during a recording. The first signal stops the workload; the
+// second also stops waiting for pending operations.
 
 #include <csignal>
 #include <vector>
 
 namespace ordeal::tools {
 
-/// One at a time per process. Whoever does not listen any more is no reason to end, either: clients
-/// are at the other end of pipes.
+/// Installs the handlers for its lifetime. Only one instance may exist at a time. It also ignores
+/// SIGPIPE, so that writing to a client that has exited does not terminate this process.
 class StopSignal {
  public:
   StopSignal();
@@ -16,7 +16,8 @@ class StopSignal {
   StopSignal& operator=(const StopSignal&) = delete;
   ~StopSignal();
 
-  static int first();  ///< 0: nobody wants the end
+  static int first();  ///< the first signal received, or 0
+  /// Returns true once a second signal has been received.
   static bool is_urgent();
 
  private:

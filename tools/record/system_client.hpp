@@ -1,6 +1,5 @@
 #pragma once
-// A client of the system under test, as whoever records it sees one: told an operation, it says
-// some time how that ended.
+// Defines the recorder's asynchronous interface to a client of the system under test.
 
 #include <poll.h>
 
@@ -14,17 +13,20 @@
 
 namespace ordeal::tools {
 
-/// Does one operation after the other. To destroy it gives up what is under way.
+/// Performs one operation at a time. Destroying the client abandons the pending operation.
 class SystemClient {
  public:
   virtual ~SystemClient() = default;
 
-  /// Begins an operation. Requires that the last one has ended.
+  /// Starts an operation.
+  /// REQUIRES: the previous operation has completed.
   virtual void invoke(const AskedOperation& asked) = 0;
-  /// When answer() may have news: a file and what to poll it for; file -1: at once.
+  /// Returns the descriptor and events to poll before calling `answer()`. A descriptor of -1 means
+  /// that `answer()` can be called immediately.
   virtual pollfd awaits() const = 0;
-  /// How what is under way ended; nothing if it goes on. With nothing under way (null), an answer
-  /// says that this client cannot be used any more.
+  /// Returns the outcome of the pending operation `asked`, or nullopt if it is still in progress.
+  /// If `asked` is null (nothing is pending), any outcome means that this client is no longer
+  /// usable.
   virtual std::optional<protocols::Outcome> answer(const AskedOperation* asked) = 0;
 };
 

@@ -16,9 +16,9 @@ using protocols::Ending;
 using protocols::Outcome;
 
 constexpr std::int64_t kMs = 1'000'000;
-constexpr std::int64_t kLookEvery = 2 * kMs;        // for those whose patience or rest has ended
-constexpr std::int64_t kStartMax = 60'000 * kMs;    // of the first programs
-constexpr std::int64_t kRestMax = 100 * kMs;        // of whoever asks in vain
+constexpr std::int64_t kLookEvery = 2 * kMs;  // interval for checking timeouts and backoff
+constexpr std::int64_t kStartMax = 60'000 * kMs;  // initial allowance for client startup
+constexpr std::int64_t kRestMax = 100 * kMs;  // maximum backoff
 constexpr std::int64_t kRetryPauseMin = 100 * kMs;  // doubles up to four times
 
 std::int64_t steady_ns() {
@@ -88,7 +88,8 @@ void WorkingClients::listen(std::size_t index, Questions* questions) {
   const std::optional<Outcome> outcome =
       client.system->answer(client.asked ? &*client.asked : nullptr);
   if (!outcome) return;
-  if (!client.asked) return renew(client);  // whatever it says now would be taken for an answer
+  // Unsolicited output would be mistaken for the next response.
+  if (!client.asked) return renew(client);
   if (outcome->ending != Ending::info) {
     if (client.is_new) {
       slowest_start_ns_ = std::max(slowest_start_ns_, now_ns() - client.since_ns);
@@ -119,7 +120,8 @@ void WorkingClients::end_attempt(std::size_t index, Outcome outcome, Questions* 
   client.is_new = true;
 }
 
-// Whoever is not served goes on asking, but not a hundred thousand times a second.
+// Records the outcome. After an unsuccessful operation the client backs off exponentially, so that
+// it does not retry 100,000 times a second.
 void WorkingClients::conclude(std::size_t index, const Outcome& outcome, Questions* questions) {
   Client& client = clients_[index];
   const AskedOperation asked = std::move(*client.asked);

@@ -1,7 +1,7 @@
 #pragma once
-// Clients of a real system at work: who asks, who is waited for and how long, and what becomes of
-// whoever got no answer. One thread serves them all: an answer is followed by the next request at
-// once.
+// Drives the clients of a real system: issues operations, enforces timeouts, and restarts clients
+// after indeterminate outcomes. A single thread serves all clients, and each successful response is
+// immediately followed by the next request.
 
 #include <cstdint>
 #include <memory>
@@ -17,7 +17,7 @@
 
 namespace ordeal::tools {
 
-/// The longest time in which nobody was answered ok, though somebody asked.
+/// The longest period in which no operation succeeded although clients were issuing requests.
 struct Silence {
   std::int64_t length_ns = 0;
   std::int64_t since_ns = 0;
@@ -36,8 +36,8 @@ class WorkingClients {
   WorkingClients(StartClient start, std::size_t count, std::vector<sim::Duration> patience,
                  int retries, LiveHistory& history);
 
-  /// For at most this long, whoever answers is asked the next question, and whoever did not answer
-  /// in time is given up. Null: nobody asks for more.
+  /// Runs the event loop for about `most`. Idle clients get operations from `questions`, and
+  /// overdue operations time out. If `questions` is null, no new operations are started.
   void serve(Questions* questions, sim::Duration most);
 
   /// Every client goes on as a new process, by a client started anew. Operations in progress end
@@ -48,22 +48,25 @@ class WorkingClients {
   void record_in_doubt(const protocols::Operation& operation, const std::string& why);
   /// Returns the disturbance since the previous call.
   Disturbance take_disturbance() { return std::exchange(disturbance_, {}); }
-  /// What the first clients needed to begin is granted to all later ones, beside the patience.
+  /// Sets the extra time allowed for a new client's first operation, on top of its timeout, to the
+  /// slowest startup seen so far.
   void know_start() { start_allowance_ns_ = slowest_start_ns_; }
 
   bool is_anybody_busy() const;
-  /// How many have got an answer that makes sense.
+  /// Returns the number of clients that have received a definite (ok or fail) response.
   std::size_t answered_count() const;
   std::uint64_t ok_count() const { return ok_; }
   std::uint64_t retried_count() const { return retried_; }
-  /// Each has asked several times, and no operation was ever ok.
+  /// Returns true if every client has tried several times and no operation has ever succeeded.
   bool is_all_in_vain() const;
-  /// Since the first answer, and until now.
+  /// Returns the longest outage between the first successful operation and now.
   Silence longest_silence() const;
-  /// The node that served the latest write, as clients call it; empty as long as none said so.
+  /// Returns the node that served the last write, as named by the client. Empty if no client has
+  /// reported a node.
   const std::string& latest_writer() const { return latest_writer_; }
+  /// Returns the wall-clock time since construction.
   std::int64_t now_ns() const;
-  /// Why no client can be started; empty as long as they can.
+  /// Returns the reason why a client could not be started, or an empty string.
   const std::string& error() const { return error_; }
 
  private:
@@ -75,8 +78,8 @@ class WorkingClients {
     int retries = 0;            // of `asked`
     std::int64_t since_ns = 0;  // of the current attempt
     std::int64_t rests_until_ns = 0;
-    int in_vain = 0;     // endings that were not ok, one after the other
-    bool is_new = true;  // it has not answered yet
+    int in_vain = 0;  // consecutive unsuccessful operations
+    bool is_new = true;  // no definite response since its last start
     bool has_answered = false;
   };
 

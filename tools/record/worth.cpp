@@ -8,7 +8,7 @@ namespace ordeal::tools {
 Worth worth_of(const checkers::History& history) {
   Worth worth;
   worth.operations = history.operations().size();
-  std::vector<std::int8_t> steps(history.event_end());  // what each event adds to those under way
+  std::vector<std::int8_t> steps(history.event_end());  // change in concurrency at each event
   for (const checkers::Operation& operation : history.operations()) {
     steps[operation.invoke_event] = 1;
     worth.length_ns = std::max(worth.length_ns, operation.invoked_ns);

@@ -1,5 +1,6 @@
 #pragma once
-// What a verdict is worth: how hard the system was tried while the history was recorded.
+// Computes load statistics of a recorded history, which indicate how strong the evidence for a
+// verdict is.
 
 #include <cstdint>
 
@@ -9,8 +10,8 @@ namespace ordeal::tools {
 
 struct Worth {
   std::uint64_t operations = 0;
-  std::uint64_t unanswered = 0;  ///< nobody knows how they ended
-  std::uint64_t at_once = 0;     ///< most that were under way in one moment
+  std::uint64_t unanswered = 0;  ///< indeterminate (info) operations
+  std::uint64_t at_once = 0;  ///< maximum number of concurrent operations
   std::int64_t length_ns = 0;
 };
 

@@ -18,7 +18,8 @@ namespace {
 using Histories = std::span<const checkers::AtlasHistory>;
 using Names = std::span<const std::string_view>;
 
-// As columns call them, strongest first; the program knows these names as well.
+// Abbreviated model names used as column headings, strongest first. The command line accepts these
+// names too.
 constexpr std::array<std::string_view, 10> kOfOperations = {"LIN",  "SC",  "CCv", "CM", "CC",
                                                             "PRAM", "WFR", "MW",  "MR", "RYW"};
 constexpr std::array<std::string_view, 17> kOfTransactions = {
@@ -107,7 +108,7 @@ process writes later: no store does that. That the checkers judge as the models 
 shown by other tests, which compare them with the definitions on all small histories.
 )";
 
-// A letter for each history of the page, over both tables.
+// One table of the atlas. Histories are labeled with consecutive letters across both tables.
 struct Chapter {
   Histories histories;
   Names models;
@@ -148,7 +149,8 @@ std::string picture_of(std::string_view lanes) {
   return "\n```text\n" + lanes_text({}, "", *checkers::history_of(lanes).history) + "```\n";
 }
 
-// The border between those that allow it and those that forbid it.
+// Returns a sentence naming the strongest models that allow the history and the weakest models that
+// forbid it.
 std::string border_of(const Chapter& chapter, std::string_view lanes) {
   std::vector<std::string_view> allowing;
   std::vector<std::string_view> forbidding;
@@ -203,7 +205,7 @@ std::string proof() {
 }  // namespace
 
 std::string atlas_page() {
-  terminal() = {};  // whoever asks, from wherever: one text
+  terminal() = {};  // Keep the output independent of the caller's terminal.
   const Chapter operations{checkers::atlas_of_operations(), kOfOperations, 'a'};
   const Chapter transactions{checkers::atlas_of_transactions(), kOfTransactions,
                              static_cast<char>('a' + operations.histories.size())};

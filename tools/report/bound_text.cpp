@@ -27,7 +27,8 @@ std::string bar_line(const Style& style, const FailingShare& share) {
   return seconds(share.from) + std::string(4 - percent.size(), ' ') + percent + "  " + bar + '\n';
 }
 
-// The two that matter, and as many of the others as there is room for.
+// Selects the bars to print: both ends of the decisive interval, plus an evenly spaced sample of
+// about `kBarsMax` points.
 std::vector<FailingShare> told(const BoundToCome& bound) {
   std::vector<FailingShare> shares;
   const std::size_t step = (bound.shares.size() + kBarsMax - 1) / kBarsMax;
@@ -40,7 +41,7 @@ std::vector<FailingShare> told(const BoundToCome& bound) {
   return shares;
 }
 
-// Faults, roles and operations between two instants, in their order.
+// Lists the last `kLinesMax` fault events and role changes in [begin, end], in time order.
 std::string between(const RunResult& result, sim::Time begin, sim::Time end) {
   std::vector<std::pair<sim::Time, std::string>> lines;
   const auto add = [&](sim::Time time, const std::string& text) {

@@ -1,5 +1,5 @@
 #pragma once
-// When a failure was bound to come, for people.
+// Formats the analysis of when a run's failure became inevitable.
 
 #include <string>
 
@@ -9,8 +9,9 @@
 
 namespace ordeal::tools {
 
-/// The share that fails from each instant on, as bars; between which two it was settled, and what
-/// happened there in `result`, the run itself.
+/// Returns a bar chart of the failure rate when the run is resumed with new seeds from each point
+/// in time. The chart is followed by the interval in which the failure became inevitable, and by
+/// the faults and role changes of the original run, `result`, in that interval.
 std::string bound_text(const Style& style, const BoundToCome& bound, const RunResult& result);
 
 }  // namespace ordeal::tools

@@ -9,7 +9,7 @@
 namespace ordeal::tools {
 namespace {
 
-// Some reasons end with a thing rather than a sentence.
+// Appends a period if needed. Some reasons end with a value and have no final punctuation.
 std::string sentence(const std::string& text) { return text.ends_with('.') ? text : text + '.'; }
 
 std::string with_semicolons(const std::vector<std::string>& words) {
@@ -18,7 +18,7 @@ std::string with_semicolons(const std::vector<std::string>& words) {
   return out;
 }
 
-// What the reasoning begins with, and what it comes to.
+// Returns the first and last steps of the checker's reasoning, or an empty string if it gave none.
 std::string why_text(const RunRecord& record) {
   const auto check = std::ranges::find_if(record.checks, [&](const RunRecord::CheckLine& line) {
     return line.code == record.code && !line.reasons.empty();

@@ -1,5 +1,5 @@
 #pragma once
-// A violation in two or three sentences, for who reads no further.
+// Summarizes a violation in two or three sentences.
 
 #include <string>
 
@@ -8,14 +8,15 @@
 
 namespace ordeal::tools {
 
-/// The smallest run that fails so, as a brief needs it.
+/// The scenario and run record of a minimal counterexample.
 struct SmallRun {
   const Scenario& scenario;
   const RunRecord& record;
 };
 
-/// Why what the record's title says is wrong, as the checker reasons, and what it takes: the small
-/// run, or, if that is null, the faults that are known to be needed. Empty for any other verdict.
+/// Returns the checker's explanation of the violation in `record`, followed by the conditions that
+/// trigger it: the minimal counterexample `small` or, if `small` is null, the faults known to be
+/// necessary. Returns an empty string if the verdict is not a violation.
 std::string brief_text(const RunRecord& record, const SmallRun* small);
 
 }  // namespace ordeal::tools

@@ -5,7 +5,7 @@
 namespace ordeal::tools {
 namespace {
 
-// Is it an event of the process that it names?
+// Returns true if the event belongs to the process `event.node`.
 bool is_of_process(const sim::TraceEvent& event) {
   return event.node != sim::kNoNode && event.kind != sim::EventKind::drop;
 }
@@ -71,9 +71,10 @@ std::vector<std::uint64_t> Causality::history(std::uint64_t event) const {
 }
 
 std::vector<std::uint64_t> Causality::way(std::uint64_t first, std::uint64_t second) const {
-  // Forward from `first`: from[i] is how i is reached, the delivery of a message before anything.
+  // Scan forward from `first`. from[i] is the predecessor of event i on the path, or 0 if i is
+  // unreachable. A reached event of the same process is preferred over the send of a message.
   std::vector<std::uint64_t> from(second + 1, 0);
-  std::vector<std::uint64_t> last(processes_, 0);  // reached event of each process, the latest
+  std::vector<std::uint64_t> last(processes_, 0);  // Latest reached event of each process.
   from[first] = first;
   last[events_[first - 1].node.value] = first;
   for (std::uint64_t index = first + 1; index <= second; ++index) {

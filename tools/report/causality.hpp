@@ -1,9 +1,12 @@
 #pragma once
-// What could have influenced what, in any trace: L. Lamport, "Time, Clocks, and the Ordering of
-// Events in a Distributed System", CACM 21(7), 1978, and the vector clocks of C. Fidge and
-// F. Mattern (1988). A process is a machine of the world, clients included; its events are in their
-// order, and a message's sending is before its delivery. What the fault plan does is no event of a
-// process, nor is the loss of a message on its way.
+// Computes the happened-before relation, Lamport timestamps and vector clocks for any trace.
+//
+// Sources: L. Lamport, "Time, Clocks, and the Ordering of Events in a Distributed System", CACM
+// 21(7), 1978; vector clocks by C. Fidge and F. Mattern (1988).
+//
+// Every simulated machine, including each client, is a process. The events of a process are totally
+// ordered, and the sending of a message precedes its delivery. Actions of the fault plan and
+// message drops belong to no process.
 
 #include <cstdint>
 #include <functional>
@@ -15,11 +18,11 @@
 
 namespace ordeal::tools {
 
-/// The clocks of a run while it goes on, for a trace that nobody keeps. Memory: a clock for each
-/// message that was sent.
+/// Maintains logical clocks incrementally, for a run whose trace is not stored. Keeps one vector
+/// clock in memory for every message sent.
 class RunningClocks {
  public:
-  /// Of a process as it stands, or of a message when it was sent.
+  /// The current clocks of a process, or the clocks attached to a message when it was sent.
   struct Knowledge {
     std::uint64_t lamport = 0;
     std::vector<std::uint32_t> clock;
@@ -27,45 +30,51 @@ class RunningClocks {
 
   explicit RunningClocks(std::size_t processes);
 
-  /// The event of that index happens; the events come in their order. Clocks tick if it `counts`.
-  /// What its process knows then, until the next event; null for an event of no process.
+  /// Processes the event with trace index `index`. The clocks tick only if `counts` is true.
+  /// Returns the clocks of the event's process, valid until the next call, or null if the event
+  /// belongs to no process.
+  /// REQUIRES: events are passed in trace order.
   const Knowledge* pass(std::uint64_t index, const sim::TraceEvent& event, bool counts);
 
  private:
-  std::vector<Knowledge> now_;                         // by process
-  std::unordered_map<std::uint64_t, Knowledge> sent_;  // by the index of the sending
+  std::vector<Knowledge> now_;  // Indexed by process.
+  std::unordered_map<std::uint64_t, Knowledge> sent_;  // Keyed by the send event's index.
 };
 
+/// Answers happened-before queries about a stored trace.
 class Causality {
  public:
-  /// Which events are counted: clocks tick at these only. Others still carry what is known on.
+  /// Selects the events at which clocks tick. Other events still propagate clock values.
   using Counts = std::function<bool(const sim::TraceEvent&)>;
 
-  /// Requires a kept trace of a world of `processes` machines, which outlives this. Takes the time
-  /// and memory of the events times the processes.
+  /// Computes the clocks of all counted events in O(events * processes) time and memory.
+  /// REQUIRES: `events` is the trace of a run with `processes` machines and outlives this object.
   Causality(const std::vector<sim::TraceEvent>& events, std::size_t processes,
             const Counts& counts);
 
-  // Events are named by their index in the trace, from 1. Each asks for one that is_counted().
+  // Events are identified by their 1-based trace index. The queries below require events for which
+  // `is_counted()` is true.
   bool is_counted(std::uint64_t event) const { return row_[event] != 0; }
-  /// The Lamport time: greater than that of whatever happened before.
+  /// Returns the Lamport timestamp, which exceeds that of every event that happened before `event`.
   std::uint64_t lamport(std::uint64_t event) const { return lamport_[row_[event]]; }
-  /// The vector clock: how many counted events of each process happened before, or are, this one.
+  /// Returns the vector clock: for each process, the number of counted events that happened before
+  /// `event` or are `event` itself.
   std::span<const std::uint32_t> clock(std::uint64_t event) const {
     return {&clocks_[row_[event] * processes_], processes_};
   }
-  /// Could `first` have influenced `second`? A strict partial order.
+  /// Returns true if `first` happened before `second`. This is a strict partial order.
   bool happened_before(std::uint64_t first, std::uint64_t second) const;
-  /// All counted events that happened before it, by their indices, ascending.
+  /// Returns the indices of all counted events that happened before `event`, in ascending order.
   std::vector<std::uint64_t> history(std::uint64_t event) const;
-  /// A way from `first` to `second`: events, counted or not, each the next of its process or the
-  /// delivery of the message that the one before sent. Empty if there is none.
+  /// Returns a causal path from `first` to `second`, or an empty vector if there is none. Each step
+  /// leads to the next event of the same process or from a send to its delivery. The path may
+  /// include uncounted events.
   std::vector<std::uint64_t> way(std::uint64_t first, std::uint64_t second) const;
 
  private:
   const std::vector<sim::TraceEvent>& events_;
   std::size_t processes_;
-  std::vector<std::uint32_t> row_;  // by event; 0 for one that is not counted
+  std::vector<std::uint32_t> row_;  // Indexed by event; 0 if the event is not counted.
   std::vector<std::uint64_t> lamport_;
   std::vector<std::uint32_t> clocks_;
 };

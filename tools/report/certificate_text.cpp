@@ -47,7 +47,7 @@ std::string proof_text(const checkers::Certificate& certificate) {
          (keys > 1 ? ", one for each of " + grouped(keys) + " keys" : "");
 }
 
-// Who wrote what was read; null for the initial value.
+// Returns the reads-from relation. The writer is null for a read of the initial value.
 Json sources_json(const std::vector<std::pair<checkers::OperationId, checkers::OperationId>>& all) {
   Json sources = Json::array();
   for (const auto& [read, writer] : all) {
@@ -66,7 +66,7 @@ Json cycle_json(const std::vector<checkers::DependencyStep>& cycle) {
   return steps;
 }
 
-// A line is a cycle, or two of whom one was first.
+// Each entry is either a cycle or a case split on which of two transactions came first.
 Json cases_json(const std::vector<checkers::CertifiedCase>& cases) {
   Json all = Json::array();
   for (const checkers::CertifiedCase& one : cases) {

@@ -1,6 +1,6 @@
 #pragma once
-// What `--verify` says about a verdict: its certificate, and what the independent verifier made of
-// it.
+// Formats the output of `--verify`: a verdict's certificate and the result of checking it with the
+// independent verifier.
 
 #include <string>
 
@@ -9,11 +9,12 @@
 
 namespace ordeal::tools {
 
-/// "certificate verified: an order of 1,204 operations", "certificate verified: 5 operations fail
-/// alone", "no certificate: ...", "certificate refused: ...".
+/// Returns a one-line summary, such as "certificate verified: an order of 1,204 operations",
+/// "certificate verified: 5 operations fail alone", "no certificate: ..." or "certificate refused:
+/// ...".
 std::string certificate_text(const checkers::Certification& certification);
 
-/// The same for programs, with the certificate itself.
+/// Returns the verification result and the certificate itself as JSON.
 Json certificate_json(const checkers::Certification& certification);
 
 }  // namespace ordeal::tools

@@ -15,7 +15,7 @@ namespace {
 
 using checkers::Verdict;
 
-// A verdict whose certificate is refused is none.
+// Returns true if the verifier rejected the certificate, in which case the verdict is void.
 bool is_refused(const checkers::Certification* certification) {
   return certification != nullptr &&
          certification->verification.outcome == checkers::Verification::Outcome::kRefused;
@@ -47,7 +47,7 @@ std::string headline(const Style& style, const std::string& file, const checkers
   return facts_line(facts, 2);
 }
 
-// How the file was understood: two people with different conventions get different verdicts.
+// Describes how the file was interpreted, because different conventions yield different verdicts.
 std::string conventions(const std::string& format, const checkers::History& history,
                         const checkers::Report& report) {
   std::vector<std::string> facts = {"  read as " + format};
@@ -56,7 +56,7 @@ std::string conventions(const std::string& format, const checkers::History& hist
   return facts_line(facts, 2);
 }
 
-// Every anomaly there is, those that the level allows too.
+// Lists all anomalies found, including those that the isolation level allows.
 std::string anomalies_text(const Style& style, const checkers::Report& report) {
   if (report.anomalies.empty()) return {};
   std::size_t width = 0;
@@ -72,7 +72,8 @@ std::string anomalies_text(const Style& style, const checkers::Report& report) {
   return out;
 }
 
-// What the reasons of a cycle say, for programs; they are numbered from 1.
+// Returns the edges of a dependency cycle, each with the 1-based index of the reason that explains
+// it.
 Json steps_json(const std::vector<checkers::ReasonStep>& steps) {
   Json all = Json::array();
   for (const checkers::ReasonStep& told : steps) {

@@ -1,5 +1,5 @@
 #pragma once
-// What `sim check` says about a history.
+// Formats the report that `sim check` prints for a history.
 
 #include <string>
 
@@ -11,18 +11,19 @@
 
 namespace ordeal::tools {
 
-/// The page, without the closing counts. `file`: as the user named it; `format`: as it was read;
-/// `certification`: null when nobody asked for it.
+/// Returns the full report, without the closing totals. `file` is the path as the user typed it,
+/// and `format` is the format in which the file was parsed. `certification` is null if verification
+/// was not requested.
 std::string check_page(const Style& style, const std::string& file, const std::string& format,
                        const checkers::History& history, const checkers::Report& report,
                        const checkers::Certification* certification);
 
-/// The same in one line, for many files.
+/// Returns a one-line report, used when many files are checked.
 std::string check_line(const Style& style, const std::string& file,
                        const checkers::History& history, const checkers::Report& report,
                        const checkers::Certification* certification);
 
-/// The same for programs.
+/// Returns the report as JSON. If the certificate was rejected, the verdict is "unknown".
 Json check_json(const std::string& file, const std::string& format,
                 const checkers::History& history, const checkers::Report& report,
                 const checkers::Certification* certification);

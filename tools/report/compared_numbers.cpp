@@ -11,7 +11,7 @@ namespace {
 
 using Runs = std::vector<std::vector<Number>>;
 
-// Adds those that are not there yet, each behind its neighbour.
+// Adds the metrics missing from `all`, each after its predecessor in `more`.
 void merge(std::vector<Number>& all, const std::vector<Number>& more) {
   auto place = all.begin();
   for (const Number& number : more) {
@@ -36,7 +36,8 @@ std::optional<std::int64_t> median_in(const Runs& runs, const Number& wanted) {
   return quantile(values, 50);
 }
 
-// Without a first there is none, and a hundredth is the least that is told.
+// Formats `second / first` with a resolution of 0.01. Returns an empty string if `first` is not
+// positive, the values are equal, or the computation would overflow.
 std::string ratio_text(std::int64_t first, std::int64_t second) {
   if (first <= 0 || first == second || second > INT64_MAX / 100) return "";
   const std::int64_t hundredths = (second * 100 + first / 2) / first;

@@ -1,5 +1,5 @@
 #pragma once
-// The numbers of two runs side by side, or their medians over many seeds.
+// Compares the metrics of two runs, or their medians over many seeds.
 
 #include <array>
 #include <string>
@@ -9,20 +9,24 @@
 
 namespace ordeal::tools {
 
-/// "11,791", "2.014 ms", "36.21"
+/// Formats a metric according to its unit: "11,791", "2.014 ms", "36.21".
 std::string number_text(const Number& number);
 
-/// A number that one of the two has, or both.
+/// One row of a comparison: a metric that at least one side has.
 struct ComparedNumber {
   std::string name;
-  std::array<std::string, 2> values;  ///< medians; empty: no run there has it
-  std::string ratio;                  ///< "x 2.51": the second by the first; empty where they agree
-  std::string seeds;  ///< of many: in how many of them the second has "49 more, 1 less"
+  std::array<std::string, 2> values;  ///< Medians; empty if no run of that side has it.
+  /// Second divided by first, such as "x 2.51". Empty if they are equal or the ratio is undefined.
+  std::string ratio;
+  /// With several seeds, the number of seeds in which the second side is higher and lower: "49
+  /// more, 1 less".
+  std::string seeds;
 };
 
-/// The numbers of the runs of each side, those of one seed at the same place in both. Requires a
-/// run and as many here as there; one that died has no numbers. What was not counted in a run did
-/// not happen: 0 messages of that type.
+/// Returns one row per metric. `a[i]` and `b[i]` are the metrics of the two runs with the same
+/// seed. A run whose process died has no metrics. A counter missing from any other run is taken as
+/// 0 (for example, no message of that type was sent).
+/// REQUIRES: `a` and `b` are non-empty and have the same size.
 std::vector<ComparedNumber> compared(const std::vector<std::vector<Number>>& a,
                                      const std::vector<std::vector<Number>>& b);
 

@@ -1,6 +1,6 @@
 #pragma once
-// Two runs side by side, or many seeds of two scenarios: what was asked for otherwise, what came of
-// it in numbers, and where the runs part.
+// Formats the comparison of two runs, or of two scenarios over many seeds: how the scenarios
+// differ, how the metrics differ, and where the traces diverge.
 
 #include <optional>
 #include <string>
@@ -13,15 +13,15 @@
 
 namespace ordeal::tools {
 
-/// A line for each key that differs, or that there is none.
+/// Returns one line per differing scenario key, or a line saying that the scenarios are identical.
 std::string differences_text(const Style& style, const std::vector<ScenarioDifference>& all);
 
-/// A table, with `title` above it, of one run of each or of so many seeds.
+/// Returns a table of metrics headed by `title`. `seeds` is the number of runs on each side.
 std::string numbers_text(const std::string& title, const std::vector<ComparedNumber>& all,
                          std::uint64_t seeds);
 
-/// The events around the first that is not the same in both, and how the nodes stood before it.
-/// Empty: there is none among `events`.
+/// Returns the events around the first divergence of two traces, and the node states just before
+/// it. If `parting` is empty, reports that all `events` events are identical.
 std::string parting_text(const std::optional<Parting>& parting, std::uint64_t events);
 
 }  // namespace ordeal::tools

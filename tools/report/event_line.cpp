@@ -6,7 +6,7 @@
 namespace ordeal::tools {
 namespace {
 
-// Numbers beyond it lose digits in readers that keep every number as a double.
+// Larger integers lose precision in parsers that store every number as a double.
 constexpr std::uint64_t kExactInDouble = std::uint64_t{1} << 53;
 
 }  // namespace

@@ -1,8 +1,12 @@
 #pragma once
-// An event of a trace as a line of JSON:
-//   {"i":17,"t":13000000000,"node":"n1","kind":"send","peer":"n3","text":"Ping{}","cause":[12]}
-// t: nanoseconds of virtual time; cause: the event without which it would not have happened, none
-// for the first ones; detail: what the kind says beside the words (a term, a hash in hexadecimal).
+// Serializes a trace event as one line of JSON:
+//   {"i":17,"t":13000000000,"node":"n1","kind":"send","peer":"n3","text":"Ping{}",
+//    "cause":[12]}
+//
+// - `t` is the virtual time in nanoseconds.
+// - `cause` is the event that caused this one. It is empty for initial events.
+// - `detail` is a number whose meaning depends on the kind, such as a term or a hash in
+//   hexadecimal.
 
 #include <cstdint>
 #include <string>
@@ -11,8 +15,8 @@
 
 namespace ordeal::tools {
 
-/// Adds the line, without its end. Where names are JSON's, what a message or a note says is an
-/// object, "message", in place of "text".
+/// Appends the event to `line`, without a newline. If `names.is_json` is set, the payload is
+/// written as an object under "message" instead of a string under "text".
 void add_event_line(std::string& line, std::uint64_t index, const sim::TraceEvent& event,
                     sim::NodeNames names);
 

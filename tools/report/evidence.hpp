@@ -1,7 +1,8 @@
 #pragma once
-// What many seeds without a failure are worth, and how many it takes to believe that one was
-// mended: by the binomial distribution, with 95% confidence. (The "rule of three", 3/n, is the same
-// for many seeds: J. Hanley and A. Lippman-Hand 1983.)
+// Quantifies the evidence from a sweep: an upper bound on the failure rate after many passing
+// seeds, and the number of seeds needed to confirm a fix. Both use the binomial distribution at 95%
+// confidence. For large n the bound approaches the "rule of three", 3/n (J. Hanley and A.
+// Lippman-Hand 1983).
 
 #include <cstdint>
 #include <set>
@@ -12,19 +13,22 @@
 
 namespace ordeal::tools {
 
-/// The greatest share of all seeds that may fail where none of so many did. Requires seeds > 0.
+/// Returns the upper confidence bound on the failure rate after `clean_seeds` seeds without a
+/// failure.
+/// REQUIRES: clean_seeds > 0.
 double failure_bound(std::uint64_t clean_seeds);
 
-/// How many seeds without a failure say that it is gone, if it was in `failed` of `run` before.
-/// Requires 0 < failed <= run.
+/// Returns the number of passing seeds needed to confirm the fix of a failure that occurred in
+/// `failed` of `run` seeds.
+/// REQUIRES: 0 < failed <= run.
 std::uint64_t clean_seeds_needed(std::uint64_t failed, std::uint64_t run);
 
-/// What the runs of a sweep have put to the test, and what they have not.
+/// Tracks the failpoint and fault coverage of a sweep.
 class Evidence {
  public:
   void add(const RunRecord& record);
 
-  /// Those of the marks of a room that no run has reached.
+  /// Returns the failpoints in `marks` that no run reached.
   std::vector<std::string> never_reached(const std::vector<std::string>& marks) const;
   /// Returns the effects of the requested faults, summed over all runs.
   const std::vector<FaultEffect>& fault_effects() const { return effects_; }

@@ -1,5 +1,6 @@
 #pragma once
-// Why there is no verdict: whose budget ran out, how far the search had come, what would help.
+// Explains why a checker reached no verdict: which budget ran out, how far the search got, and
+// which setting to raise.
 
 #include <string>
 
@@ -7,10 +8,11 @@
 
 namespace ordeal::tools {
 
-/// "the budget of 1,000 steps", "the time".
+/// Returns the name of the exhausted budget, such as "the budget of 1,000 steps" or "the time".
 std::string exhausted_budget(const checkers::BudgetReport& budget);
 
-/// The same in full, without a full stop at its end. The setting is named as a flag of `sim check`.
+/// Returns the full explanation, without a final period. The setting is spelled as a flag of `sim
+/// check`.
 std::string exhaustion_text(const checkers::BudgetReport& budget);
 
 }  // namespace ordeal::tools

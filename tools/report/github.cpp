@@ -9,10 +9,12 @@
 namespace ordeal::tools {
 namespace {
 
-constexpr std::size_t kAnnotationsMax = 10;  // GitHub shows no more of one step,
-constexpr std::size_t kBytesMax = 500'000;   // and no summary beyond 1 MiB: half is for the table
+constexpr std::size_t kAnnotationsMax = 10;  // GitHub's display limit per step.
+// GitHub limits a summary to 1 MiB. The table and the reports get half each.
+constexpr std::size_t kBytesMax = 500'000;
 
-// `reserved`: what would end the text, as the percent sign and line breaks do everywhere.
+// Percent-encodes `text` for a workflow command. '%' and line breaks are always encoded; `reserved`
+// lists additional delimiters to encode.
 std::string in_command(std::string_view text, std::string_view reserved) {
   constexpr std::string_view kDigits = "0123456789ABCDEF";
   std::string out;
@@ -34,7 +36,7 @@ std::string property(std::string_view name, std::string_view value) {
   return std::string(name) + '=' + in_command(value, ":,");
 }
 
-// Text between two pipes: one line, and nothing in it is Markdown.
+// Escapes `text` for a Markdown table cell: removes line breaks and neutralizes Markdown syntax.
 std::string in_table(std::string_view text) {
   std::string out;
   for (const char c : escaped(text)) {
@@ -44,13 +46,13 @@ std::string in_table(std::string_view text) {
   return out;
 }
 
-// "PRP001 election-safety"
+// Returns a label such as "PRP001 election-safety".
 std::string kind_text(const Tally::Kind& kind) {
   return kind.label() + (kind.code.empty() ? "" : ' ' + kind.broke);
 }
 
 std::string annotation(const TestCase& test, const TestCase::Failure& failure) {
-  // The runner finds out what that is in the repository.
+  // The runner converts the absolute path to a path within the repository.
   const std::filesystem::path file = std::filesystem::absolute(test.file).lexically_normal();
   std::string out = error_command() + property("file", file.string());
   if (failure.kind.line != 0) out += ',' + property("line", std::to_string(failure.kind.line));

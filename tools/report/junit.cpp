@@ -13,7 +13,8 @@ std::string decimal_seconds(std::int64_t nanoseconds) {
   return std::to_string(nanoseconds / 1'000'000'000) + '.' + thousandths.substr(1);
 }
 
-// GitLab shows nothing but the text, others begin with the attributes.
+// Fills in both the text and the attributes: GitLab shows only the text, while other viewers show
+// the attributes first.
 std::string verdict_element(const TestCase& test) {
   if (test.status == Status::passed) return {};
   if (test.status == Status::skipped) return "<skipped>ended before its turn</skipped>";

@@ -5,7 +5,7 @@
 namespace ordeal::tools {
 namespace {
 
-constexpr std::size_t kBetween = 3;  // columns
+constexpr std::size_t kBetween = 3;  // Columns between operations.
 
 std::string drawn_step(const Style& style, bool is_read, const std::string& key,
                        const std::string& value) {
@@ -38,7 +38,7 @@ std::string lanes_text(const Style& style, const std::string& margin,
   for (std::size_t lane = 0; lane < lanes.size(); ++lane) {
     lanes[lane] = margin + history.process_text(static_cast<checkers::ProcessId>(lane));
   }
-  std::vector<std::size_t> ends;  // of the operations drawn so far
+  std::vector<std::size_t> ends;  // End column of each operation drawn so far.
   for (const checkers::Operation& operation : history.operations()) {
     std::string& lane = lanes[static_cast<std::size_t>(operation.process)];
     std::size_t begin = columns_of(lane) + kBetween;

@@ -1,5 +1,5 @@
 #pragma once
-// A small history as one draws it on a board: a lane for each process, time runs to the right.
+// Draws a small history as text, with one lane per process and time running from left to right.
 
 #include <string>
 
@@ -8,9 +8,10 @@
 
 namespace ordeal::tools {
 
-/// A line for each process, which begins with `margin`. An operation stands to the right of all
-/// that was over before it began. Requires: reads and writes that are over, and transactions of
-/// those.
+/// Returns one line per process, each prefixed with `margin`. An operation is drawn to the right of
+/// all operations that completed before it was invoked.
+/// REQUIRES: the history contains only completed reads, writes, and transactions of reads and
+/// writes.
 std::string lanes_text(const Style& style, const std::string& margin,
                        const checkers::History& history);
 

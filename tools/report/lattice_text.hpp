@@ -1,5 +1,5 @@
 #pragma once
-// Where a history stands among the models, as a page says it.
+// Formats the position of a history in the lattice of consistency models.
 
 #include <string>
 
@@ -8,11 +8,12 @@
 
 namespace ordeal::tools {
 
-/// "  weakest models violated: ...", "  strongest models satisfied: ...", "  not decided: ...": up
-/// to three lines, those of which something is known; empty where the report is of no model.
+/// Returns up to three lines: "  weakest models violated: ...", "  strongest models satisfied: ..."
+/// and "  not decided: ...". A line is omitted if its list is empty, so the result is empty for a
+/// report that is not about a consistency model.
 std::string lattice_text(const checkers::Report& report);
 
-/// The same for programs: members models_violated, models_satisfied, models_undecided.
+/// Adds the members `models_violated`, `models_satisfied` and `models_undecided` to `json`.
 void add_lattice(Json& json, const checkers::Report& report);
 
 }  // namespace ordeal::tools

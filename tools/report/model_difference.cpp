@@ -17,7 +17,8 @@ std::string reads_and_writes(std::size_t count) {
   return std::to_string(count) + " reads and writes";
 }
 
-// How far no history was found that one of the two allows and the other forbids.
+// Returns the history size up to which histories that separate the two models were searched
+// exhaustively.
 std::size_t enumerated(std::string_view one, std::string_view other) {
   if (is_level(one) != is_level(other)) return checkers::kEnumeratedOfBoth;
   return is_level(one) ? checkers::kEnumeratedTransactions : checkers::kEnumeratedOperations;
@@ -62,7 +63,7 @@ std::string way_text(const Style& style, std::string_view from, std::string_view
                        "echo '" + lanes + "' | " + as_typed("check - --checker ") + old_model);
 }
 
-// Where the two do not speak of the same.
+// Returns a caveat if only one of the models is transactional, and otherwise an empty string.
 std::string common_ground(std::string_view one, std::string_view other) {
   if (is_level(one) == is_level(other)) return "";
   const std::string level(is_level(one) ? one : other);

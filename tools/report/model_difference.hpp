@@ -1,5 +1,6 @@
 #pragma once
-// What is lost when one model of consistency is exchanged for another, by the atlas.
+// Uses the consistency atlas to explain which guarantees are lost when one consistency model is
+// replaced by another.
 
 #include <string>
 #include <string_view>
@@ -9,11 +10,14 @@
 
 namespace ordeal::tools {
 
-/// For each way the smallest history that the new model allows and the old one forbids, drawn, why
-/// it is forbidden, and how to try it; or that nothing is lost. Requires: both are in the lattice.
+/// Describes the change in both directions. For each direction, draws the smallest history that the
+/// new model allows and the old model forbids, explains why it is forbidden, and gives a command to
+/// check it. If there is no such history, says that nothing is lost.
+/// REQUIRES: both models are in the lattice.
 std::string difference_text(const Style& style, std::string_view from, std::string_view to);
 
-/// The same for programs: from, to, and the histories "lost" and "gained", null for none.
+/// Returns the comparison as JSON with the members "from", "to", "lost" and "gained". The last two
+/// describe histories and are null if there is none.
 Json difference_json(std::string_view from, std::string_view to);
 
 }  // namespace ordeal::tools

@@ -10,7 +10,7 @@ namespace {
 constexpr std::int64_t kMillisecond = 1'000'000;
 constexpr std::int64_t kSecond = 1000 * kMillisecond;
 
-// `count` tenths, hundredths or thousandths as a decimal number.
+// Formats `count` / 10^`decimals`, where `decimals` is 1, 2 or 3.
 std::string decimal(std::int64_t count, int decimals) {
   const std::int64_t unit = decimals == 3 ? 1000 : decimals == 2 ? 100 : 10;
   std::string fraction = std::to_string(count % unit);

@@ -12,7 +12,7 @@ std::string ending_cell(const checkers::Operation& operation) {
 
 std::string result_cell(const Style& style, const checkers::History& history,
                         const checkers::Operation& operation) {
-  if (operation.is_ok() && operation.output.is_list()) {  // a set may have thousands of elements
+  if (operation.is_ok() && operation.output.is_list()) {  // A set may have thousands of elements.
     return style.right_arrow() + ' ' + checkers::short_text(history, operation.output);
   }
   std::string text = checkers::result_text(history, operation);

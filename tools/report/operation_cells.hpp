@@ -1,5 +1,6 @@
 #pragma once
-// One operation as tables and pictures show it, so that both call it the same.
+// Formats the fields of an operation. Tables and diagrams share this code so that their wording
+// matches.
 
 #include <array>
 #include <string>
@@ -9,18 +10,21 @@
 
 namespace ordeal::tools {
 
-/// Client, invoked, returned, operation, result, served by.
+/// The columns are client, invoked, returned, operation, result and served by.
 using OperationCells = std::array<std::string, 6>;
 
-/// What stands above these columns.
+/// Returns the column headings.
 OperationCells operation_headings();
+/// Returns the table row for `operation`.
 OperationCells operation_cells(const Style& style, const checkers::History& history,
                                const checkers::Operation& operation);
 
-/// A transaction has no place in a cell: what it did is parts_text().
+/// Returns true for a transaction. Its micro-operations do not fit in a cell; use `parts_text()` to
+/// format them.
 bool is_transaction(const checkers::Operation& operation);
 
-/// "r x → [1 2], append y 3": each part with what it saw, if that is known.
+/// Formats the micro-operations of a transaction, with the values read if they are known: "r x → [1
+/// 2], append y 3".
 std::string parts_text(const Style& style, const checkers::History& history,
                        const checkers::Operation& operation);
 

@@ -48,7 +48,8 @@ VerdictSign sign_of(const Style& style, const Scenario& scenario, const RunRecor
   return {"?", "", Tint::doubt};
 }
 
-// Which line of the scenario asked for it: "  --> file:21:5  check: linearizable (key "x")".
+// Returns the source location of the check in the scenario:
+//   --> file:21:5  check: linearizable (key "x")
 std::string place_line(const Scenario& scenario, const CheckResult& check) {
   const SourcePlace& place = check.check.place;
   std::string line = "  --> " + (place.file.empty() ? scenario.place.file : place.file);
@@ -67,7 +68,7 @@ std::string error_line(const Style& style, const std::string& code, const std::s
   return hanging(style.painted(Tint::bad, lead) + ' ', title);
 }
 
-// "linearizable ✓ 3 keys   election-safety ✓"
+// Returns the status of every check, such as "linearizable ✓ 3 keys   election-safety ✓".
 std::string checks_line(const Style& style, const RunResult& result) {
   std::vector<std::string> facts;
   for (const CheckResult& check : result.checks) {
@@ -99,7 +100,7 @@ std::string commands_text(const Style& style, const std::vector<NextCommand>& co
   return out;
 }
 
-// A part of the page, and a blank line before it, if there is anything to it.
+// Prefixes a non-empty section with a blank line.
 std::string part(const std::string& text) { return text.empty() ? text : '\n' + text; }
 
 std::string property_text(const RunPage& page, const protocols::Property& property) {
@@ -140,7 +141,8 @@ std::string certificates_text(const RunResult& result) {
   return out;
 }
 
-// Of the checks whose border was asked for, and of that which is explained; each border once.
+// Lists the weakest violated and strongest satisfied models for the checks that request them
+// (`border`) and for the reported violation. Identical lists are printed once.
 std::string borders_text(const RunResult& result) {
   std::vector<std::string> borders;
   const CheckResult* leading = result.leading_check();
@@ -167,7 +169,8 @@ std::string inconclusive_text(const RunPage& page) {
   return out;
 }
 
-// "NODE002: n1 wrote ...", and lines that stand as they are.
+// Formats the failure of an external program. The first line has the form "NODE002: n1 wrote ...";
+// further lines are copied verbatim.
 std::string program_text(const Style& style, const std::string& message) {
   const std::size_t colon = message.find(": ");
   const std::size_t end = std::min(message.find('\n'), message.size());
@@ -243,7 +246,8 @@ std::string run_page(const RunPage& page) {
       out += broken_text(page);
       break;
     case RunVerdict::violation:
-      // What it was written to show. Who looks for another failure need not read that.
+      // Print the scenario's description only for the expected violation. It is irrelevant to any
+      // other failure.
       if (page.record.expected && !page.scenario.about.empty()) {
         out += '\n' + hanging("  ", page.scenario.about);
       }

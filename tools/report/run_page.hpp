@@ -1,6 +1,6 @@
 #pragma once
-// What `sim run` prints about one run: three lines for a pass, a page for anything else. The
-// verdict comes first, in words. The closing line that counts is the caller's.
+// Formats the report that `sim run` prints for one run: about three lines for a pass, and a full
+// report otherwise. The verdict comes first. The caller prints the closing line with the totals.
 
 #include <cstdint>
 #include <string>
@@ -12,33 +12,36 @@
 
 namespace ordeal::tools {
 
-/// A command at the foot of a page: what it is for, and what to type.
+/// A follow-up command suggested at the end of a report.
 struct NextCommand {
-  std::string purpose;  ///< "replay"
+  std::string purpose;  ///< For example, "replay".
   std::string command;
 };
 
-/// Everything a page is made of. Borrows; nothing is kept.
+/// The inputs of a report. The referenced objects are borrowed and are not retained.
 struct RunPage {
   const Style& style;
   const Scenario& scenario;
   const RunResult& result;
-  const RunRecord& record;           ///< of that result, with its wall-clock time
-  const std::vector<Blame>& blames;  ///< empty: nobody asked which faults were needed
+  const RunRecord& record;  ///< Record of `result`, with wall-clock time set.
+  const std::vector<Blame>& blames;  ///< Empty if fault necessity was not analyzed.
   const std::vector<NextCommand>& commands;
-  std::string small;  ///< what is said of the small run that fails as this one; may be empty
+  std::string small;  ///< Description of the minimal counterexample; may be empty.
 };
 
-/// Verdict, seed, simulated and wall-clock time, counts, digest: one line, or two where it is long.
+/// Returns the headline: verdict, seed, simulated and wall-clock time, counts and digest. Wraps to
+/// a second line if necessary.
 std::string header_text(const Style& style, const Scenario& scenario, const RunRecord& record);
 
-/// The whole page; ends in a newline. At most 100 columns wide; about 40 lines.
+/// Returns the full report, which ends in a newline. It is at most 100 columns wide and about 40
+/// lines long.
 std::string run_page(const RunPage& page);
 
-/// "warning[EVD001]: ..." lines of a record; empty for none.
+/// Returns the record's warnings as "warning[EVD001]: ..." lines, or an empty string if it has
+/// none.
 std::string warnings_text(const Style& style, const RunRecord& record);
 
-/// "expected violation LIN001", or "expected a violation".
+/// Describes an expectation, such as "expected violation LIN001" or "expected a violation".
 std::string expectation_text(const Expectation& expectation);
 
 }  // namespace ordeal::tools

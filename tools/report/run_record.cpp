@@ -12,7 +12,7 @@ namespace ordeal::tools {
 namespace {
 
 constexpr std::int64_t kNanosecondsPerMs = 1'000'000;
-constexpr std::array kUnits = {"count", "nanoseconds", "hundredths"};  // in the order of Unit
+constexpr std::array kUnits = {"count", "nanoseconds", "hundredths"};  // Indexed by `Unit`.
 
 std::int64_t nanoseconds(sim::Time time) { return time.time_since_epoch().count(); }
 
@@ -162,7 +162,8 @@ RunRecord::CheckLine line_of(const CheckResult& check, const checkers::History& 
   return line;
 }
 
-// Programs from outside break with a code, whose first line says all: "NODE002: n1 wrote ..."
+// Copies `failure` into `record`. For an external program, the first line of the message holds both
+// code and title: "NODE002: n1 wrote ...".
 void add_failure(const sim::Failure& failure, RunRecord& record) {
   const bool has_code = failure.kind == sim::FailureKind::program;
   const std::string first_line = failure.message.substr(0, failure.message.find('\n'));

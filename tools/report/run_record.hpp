@@ -1,6 +1,7 @@
 #pragma once
-// One run in short: what crosses from a worker process to its parent, what `--json` prints, what
-// the campaign and the manifest of a run folder keep. Plain data; no history, no events.
+// Defines the summary of one run. Worker processes send it to their parent, `--json` prints it, and
+// campaigns and run folder manifests store it. It is plain data and contains neither the history
+// nor the trace.
 
 #include <cstdint>
 #include <nlohmann/json_fwd.hpp>
@@ -15,59 +16,64 @@
 
 namespace ordeal::tools {
 
-/// JSON whose members keep the order they were given in, so that equal runs print equal bytes.
+/// A JSON type that preserves insertion order, so that identical runs produce identical bytes.
 using Json = nlohmann::ordered_json;
 
-/// The document on one line, with U+FFFD for what is no UTF-8.
+/// Serializes `json` on one line, replacing invalid UTF-8 with U+FFFD.
 std::string on_one_line(const Json& json);
 
 /// The code of the warning that two runs of exec programs with the same seed differed.
 inline constexpr std::string_view kNondeterministicCode = "EVD011";
 
+/// The serializable summary of one run.
 struct RunRecord {
-  /// An operation of a witness, in the words of the run's page.
+  /// One operation of a witness, worded as in the run's report.
   struct OperationLine {
     std::string client;
     std::string operation;
     std::string result;
-    std::string node;  ///< that answered; empty where nobody says
+    std::string node;  ///< The node that responded; empty if unknown.
     std::int64_t invoked_ns = 0;
-    std::int64_t returned_ns = -1;  ///< -1: in doubt
+    std::int64_t returned_ns = -1;  ///< -1 if the outcome is indeterminate.
   };
+  /// The result of one checker or property.
   struct CheckLine {
     std::string name;
-    std::string verdict;  ///< "pass", "violation", "inconclusive"
+    std::string verdict;  ///< "pass", "violation" or "inconclusive".
     std::string code;
     std::string title;
     std::string summary;
-    std::vector<OperationLine> witness;  ///< of a violation a checker found: enough to show it
-    std::vector<std::string> reasons;    ///< and why it is impossible
-    std::string certificate;             ///< "certificate verified: ...", if asked for
-    /// Of a checker of a run that was looked at, if its border was asked for or it was violated.
+    std::vector<OperationLine> witness;  ///< Operations that suffice to show the violation.
+    std::vector<std::string> reasons;  ///< Why the witness is impossible.
+    std::string certificate;  ///< "certificate verified: ...", if requested.
+    /// The weakest violated, strongest satisfied and undecided models. Set only for a checker in a
+    /// run that was examined in detail, and only if the check failed or requested them (`border`).
     std::vector<std::string> models_violated, models_satisfied, models_undecided;
   };
+  /// One injected fault. Times are in virtual nanoseconds.
   struct FaultLine {
     std::string id;
     std::string kind;
     std::string text;
     std::int64_t began_ns = 0;
-    std::int64_t ended_ns = -1;       ///< -1: never
-    std::optional<bool> needed = {};  ///< by the violation; empty: nobody has tried without it
-    bool has_acted = true;            ///< see sim::FaultRecord
+    std::int64_t ended_ns = -1;  ///< -1 if the fault never ended.
+    /// Whether the violation requires this fault. Empty if no run without it was tried.
+    std::optional<bool> needed = {};
+    bool has_acted = true;  ///< See `sim::FaultRecord`.
   };
 
   std::string scenario;
   std::uint64_t seed = 0;
   RunVerdict verdict = RunVerdict::pass;
-  bool expected = true;  ///< as the scenario's `expect` wants it, this run taken alone
-  Standing standing = Standing::none;  ///< of a regression
-  bool died = false;  ///< it took its process with it: there is nothing but a title
-  std::string code;   ///< of the violation, or of what kept the run from a verdict
+  bool expected = true;  ///< Whether this run by itself meets the scenario's `expect`.
+  Standing standing = Standing::none;  ///< Status of a regression scenario.
+  bool died = false;  ///< The run killed its process; only a title is available.
+  std::string code;  ///< Code of the violation, or of the error that prevented a verdict.
   std::string title;
-  /// What broke: the check or property that speaks for the run, or the failure of a broken one
-  /// without its place. Of many seeds those belong together in which the same broke.
+  /// The name of the leading check or property or, for a broken run, the failure message without
+  /// its location. A sweep groups its seeds by this field.
   std::string broke;
-  int line = 0;  ///< of the scenario, where that check is asked for; 0: nowhere
+  int line = 0;  ///< Line of that check in the scenario file; 0 if none.
   protocols::Determinism determinism = protocols::Determinism::full;
   std::uint64_t digest = 0;
   std::uint64_t events = 0;
@@ -78,12 +84,12 @@ struct RunRecord {
   std::vector<CheckLine> checks;
   std::vector<FaultLine> faults;
   std::vector<FaultEffect> fault_effects;
-  std::vector<std::string> marks;  ///< that were reached
+  std::vector<std::string> marks;  ///< Failpoints that were reached.
   std::vector<protocols::Finding> findings;
-  std::vector<Number> numbers;  ///< if somebody looked at its events
+  std::vector<Number> numbers;  ///< Metrics; empty unless the events were analyzed.
   std::vector<std::string> warnings;
   std::vector<std::string> unused_overrides;
-  /// name, value, what was expected
+  /// An override with an invalid value, and a description of the expected value.
   struct BadOverride {
     std::string name;
     std::string value;
@@ -92,19 +98,20 @@ struct RunRecord {
   std::vector<BadOverride> bad_overrides;
 };
 
-/// The record of a finished run. Wall-clock time is the caller's to add.
+/// Returns the record of a finished run. The caller must set `wall_ns`.
 RunRecord record_of(const Scenario& scenario, const RunResult& result);
 
-/// The record of a run that took its process with it (a signal, a spinning fiber): broken.
+/// Returns the record of a run that killed its process, for example by a signal or a spinning
+/// fiber. The verdict is `broken`.
 RunRecord record_of_crash(const Scenario& scenario, std::uint64_t seed, const std::string& broke,
                           const std::string& title);
 
-/// Adds what find_borders() has found out since.
+/// Copies the model lists computed by `find_borders()` from `result` into `record`.
 void add_borders(const RunResult& result, RunRecord& record);
 
-/// As `--json` prints it. record_from_json() reads it back; it throws nlohmann's exceptions on
-/// anything else.
+/// Returns the record as `--json` prints it.
 Json to_json(const RunRecord& record);
+/// Parses the output of `to_json()`. Throws nlohmann::json exceptions on malformed input.
 RunRecord record_from_json(const Json& json);
 
 /// Returns the list that to_json() writes under "fault_effects".
@@ -113,7 +120,7 @@ Json fault_effects_json(const std::vector<FaultEffect>& effects);
 /// "full", "lockstep", "unchecked", "recorded".
 const char* determinism_text(protocols::Determinism determinism);
 
-/// The word of run_verdict_text(), read back. False for any other word.
+/// Parses a name returned by `run_verdict_text()`. Returns false for any other string.
 bool parse_run_verdict(const std::string& word, RunVerdict& verdict);
 
 }  // namespace ordeal::tools

@@ -1,5 +1,5 @@
 #pragma once
-// What a small run consists of, as its scenario spells it.
+// Describes a minimal counterexample in the syntax of its scenario file.
 
 #include <string>
 
@@ -7,14 +7,15 @@
 
 namespace ordeal::tools {
 
-/// What a page says of the small run of its failure. `is_minimal`: each of its elements was tried
-/// without.
+/// Returns the report section on the minimal counterexample `small`. `is_minimal` means that the
+/// shrinker tried to remove every remaining element.
 std::string small_run_text(const Scenario& small, bool is_minimal);
 
-/// "1 fault, 3 operations and 1 decision on 3 nodes"
+/// Returns a summary such as "1 fault, 3 operations and 1 decision on 3 nodes".
 std::string size_text(const Scenario& small);
 
-/// A line for each fault, step and decision, in the order of their times.
+/// Returns one line per fault and step, in time order, followed by one line per overridden
+/// decision.
 std::string elements_text(const Scenario& small);
 
 }  // namespace ordeal::tools

@@ -15,20 +15,20 @@ sim::Time at(std::int64_t nanoseconds) { return sim::Time(sim::Duration(nanoseco
 
 std::string clock_text(sim::Time time) { return sim::seconds_text(time.time_since_epoch()); }
 
-// "   13.000 s  ": times of one list end in the same column.
+// Right-aligns a time so that the entries of a list line up: "   13.000 s  ".
 std::string time_cell(sim::Time time) {
   const std::string text = clock_text(time);
   return std::string(text.size() < 12 ? 12 - text.size() : 0, ' ') + text + "  ";
 }
 
-const std::string kTimeIndent(14, ' ');  // below such a cell
+const std::string kTimeIndent(14, ' ');  // Same width as a time cell.
 
 std::string mended_word(const std::string& kind) {
   const sim::FaultRow* row = sim::find_fault(kind);
   return row == nullptr || row->mended.empty() ? "ended" : std::string(row->mended);
 }
 
-// A drawn span is exact, "0s..295612121ns". People read "0s..295ms".
+// Truncates randomly drawn durations for readability: "0s..295612121ns" becomes "0s..295ms".
 std::string in_milliseconds(std::string text) {
   constexpr std::size_t kDigits = 6;
   for (std::size_t unit = 0; (unit = text.find("ns", unit + 1)) != std::string::npos;) {
@@ -67,19 +67,20 @@ const Blame* blame_of(const std::vector<Blame>& blames, const std::string& id) {
   return blame == blames.end() ? nullptr : &*blame;
 }
 
-// "n3 becomes leader of term 5"
+// Returns a description such as "n3 becomes leader of term 5".
 std::string role_words(const RoleChange& change, const std::string& role_number) {
   return change.node + " becomes " + role_text(change, role_number);
 }
 
-// The role that is taken most seldom, if nodes change theirs: who leads, not who would like to.
+// Returns the least frequently taken role, which picks out leaders rather than candidates. Returns
+// an empty string if no node ever changes its role.
 std::string rarest_role(const std::vector<RoleChange>& roles) {
   std::set<std::string> nodes;
   for (const RoleChange& change : roles) nodes.insert(change.node);
   return roles.size() == nodes.size() ? "" : rarest_roles_first(roles).front();
 }
 
-// "c1  write x = 3, in doubt", "c2  read x → 3, 0.596 s"
+// Returns a description such as "c1  write x = 3, in doubt" or "c2  read x → 3, 0.596 s".
 std::string operation_words(const Style& style, const checkers::History& history,
                             const checkers::Operation& operation) {
   const auto& [client, invoked, returned, what, outcome, server] =
@@ -90,7 +91,7 @@ std::string operation_words(const Style& style, const checkers::History& history
   return in_doubt ? text : text + (is_answer ? ", " : " ") + returned;
 }
 
-// Did the role last as of `time`: is there no later change of the node up to it?
+// Returns true if the node of `roles[index]` has no later role change up to `time`.
 bool holds_at(const std::vector<RoleChange>& roles, std::size_t index, sim::Time time) {
   for (std::size_t i = index + 1; i < roles.size() && roles[i].time <= time; ++i) {
     if (roles[i].node == roles[index].node) return false;
@@ -98,8 +99,8 @@ bool holds_at(const std::vector<RoleChange>& roles, std::size_t index, sim::Time
   return true;
 }
 
-// Which role changes are worth a line: one-of-a-kind roles (a leader) that stood when the window
-// opened, and every change within it, the role that everybody has in the beginning left out.
+// Returns the indices of the role changes worth printing: roles (such as leader) still held when
+// the window opened, and all changes within the window. Changes to the initial role are omitted.
 std::vector<std::size_t> telling_roles(const std::vector<RoleChange>& roles, const Window& window) {
   std::vector<std::size_t> telling;
   for (std::size_t i = 0; i < roles.size() && roles[i].time <= window.end; ++i) {
@@ -109,7 +110,8 @@ std::vector<std::size_t> telling_roles(const std::vector<RoleChange>& roles, con
   return telling;
 }
 
-// Those that had befallen somebody by then; and how many came afterwards.
+// Returns the faults that began by `end` and affected a target. Adds the number of later faults to
+// `*later`.
 std::vector<const sim::FaultRecord*> faults_until(const RunResult& result, sim::Time end,
                                                   std::size_t* later) {
   std::vector<const sim::FaultRecord*> faults;
@@ -155,7 +157,7 @@ std::string faults_text(const Style& style, const RunResult& result, const Windo
   const auto others = std::stable_partition(faults.begin(), faults.end(), is_needed);
   const std::size_t all = faults.size();
   const bool is_blamed = others != faults.begin();
-  if (all > lines_max) {  // the nearest to the violation are told
+  if (all > lines_max) {  // Keep the faults closest to the violation.
     const auto excess = std::min<std::ptrdiff_t>(static_cast<std::ptrdiff_t>(all - lines_max),
                                                  faults.end() - others);
     faults.erase(others, others + excess);
@@ -166,7 +168,8 @@ std::string faults_text(const Style& style, const RunResult& result, const Windo
     out += fault_line(style, *faults[i], blame_of(blames, faults[i]->id));
   }
   std::string rest;
-  const std::size_t untold = result.faults.size() - later - shown;  // some befell nobody
+  // Includes faults that affected no target.
+  const std::size_t untold = result.faults.size() - later - shown;
   if (untold != 0) rest = "and " + grouped(untold) + " more";
   if (later != 0) rest += (rest.empty() ? "and " : ", ") + grouped(later) + " after it";
   if (!rest.empty()) out += hanging(kTimeIndent, rest);

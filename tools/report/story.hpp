@@ -1,6 +1,6 @@
 #pragma once
-// What went on around a violation, from what the run recorded: which faults, what the nodes took
-// themselves for, and the events that led to it.
+// Formats the context of a violation from the data recorded during the run: the faults, the nodes'
+// roles, and the events that led to the violation.
 
 #include <string>
 #include <vector>
@@ -10,44 +10,49 @@
 
 namespace ordeal::tools {
 
-/// The stretch of virtual time that a violation is about.
+/// The interval of virtual time relevant to a violation.
 struct Window {
   sim::Time begin;
   sim::Time end;
 };
 
-/// From the first operation of the witness to the end of the impossible one; for a property, the
-/// instant it broke. The whole run for anything else.
+/// Returns the window of a violation. For a checker, it extends from the first operation of the
+/// witness to the end of the impossible operation. For a property, it is the instant of the first
+/// violation, and for an outage, the duration of the outage. Otherwise it is the whole run.
 Window window_of(const RunResult& result, const CheckResult& check);
 
-/// Need is found out by a run without each fault; where there are more than these, it is not.
+/// Testing whether a fault is necessary takes one rerun without it. The analysis is skipped for
+/// runs with more faults than this.
 inline constexpr std::size_t kBlamedFaultsMax = 8;
 
-/// "Faults around it:" and a line for each fault that began before the window closed, the needed
-/// ones first, at most `lines_max`; the others are counted. `blames` may be empty: nothing is said
-/// about need then. Empty when there were no faults.
+/// Returns the section "Faults around it:", which lists the faults that began before the window
+/// closed, necessary faults first. At most `lines_max` faults are listed and the rest are counted.
+/// If `blames` is empty, necessity is not shown. Returns an empty string if there are no such
+/// faults.
 std::string faults_text(const Style& style, const RunResult& result, const Window& window,
                         const std::vector<Blame>& blames, std::size_t lines_max);
 
-/// "leader of term 5"; a room without a word for the number, `role_number`, does not tell it.
+/// Returns a description such as "leader of term 5". `role_number` is the protocol's name for the
+/// number ("term"); if it is empty, the number is omitted.
 std::string role_text(const RoleChange& change, const std::string& role_number);
 
-/// "What the nodes were doing:" roles taken shortly before and in the window, and who answered the
-/// impossible operation. Empty for nodes that take no roles.
+/// Returns the section "What the nodes were doing:", which lists the roles taken shortly before and
+/// during the window, and the node that served the impossible operation. Returns an empty string if
+/// the protocol has no roles.
 std::string roles_text(const RunResult& result, const CheckResult& check, const Window& window,
                        std::size_t lines_max);
 
-/// "What happened:" the faults, the operations and who took the lead, until the window closed, in
-/// the order of their beginning: of a small run that is all there is to tell. Of more than
-/// `lines_max` the first are counted.
+/// Returns the section "What happened:", which lists faults, operations and leader changes up to
+/// the end of the window, ordered by start time. For a minimal counterexample, this describes the
+/// entire run. Only the last `lines_max` entries are listed; earlier entries are counted.
 std::string happenings_text(const Style& style, const RunResult& result, const Window& window,
                             std::size_t lines_max);
 
-/// What the room found out besides, each under its title, at most `lines_max` lines of each.
+/// Returns the protocol's diagnostics, each under its title and limited to `lines_max` lines.
 std::string findings_text(const std::vector<protocols::Finding>& findings, std::size_t lines_max);
 
-/// "What led to it:" the event at which a property broke, preceded by its causes. Empty without
-/// RunResult::causes.
+/// Returns the section "What led to it:", which shows the event that violated a property, preceded
+/// by its causes. Returns an empty string if `RunResult::causes` is empty.
 std::string causes_text(const RunResult& result);
 
 }  // namespace ordeal::tools

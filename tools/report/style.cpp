@@ -27,7 +27,8 @@ std::string_view color_code(Tint tint) {
 
 bool continues(char byte) { return (static_cast<unsigned char>(byte) & 0xC0U) == 0x80U; }
 
-// What each sign of ours, and some that people write into scenarios, is in ASCII.
+// ASCII replacements for the symbols used in reports, and for some that are common in scenario
+// files.
 constexpr std::array<std::pair<std::string_view, std::string_view>, 14> kInAscii = {{
     {"✓", "+"},
     {"✗", "x"},
@@ -118,7 +119,7 @@ std::vector<std::string> wrapped(std::string_view text, std::size_t columns) {
 }
 
 std::string hanging(const std::string& lead, std::string_view text) {
-  constexpr std::size_t kNarrowest = 24;  // a text is not squeezed into less
+  constexpr std::size_t kNarrowest = 24;  // Minimum width of the text column.
   const std::size_t columns = terminal().columns;
   std::string out = without_line_feeds(lead);
   std::size_t indent = columns_of(lead);
@@ -145,7 +146,7 @@ std::string command_lines(const std::string& lead, std::string_view command) {
   std::string out;
   std::string line = lead;
   bool is_quoted = false;
-  std::size_t begin = 0;  // of a flag with its value
+  std::size_t begin = 0;  // Start of the current flag and its value.
   for (std::size_t at = 0; at <= command.size(); ++at) {
     const std::string_view rest = command.substr(at);
     if (rest.starts_with('\'')) is_quoted = !is_quoted;

@@ -1,6 +1,7 @@
 #pragma once
-// How a page looks on this terminal: colour or none, drawn signs or ASCII. Pages are put together
-// in UTF-8 and measured in columns, one per code point; nothing here knows a terminal.
+// Provides text layout and styling for reports: optional color, and Unicode or ASCII symbols.
+// Reports are built in UTF-8 and measured in columns, one per code point. This code never queries
+// the terminal itself.
 
 #include <cstddef>
 #include <cstdint>
@@ -10,27 +11,30 @@
 
 namespace ordeal::tools {
 
+/// The purpose of a piece of text, which determines its color or weight.
 enum class Tint : std::uint8_t { good, bad, doubt, dim, strong };
 
-/// What pages know of where they are printed. It is the process's, as its locale is, and the same
-/// for all that it prints: so it is not handed through everything that has a hand in a page. The
-/// command line sets it before anything else.
+/// Describes the output device. Like the locale, it is process-wide state, so it is not passed
+/// through every formatting function. The command line sets it at startup.
 struct Terminal {
-  std::string program = "sim";  ///< what the user typed to get here: "./counter", "./dev sim"
-  std::size_t columns = 100;    ///< the widest line of a page
-  bool is_screen = false;  ///< else a file, or a program: a line of a list stays one line there
+  std::string program = "sim";  ///< How the user invoked the program: "./counter", "./dev sim".
+  std::size_t columns = 100;  ///< Maximum line width.
+  bool is_screen = false;  ///< False for a file or pipe, where list items are not wrapped.
 };
+/// Returns the process-wide settings.
 Terminal& terminal();
 
-/// A command as the user has to type it: "replay @last" -> "sim replay @last".
+/// Prefixes `words` with the program name: "replay @last" -> "sim replay @last".
 std::string as_typed(std::string_view words);
 
+/// Selects whether output uses color and Unicode.
 struct Style {
   bool color = false;
   bool unicode = true;
 
+  /// Wraps `text` in ANSI escape sequences, or returns it unchanged if color is off.
   std::string painted(Tint tint, std::string_view text) const;
-  // Signs, in words of one column where ASCII has one.
+  // Symbols. The ASCII fallback is one column wide where possible.
   std::string tick() const { return unicode ? "✓" : "+"; }
   std::string cross() const { return unicode ? "✗" : "x"; }
   std::string right_arrow() const { return unicode ? "→" : "->"; }
@@ -39,34 +43,37 @@ struct Style {
   std::string at_least() const { return unicode ? "≥" : ">="; }
 };
 
-/// Columns of the text as shown: escape sequences take none, every code point takes one.
+/// Returns the display width of `text`: one column per code point, excluding escape sequences.
 std::size_t columns_of(std::string_view text);
 
-/// The text followed by blanks up to `columns`; unchanged if it is as wide already.
+/// Pads `text` with trailing spaces to `columns`. Wider text is returned unchanged.
 std::string padded(std::string text, std::size_t columns);
 
-/// At most `columns` wide; what is cut off is marked by "...". Requires columns >= 3.
+/// Truncates `text` to at most `columns` columns, marking the cut with "...".
+/// REQUIRES: columns >= 3.
 std::string clipped(const std::string& text, std::size_t columns);
 
-/// Broken at blanks so that no line is wider than `columns` (a word that is wider by itself is left
-/// whole). At least one line; as it is if it fits.
+/// Splits `text` at spaces into lines of at most `columns` columns. A longer word is not split.
+/// Returns at least one line; text that fits is returned unchanged.
 std::vector<std::string> wrapped(std::string_view text, std::size_t columns);
 
-/// `lead` and the text, wrapped at the page's width; further lines are indented to where it began.
-/// The text stands below the lead where there is no room beside it.
+/// Returns `lead` followed by `text`, wrapped to the terminal width with a hanging indent. If there
+/// is too little space beside `lead`, the text starts on the next line.
 std::string hanging(const std::string& lead, std::string_view text);
 
-/// The same for an item of a list: one line where it is no screen.
+/// Formats a list item like `hanging()`, but does not wrap it unless the output is a screen.
 std::string listed_line(const std::string& lead, std::string_view text);
 
-/// A command for the user to copy, after `lead`: broken as a shell takes it.
+/// Returns `lead` followed by `command`, wrapped with backslash continuations so that it can be
+/// pasted into a shell.
 std::string command_lines(const std::string& lead, std::string_view command);
 
-/// Facts side by side, three blanks apart, going on in the next line, indented, where the page
-/// ends.
+/// Joins `facts` with three spaces, wrapping at the terminal width. Continuation lines are indented
+/// by `indent`.
 std::string facts_line(const std::vector<std::string>& facts, std::size_t indent);
 
-/// The page for this terminal: without Unicode, every sign that is left becomes ASCII.
+/// Returns `page` with all non-ASCII characters replaced by ASCII if `style` disables Unicode.
+/// Unknown characters become "?".
 std::string for_terminal(const Style& style, std::string page);
 
 }  // namespace ordeal::tools

@@ -15,13 +15,13 @@
 namespace ordeal::tools {
 namespace {
 
-constexpr std::size_t kKindsMax = 20;  // a broken run may say something else in each seed
+constexpr std::size_t kKindsMax = 20;  // Broken runs may have a different message per seed.
 
 constexpr const char* kVacuousSweepCode = "EVD010";
 constexpr const char* kVacuousSweepTitle =
     "no requested fault took effect in any seed, so the sweep says nothing about fault tolerance";
 
-// Two digits: 0.0597 -> "6%", 0.00597 -> "0.6%".
+// Formats a percentage with two significant digits: 0.0597 -> "6%", 0.00597 -> "0.6%".
 std::string share_text(double share) {
   std::array<char, 32> digits;
   const auto end = std::to_chars(digits.data(), digits.data() + digits.size(), 100 * share,
@@ -69,7 +69,7 @@ std::uint64_t Tally::add(const RunRecord& record) {
   simulated_ns_ += record.simulated_ns;
   operations_ += record.operations;
   ok_ += record.ok;
-  std::set<std::string> warned;  // a run may say one thing of several functions
+  std::set<std::string> warned;  // A run may repeat a warning for several functions.
   for (const std::string& warning : record.warnings) {
     const std::string code = warning.substr(0, warning.find(':'));
     if (!warned.insert(code).second) continue;
@@ -250,7 +250,7 @@ std::string Tally::text(const Style& style, std::int64_t wall_ns, bool interrupt
   return page_says_it ? out : out + kinds_table(style);
 }
 
-// Of the failure that is rarest.
+// Computes the number for the rarest failure. Returns 0 for a search or if nothing failed.
 std::uint64_t Tally::clean_seeds_needed() const {
   if (is_search_) return 0;
   std::uint64_t rarest = 0;

@@ -1,6 +1,6 @@
 #pragma once
-// Many seeds of one scenario, counted. Records come in the order of seeds; what is kept is bounded
-// by the number of different failures, not by the number of seeds.
+// Aggregates the results of running one scenario with many seeds. Records must arrive in seed
+// order. Memory grows with the number of distinct failures, not with the number of seeds.
 
 #include <cstdint>
 #include <map>
@@ -14,7 +14,7 @@
 
 namespace ordeal::tools {
 
-/// "seed 17", "seeds 1..200".
+/// Returns "seed 17" or "seeds 1..200".
 std::string seeds_text(SeedRange seeds);
 
 /// Returns the number of seeds in the range, or UINT64_MAX for the range of all 2^64 seeds.
@@ -23,73 +23,84 @@ inline std::uint64_t seed_count(SeedRange seeds) {
   return span == UINT64_MAX ? span : span + 1;
 }
 
+/// Counts the verdicts of a sweep and groups its failures.
 class Tally {
  public:
-  /// Seeds that did not simply pass, and had the same to say: the same check or property broke.
+  /// A group of seeds that did not simply pass and had the same outcome, such as a violation of the
+  /// same check or property.
   struct Kind {
     RunVerdict verdict = RunVerdict::violation;
     bool expected = false;
     std::string code;
-    std::string broke;  ///< see RunRecord
+    std::string broke;  ///< See `RunRecord::broke`.
     int line = 0;
-    std::string title;  ///< of the first
+    std::string title;  ///< Title of the first seed's record.
     std::uint64_t seeds = 0;
     std::uint64_t first_seed = 0;
 
-    /// "LIN001"; of what has no code, "broken".
+    /// Returns the code, such as "LIN001", or the verdict, such as "broken", if there is no code.
     std::string label() const { return code.empty() ? run_verdict_text(verdict) : code; }
   };
 
-  /// `planned` seeds from `first` on. A scenario that expects a violation is a search when it has
-  /// several seeds: one of them has to show it.
+  /// Prepares for the seeds `first` to `last`, inclusive. If the scenario expects a violation and
+  /// there are several seeds, the sweep is a search: at least one seed must produce the violation.
   Tally(const Scenario& scenario, std::uint64_t first, std::uint64_t last);
 
-  /// The next seed's record. Returns how many of its kind there are so far; 0 if it just passed.
+  /// Adds the next seed's record. Returns the number of seeds of the same kind so far, or 0 for an
+  /// ordinary pass.
   std::uint64_t add(const RunRecord& record);
 
-  /// There is no time for more seeds: there were as many as have been run. A search is not over.
+  /// Shrinks the planned range to the seeds already run, for use when time runs out. Has no effect
+  /// on a search, which remains unfinished.
   void stop();
 
-  /// Nothing more has to be run: the search has found what it was for, or another violation.
+  /// Returns true if a search can stop because it found a violation, expected or not.
   bool is_settled() const { return is_search_ && (found_ || unexpected_); }
   bool is_search() const { return is_search_; }
-  /// The first seed whose page should be shown: the one found, or the first that failed.
+  /// Returns the seed whose report should be shown: the seed found by a search, or else the first
+  /// failing seed. Empty if there is neither.
   std::optional<std::uint64_t> page_seed() const;
 
   SeedRange range() const { return {first_, last_}; }
+  /// Returns the number of seeds run so far.
   std::uint64_t run() const { return run_; }
   std::uint64_t planned() const { return seed_count(range()); }
-  /// A search counts as one; anything else by its seeds.
+  /// Totals for the summary. A search counts as one test; otherwise each seed counts as one.
   std::uint64_t passed() const;
   std::uint64_t failed() const;
   std::uint64_t skipped() const;
-  /// Regressions that tell nothing any more; they have not failed.
+  /// Returns the number of stale regression runs, which no longer test anything. They do not count
+  /// as failures.
   std::uint64_t stale() const { return stale_; }
   /// Returns the number of runs if the sweep is complete and all of them passed, but no requested
   /// fault tested the protocol; otherwise 0. Such a sweep is inconclusive, and its runs count
   /// neither as passed nor as failed.
   std::uint64_t vacuous() const;
+  /// Returns the number of seeds with the given verdict.
   std::uint64_t with(RunVerdict verdict) const;
-  /// The worst that came of it: what the exit code is made from. A violation only if unexpected.
+  /// These three predicates determine the exit code. An expected violation does not count.
   bool has_violation() const;
   bool has_broken() const { return with(RunVerdict::broken) != 0; }
   bool has_inconclusive() const;
 
-  /// Over (seed, digest) of all seeds, in their order: two campaigns that agree in it agree in
-  /// every trace.
+  /// Returns a hash over (seed, digest) of all runs in order. Campaigns with equal hashes produced
+  /// identical traces.
   std::uint64_t digest_of_digests() const { return digests_; }
   std::int64_t simulated_ns() const { return simulated_ns_; }
-  /// In the order of their first seeds.
+  /// Returns the groups, ordered by their first seed.
   const std::vector<Kind>& kinds() const { return kinds_; }
-  /// The kinds that were not expected. A search that found nothing has one kind, which says so.
+  /// Returns the unexpected groups. A search that found nothing yields a single group that says so.
   std::vector<Kind> failures() const;
 
-  /// The summary; ends in a newline. `wall_ns`: of the whole campaign. `interrupted`: by the user.
+  /// Returns the summary, which ends in a newline. `wall_ns` is the duration of the whole campaign.
+  /// `interrupted` is true if the user stopped it.
   std::string text(const Style& style, std::int64_t wall_ns, bool interrupted) const;
-  /// What the seeds are worth, below the summary: how rare a failure has to be that none of them
-  /// met, and what they have not put to the test; or, of failures, how many seeds without one it
-  /// takes to believe that they are mended. `marks`: those of the room. Empty of a search.
+  /// Returns the statistical note printed below the summary. If all seeds passed, it gives an upper
+  /// bound on the failure rate and the gaps in coverage. If some failed, it gives the number of
+  /// passing seeds needed to confirm a fix. `marks` lists the protocol's failpoints. Returns an
+  /// empty string for a search.
   std::string worth_text(const std::vector<std::string>& marks) const;
+  /// Adds the data behind `worth_text()` to `json`.
   void add_worth(const std::vector<std::string>& marks, Json& json) const;
 
  private:
@@ -125,7 +136,7 @@ class Tally {
   std::uint64_t ok_ = 0;
   Evidence evidence_;
   std::vector<Kind> kinds_;
-  std::map<std::string, Warning> warnings_;  // by their codes
+  std::map<std::string, Warning> warnings_;  // Keyed by warning code.
 };
 
 }  // namespace ordeal::tools

@@ -1,5 +1,5 @@
 #pragma once
-// What came of each scenario of a session, for those who look at a browser and not at a terminal.
+// Reports the result of each scenario to CI systems, as JUnit XML or GitHub Actions output.
 
 #include <string>
 #include <vector>
@@ -8,38 +8,44 @@
 
 namespace ordeal::tools {
 
+/// The result of one scenario over all of its seeds.
 struct TestCase {
-  /// Unjudged: it broke, or came to no verdict. Skipped: somebody wanted the end before it.
+  /// `unjudged`: a run was broken or reached no verdict. `skipped`: the session was stopped before
+  /// this scenario.
   enum class Status : std::uint8_t { passed, failed, unjudged, skipped };
   struct Failure {
     Tally::Kind kind;
-    std::string again;  ///< the command that shows it
+    std::string again;  ///< Command that reproduces the failure.
   };
 
-  std::string folder;  ///< the last one that its file lies in; of a file that lies here, the room
+  /// Name of the directory that contains the file, or the protocol name if the file is in the
+  /// current directory.
+  std::string folder;
   std::string name;
   std::string file;
   Status status = Status::passed;
-  std::uint64_t seeds = 0;  ///< that were run
+  std::uint64_t seeds = 0;  ///< Number of seeds run.
   std::int64_t wall_ns = 0;
-  std::vector<Failure> failures;  ///< what made it fail, in the order of first seeds
-  std::string page;               ///< all that there is to tell, for a font of one width
+  std::vector<Failure> failures;  ///< Ordered by first failing seed.
+  std::string page;  ///< Full report, for a monospaced font.
 };
 
 using TestCases = std::vector<TestCase>;
 
-/// As JUnit's XML, a test case for each scenario. It keeps to what every reader takes: one failure
-/// for each, with everything in its text, for GitLab shows no more; and no attribute that the
-/// schema of Jenkins' xUnit plugin does not know. What is unjudged is an error there, as it fails
-/// the job.
+/// Returns JUnit XML with one test case per scenario. An `unjudged` scenario is reported as an
+/// error, because it fails the job.
+///
+/// The output uses only features that all consumers accept. A test case has at most one failure,
+/// with all details in its text, because GitLab shows nothing else. All attributes are in the
+/// schema of the Jenkins xUnit plugin.
 std::string junit_xml(const TestCases& cases);
 
-/// Workflow commands of GitHub Actions that mark each kind of failure at its line of the scenario;
-/// not more than GitHub shows of one step. Empty if there was none.
+/// Returns GitHub Actions workflow commands that annotate each kind of failure at its line in the
+/// scenario file, up to GitHub's limit per step. Returns an empty string if nothing failed.
 std::string github_annotations(const TestCases& cases);
 
-/// The same as Markdown for the job's summary: a table, and the pages. Below GitHub's limit of
-/// 1 MiB, and empty if there was no failure.
+/// Returns the Markdown job summary: a table of failures followed by the full reports. Stays below
+/// GitHub's limit of 1 MiB. Returns an empty string if nothing failed.
 std::string github_summary(const TestCases& cases);
 
 }  // namespace ordeal::tools

@@ -80,7 +80,8 @@ class TracePage {
     return text;
   }
 
-  // "     17  0.012 s  n1 > n2  send Token{}", with clocks between number and time.
+  // Formats an event as "     17  0.012 s  n1 > n2  send Token{}". Clocks, if requested, go between
+  // the index and the time.
   std::string line(std::uint64_t index) const {
     std::string text = std::to_string(index);
     text = std::string(7 - std::min<std::size_t>(text.size(), 7), ' ') + text + "  ";
@@ -96,7 +97,8 @@ class TracePage {
   }
   std::size_t clock_columns() const { return 11 + 3 * result_.node_names.size(); }
 
-  // An event that is lost on the way, or of the fault plan, is in no process's order.
+  // Returns an error message if the event has no clock, or an empty string otherwise. Message drops
+  // and fault plan events belong to no process.
   std::string no_event_of_process(std::uint64_t index) const {
     return causality_.is_counted(index)
                ? ""
@@ -106,7 +108,7 @@ class TracePage {
   }
 
   std::string between_text(std::uint64_t first, std::uint64_t second) const {
-    if (first > second) std::swap(first, second);  // an effect is never before its cause in a trace
+    if (first > second) std::swap(first, second);  // In a trace, causes precede their effects.
     std::string text = line(first) + line(second) + '\n';
     for (const std::uint64_t index : {first, second}) {
       const std::string complaint = no_event_of_process(index);
@@ -129,7 +131,7 @@ class TracePage {
     return text + way_text(first, second);
   }
 
-  // The two events, and the messages between them.
+  // Lists the two events and the sends and deliveries on a causal path between them.
   std::string way_text(std::uint64_t first, std::uint64_t second) const {
     std::string text;
     const std::vector<std::uint64_t> way = causality_.way(first, second);

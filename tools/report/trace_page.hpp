@@ -1,6 +1,6 @@
 #pragma once
-// A trace for people: its events, one a line, with clocks if they are wished for, and what of it
-// happened before what.
+// Prints a trace with one event per line, optionally with logical clocks, and answers
+// happened-before queries.
 
 #include <cstdint>
 #include <optional>
@@ -12,22 +12,27 @@
 
 namespace ordeal::tools {
 
+/// Filters and output options for `trace_page()`.
 struct TraceWish {
-  bool is_causal = false;             ///< Lamport times and vector clocks
-  std::vector<sim::EventKind> kinds;  ///< empty: all
-  std::vector<std::string> nodes;     ///< empty: all, and what is of no node
-  std::uint64_t first = 1;            ///< numbers of events
+  bool is_causal = false;  ///< Show Lamport timestamps and vector clocks.
+  std::vector<sim::EventKind> kinds;  ///< Empty selects all kinds.
+  std::vector<std::string> nodes;  ///< Empty selects all, even events without a node.
+  std::uint64_t first = 1;  ///< Inclusive range of event indices.
   std::uint64_t last = ~std::uint64_t{0};
-  sim::Time from{};  ///< what happened before is left out, and what happened after `to`
+  sim::Time from{};  ///< Events outside [from, to] are omitted.
   sim::Time to = sim::kEndOfTime;
-  bool is_whole = false;  ///< an event is one line, however long
-  bool is_json = false;   ///< lines as in events.jsonl, with messages as objects, and no others
+  bool is_whole = false;  ///< Never wrap an event, however long.
+  /// Print only JSON lines, as in events.jsonl but with messages as objects.
+  bool is_json = false;
+  /// If set, explain the causal relation between these two events.
   std::optional<std::pair<std::uint64_t, std::uint64_t>> between;
+  /// If set, list the events that happened before this event.
   std::optional<std::uint64_t> history;
 };
 
-/// Requires a result that has kept its events, and a wish for events and nodes that it has. With
-/// `between` or `history` the answer alone, else the events.
+/// Returns the answer to the `between` or `history` query if either is set, and otherwise the
+/// selected events.
+/// REQUIRES: `result` has kept its events, and `wish` names only existing events and nodes.
 std::string trace_page(const RunResult& result, const TraceWish& wish);
 
 }  // namespace ordeal::tools

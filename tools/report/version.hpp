@@ -1,15 +1,15 @@
 #pragma once
-// What this `sim` is, as manifests and `sim version` say it.
+// Identifies this build of `sim`, for manifests and `sim version`.
 
 #include <string>
 
 namespace ordeal::tools {
 
-/// "0.1.0"
+/// Returns the version, such as "0.1.0".
 std::string sim_version();
-/// "g++ 12.2.0", "clang++ 14.0.6"
+/// Returns the compiler and its version, such as "g++ 12.2.0" or "clang++ 14.0.6".
 std::string compiler_text();
-/// "release", "debug", "debug with AddressSanitizer"
+/// Returns the build type, such as "release", "debug" or "debug with AddressSanitizer".
 std::string build_text();
 
 }  // namespace ordeal::tools

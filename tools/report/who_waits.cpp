@@ -33,7 +33,8 @@ const WhoWaits::Traffic& WhoWaits::between(sim::NodeId from, sim::NodeId to) con
   return found == traffic_.end() ? none : found->second;
 }
 
-// Why the one who asks does not get what it waits for; empty: it hears from the other.
+// Returns the reason why `asker` is still waiting for `asked`. Returns an empty string if `asker`
+// is a protocol node that receives messages from `asked`.
 std::string WhoWaits::fate(sim::NodeId asker, sim::NodeId asked) const {
   const Traffic& there = between(asker, asked);
   const Traffic& back = between(asked, asker);
@@ -49,7 +50,7 @@ std::string WhoWaits::fate(sim::NodeId asker, sim::NodeId asked) const {
   return there.type + " arrives, and what comes back is lost" + why(back);
 }
 
-// ", leader of term 2"; empty for who has no role.
+// Returns text such as ", leader of term 2,", or an empty string if the node has no role.
 std::string WhoWaits::role_of(sim::NodeId node) const {
   std::string text;
   for (const RoleChange& change : result_.roles) {
@@ -74,7 +75,8 @@ protocols::Finding WhoWaits::finding() const {
   std::stable_partition(askers.begin(), askers.end(),
                         [&](sim::NodeId id) { return id.value >= nodes_; });
   for (const sim::NodeId asker : askers) {
-    std::vector<std::pair<std::string, std::vector<std::string>>> waits;  // a fate, and with whom
+    // Each reason, with the peers to which it applies.
+    std::vector<std::pair<std::string, std::vector<std::string>>> waits;
     for (std::uint32_t id = 0; id < result_.node_names.size(); ++id) {
       if (between(asker, {id}).sent == 0) continue;
       const std::string words = fate(asker, {id});

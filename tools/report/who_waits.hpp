@@ -1,6 +1,6 @@
 #pragma once
-// This tells who waits for whom during an outage. It counts the messages of each link: whether they
-// arrive, and whether answers come back. So it works for every protocol.
+// Infers which node is waiting for which during an outage. The analysis only counts, for each link,
+// whether messages arrive and whether responses come back, so it works for every protocol.
 
 #include <cstdint>
 #include <map>
@@ -11,27 +11,29 @@
 
 namespace ordeal::tools {
 
-/// Takes the events of a run in their order, and counts those of the outage.
+/// Collects per-link message statistics for the duration of an outage.
 class WhoWaits {
  public:
-  /// Requires the result of that run, which outlives this; `nodes` of its machines are the
-  /// protocol's.
+  /// The first `nodes` machines run the protocol; the others are treated as clients.
+  /// REQUIRES: `result` belongs to the analyzed run and outlives this object.
   WhoWaits(const RunResult& result, std::size_t nodes, const Outage& outage)
       : result_(result), nodes_(nodes), outage_(outage) {}
 
+  /// Processes the next trace event. Events outside the outage are ignored.
   void add(const sim::TraceEvent& event);
-  /// "n1, leader of term 2, waits for n2 and n3: AppendEntries arrives, and what comes back is
-  /// lost (cut)". Clients come first. No lines if nobody waits.
+  /// Returns a diagnostic with lines such as "n1, leader of term 2, waits for n2 and n3:
+  /// AppendEntries arrives, and what comes back is lost (cut)". Clients are listed first. The
+  /// diagnostic has no lines if no machine is waiting.
   protocols::Finding finding() const;
 
  private:
-  /// What one machine sent to another.
+  /// Message statistics for one direction of a link.
   struct Traffic {
     std::uint64_t sent = 0;
     std::uint64_t arrived = 0;
-    std::string type;    // of the latest message
-    std::string lost;    // why one did not arrive
-    sim::Payload heard;  // the latest that arrived
+    std::string type;  // Type of the last message sent.
+    std::string lost;  // Reason for the last drop.
+    sim::Payload heard;  // Last message delivered.
   };
 
   const Traffic& between(sim::NodeId from, sim::NodeId to) const;

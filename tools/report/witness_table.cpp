@@ -11,11 +11,11 @@
 namespace ordeal::tools {
 namespace {
 
-constexpr std::size_t kRowsMax = 16;  // of a table; what is beyond is cut out of its middle
+constexpr std::size_t kRowsMax = 16;  // Longer tables omit rows from the middle.
 constexpr std::size_t kIndent = 6;
-constexpr std::size_t kMarkColumns = 12;      // of the sign that says which one is impossible
-constexpr std::size_t kPartsIndent = 10;      // of what a transaction did
-constexpr std::size_t kPartColumnsMax = 540;  // in all its lines
+constexpr std::size_t kMarkColumns = 12;  // Width of the "impossible" marker.
+constexpr std::size_t kPartsIndent = 10;  // Indent of a transaction's micro-operations.
+constexpr std::size_t kPartColumnsMax = 540;  // Their total width, over all lines.
 using Row = OperationCells;
 constexpr std::size_t kColumnCount = std::tuple_size_v<Row>;
 
@@ -27,7 +27,7 @@ std::string parts_lines(const Style& style, const checkers::History& history,
   std::string out;
   for (std::size_t i = 0; i < std::min(lines.size(), lines_max); ++i) {
     const bool is_cut = i + 1 == lines_max && lines.size() > lines_max;
-    // A list may be one long word.
+    // Clip as well, because a list may be one long word that cannot be wrapped.
     out += std::string(kPartsIndent, ' ') + clipped(lines[i], columns - (is_cut ? 4 : 0)) +
            (is_cut ? " ..." : "") + '\n';
   }
@@ -36,7 +36,7 @@ std::string parts_lines(const Style& style, const checkers::History& history,
 
 using Widths = std::array<std::size_t, kColumnCount>;
 
-// The width of every column: that of its widest cell.
+// Returns the width of the widest cell in each column.
 Widths widths_of(const std::vector<Row>& rows) {
   Widths widths{};
   for (const Row& row : rows) {
@@ -61,8 +61,8 @@ std::string line_of(const Row& row, const Widths& widths) {
   return line;
 }
 
-// Where the columns have no room side by side: "c3  4.984 s to 4.990 s  write x = 5703  ok", with
-// what does not fit below.
+// Formats a row as wrapped text, for when the table is too wide for the terminal:
+//   c3  4.984 s to 4.990 s  write x = 5703  ok
 std::string cells_below_each_other(const Row& row, const std::string& mark) {
   const auto& [client, invoked, returned, operation, result, server] = row;
   std::string text = invoked + " to " + returned + "  " + operation + "  " + result;

@@ -1,6 +1,6 @@
 #pragma once
-// The few operations that are enough to show a violation, as a table, and why they are impossible.
-// The page of a run and `sim check` print the same.
+// Formats a witness, a few operations that suffice to show a violation, as a table followed by the
+// reasons why they are impossible. Shared by the run report and `sim check`.
 
 #include <string>
 
@@ -10,9 +10,10 @@
 
 namespace ordeal::tools {
 
-/// The table, its heading and the numbered reasons; every line ends in a newline and begins with
-/// two blanks at least. Empty for a report without a witness.
-/// Requires: the report is about this history.
+/// Returns the heading, the table and the numbered reasons. Every line ends in a newline, and
+/// non-blank lines are indented by at least two spaces. Returns an empty string if the report has
+/// no witness.
+/// REQUIRES: `report` was computed from `history`.
 std::string witness_text(const Style& style, const checkers::History& history,
                          const checkers::Report& report);
 

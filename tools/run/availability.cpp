@@ -9,14 +9,15 @@ constexpr sim::Duration kPatience = std::chrono::milliseconds(500);
 constexpr sim::Duration kLongestWait = sim::Duration::max();
 constexpr sim::Duration kStart = std::chrono::seconds(1);
 
-// A span between two answers, and what of it somebody waited in vain.
+// The interval between two consecutive responses, and the part of it in which clients waited
+// without being served.
 struct Silence {
   sim::Time began;
   sim::Time ended;
   std::optional<Outage> waited = {};
 };
 
-// What an answer may take.
+// Returns the longest wait that still counts as normal latency.
 sim::Duration patience_of(const std::vector<Waiting>& waits) {
   std::vector<sim::Duration> spans;
   for (const Waiting& wait : waits) {
@@ -28,8 +29,8 @@ sim::Duration patience_of(const std::vector<Waiting>& waits) {
   return std::max(kPatience, 3 * *median);
 }
 
-// Those that are longer than the patience, in their order; the first begins when the cluster has
-// started.
+// Returns the gaps between responses that exceed `patience`, in chronological order. The first gap
+// begins at the end of cluster startup and is included whatever its length.
 std::vector<Silence> silences_of(const std::vector<Waiting>& waits, sim::Time end,
                                  sim::Duration patience) {
   std::vector<sim::Time> answers;
@@ -68,7 +69,8 @@ Availability availability_of(const std::vector<Waiting>& waits, sim::Time end,
       all = {std::min(all.began, part.began), std::max(all.ended, part.ended)};
     }
   }
-  // Who asked while others waited in vain, and was served late, waited in vain until then.
+  // A wait that began before the outage ended extends the outage until that wait ends, even if the
+  // client was eventually served.
   for (const Waiting& wait : waits) {
     const auto is_over = [&](const Silence& silence) { return silence.ended < wait.ended; };
     const auto silence = std::partition_point(silences.begin(), silences.end(), is_over);

@@ -18,28 +18,31 @@
 
 namespace ordeal::tools {
 
-/// What one client waited for.
+/// The interval during which a client waited for one operation, and whether it was served.
 struct Waiting {
   sim::Time began{};
   sim::Time ended{};
   bool is_served = false;
 };
 
+/// An interval during which clients were waiting and none was served.
 struct Outage {
   sim::Time began{};
   sim::Time ended{};
   sim::Duration length() const { return ended - began; }
 };
 
+/// The availability of one run. `measured` is the length of the run, excluding startup.
 struct Availability {
   sim::Duration measured{};
-  sim::Duration down{};         ///< of that, in outages
-  std::vector<Outage> outages;  ///< in their order
+  sim::Duration down{};  ///< total length of the outages
+  std::vector<Outage> outages;  ///< in chronological order
+  /// Returns the longest outage, or nullopt if there was none.
   std::optional<Outage> longest() const;
 };
 
-/// Up to `end`. Whoever allows no longer outage than `allowed` wants to know of all that are
-/// longer.
+/// Computes availability up to `end`. If `allowed` (the longest permitted outage) is below the
+/// usual threshold, it becomes the threshold, so that every longer outage is reported.
 Availability availability_of(const std::vector<Waiting>& waits, sim::Time end,
                              std::optional<sim::Duration> allowed = std::nullopt);
 

@@ -35,7 +35,7 @@ RunVerdict run_verdict(checkers::Verdict verdict) {
   return RunVerdict::inconclusive;
 }
 
-// A verdict whose certificate is refused is none.
+// Verifies the verdict's certificate. If the verifier rejects it, the verdict becomes `broken`.
 void certify_verdict(checkers::Judge& judge, const checkers::Report& report, CheckResult& outcome) {
   const checkers::Certification proof = certify(judge, report);
   outcome.certificate = certificate_text(proof);
@@ -132,7 +132,7 @@ CheckResult ask_checker(const Check& check, const Scenario& scenario, RunResult&
                     report.exhausted->budget + " ran out";
   }
   outcome.summary = counted(checked_key_count(result.history, report), "key");
-  // Where nothing succeeded, nothing_succeeded() says so, of the run as a whole.
+  // If no operation succeeded, nothing_succeeded() reports that once for the whole run.
   if (result.operations_ok == 0) {
     const bool is_reason = outcome.verdict == RunVerdict::inconclusive && outcome.title.empty();
     if (is_reason) outcome.verdict = RunVerdict::pass;
@@ -152,8 +152,8 @@ CheckResult ask_property(const Check& check, const protocols::Property& property
   outcome.name = property.name;
   outcome.property = property;
   if (property.kind == protocols::PropertyKind::sometimes) {
-    // Demanded by name: a run in which it never happened proves nothing of what it is there to
-    // show.
+    // The scenario names this `sometimes` property explicitly, so a run in which it never held is
+    // vacuous and counts as inconclusive.
     outcome.verdict = property.looks == 0 ? RunVerdict::inconclusive : RunVerdict::pass;
     outcome.code = property.looks == 0 ? kVacuousCode : "";
     outcome.title = property.looks == 0 ? property.name + " never came true in this run" : "";
@@ -168,8 +168,8 @@ CheckResult ask_property(const Check& check, const protocols::Property& property
   return outcome;
 }
 
-// A run in which nothing succeeded proves nothing, however green. A script that says how its
-// operations fail has shown what it is there to show.
+// Returns true if the run is vacuous: clients were meant to issue operations and none succeeded. An
+// operation that failed exactly as the script specified counts as evidence too.
 bool shows_nothing(const Scenario& scenario, const RunResult& result) {
   const bool has_clients = scenario.clients.count > 0;
   const bool has_asking_step = std::ranges::any_of(scenario.steps, [](const Step& step) {
@@ -231,7 +231,7 @@ void judge(const Scenario& scenario, RunResult& result) {
   for (const CheckResult& check : result.checks) {
     result.verdict = std::max(result.verdict, check.verdict);
   }
-  // What came out of something else than the script is no verdict on it.
+  // If the run deviated from its script, the check results say nothing about the scripted case.
   const bool went_otherwise = result.failure && result.failure->kind == sim::FailureKind::script;
   if (went_otherwise) result.verdict = RunVerdict::broken;
 }

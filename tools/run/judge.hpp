@@ -1,5 +1,5 @@
 #pragma once
-// Verdicts on a finished run: its history before the checkers, its properties, its availability.
+// Computes the verdict of a finished run from its history, its properties and its availability.
 
 #include "checkers/check_options.hpp"
 #include "tools/run/run.hpp"
@@ -7,15 +7,16 @@
 
 namespace ordeal::tools {
 
-/// What a checker is told when it judges histories of that workload.
+/// Returns the checker options for applying `check` to histories of `workload`.
 checkers::CheckOptions check_options_of(const Check& check, const Workload& workload);
 
-/// Fills result.checks, result.warnings and result.verdict from what the run recorded.
+/// Runs the scenario's checks on the recorded run and fills in `result.checks`, `result.warnings`
+/// and `result.verdict`.
 void judge(const Scenario& scenario, RunResult& result);
 
-/// Completes the reports of the checkers that found a violation, or whose border was asked for,
-/// with the strongest models the history satisfies and the weakest it violates. What was not asked
-/// for is bounded, in operations and in steps: see checkers::BorderLimits.
+/// Adds the strongest satisfied and weakest violated consistency models to the report of each
+/// checker that found a violation or has `border` set. Unless `border` is set, the search is
+/// limited in operations and steps (see `checkers::BorderLimits`).
 void find_borders(const Scenario& scenario, RunResult& result);
 
 }  // namespace ordeal::tools

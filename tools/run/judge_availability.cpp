@@ -18,7 +18,8 @@ std::string instant_text(sim::Time instant) {
   return sim::seconds_text(instant.time_since_epoch());
 }
 
-// What is wrong, or empty. Fills `summary` if nothing is.
+// Checks the uptime share and the longest outage against their limits. Returns a description of the
+// violation, or fills in `summary` and returns an empty string.
 std::string complain_of_time(const Check& check, const Availability& found, std::string& summary) {
   const std::uint64_t served = microseconds(found.measured - found.down);
   const std::uint64_t measured = microseconds(found.measured);
@@ -46,9 +47,10 @@ std::string complain_of_time(const Check& check, const Availability& found, std:
   return text;
 }
 
-// Enough nodes were whole for all of the span that the check allows, and nobody was served in it.
+// A liveness violation: enough nodes were healthy for the whole time bound of the check, yet no
+// client was served during that time.
 struct BrokenPromise {
-  Outage outage;  // since they were whole
+  Outage outage;  // the part since the nodes in `whole` became healthy
   std::vector<sim::NodeId> whole;
 };
 

@@ -9,11 +9,12 @@
 
 namespace ordeal::tools {
 
-inline constexpr const char* kNothingCode = "EVD003";  ///< of a run that says nothing
-inline constexpr const char* kOutageCode = "AVL001";   ///< of an outage longer than allowed
-inline constexpr const char* kPromiseCode = "AVL002";  ///< of a promise to serve that was broken
+inline constexpr const char* kNothingCode = "EVD003";  ///< the run is vacuous
+inline constexpr const char* kOutageCode = "AVL001";  ///< too much downtime
+inline constexpr const char* kPromiseCode = "AVL002";  ///< liveness violation
 
-/// Requires a check of kind `available`, and the result of a run of that scenario.
+/// Evaluates `check` on a finished run. The result is inconclusive if no client issued a request.
+/// REQUIRES: `check` has kind `available`, and `result` comes from a run of `scenario`.
 CheckResult judge_availability(const Scenario& scenario, const Check& check,
                                const RunResult& result);
 

@@ -5,7 +5,8 @@
 namespace ordeal::tools {
 namespace {
 
-constexpr std::size_t kCellsMax = 12;  // of a log: its end tells more than its beginning
+// Only the last cells of a row are shown, because the tail of a log is the informative part.
+constexpr std::size_t kCellsMax = 12;
 
 }  // namespace
 
@@ -37,7 +38,7 @@ void NodeStandings::set_state(sim::NodeId node, const std::vector<protocols::Sta
 std::vector<std::string> NodeStandings::lines() const {
   std::vector<std::string> lines;
   for (const auto& [id, node] : nodes_) {
-    if (node.role.empty() && node.state.empty()) continue;  // a client's machine
+    if (node.role.empty() && node.state.empty()) continue;  // a client node
     std::string line = node.name;
     if (!node.role.empty()) line += "  " + node.role + (node.is_paused ? ", paused" : "");
     if (!node.state.empty()) line += "  " + node.state;

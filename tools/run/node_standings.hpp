@@ -1,5 +1,5 @@
 #pragma once
-// How the nodes of a run stand at one of its moments: up or not, in which role, and what they hold.
+// Summarizes the status of each node at one instant of a run: up or down, role, and state.
 
 #include <cstdint>
 #include <map>
@@ -11,23 +11,25 @@
 
 namespace ordeal::tools {
 
-/// Takes what happens in its order, for as long as somebody lets it.
+/// Tracks the status of each node. The caller adds trace events in order, up to the instant of
+/// interest.
 class NodeStandings {
  public:
   explicit NodeStandings(const protocols::Room& room) : role_number_(room.role_number) {}
 
   void add(const sim::TraceEvent& event, sim::NodeNames names);
-  /// What that node holds now.
+  /// Records the current state of `node`.
   void set_state(sim::NodeId node, const std::vector<protocols::StateRow>& rows);
   void set_state(sim::NodeId node, const std::string& text) { nodes_[node].state = text; }
 
-  /// "n1  leader of term 1  log 1 1 1", a line for each node of which there is anything to say.
+  /// Returns one line for each node that has a role or a state, such as "n1  leader of term 1  log
+  /// 1 1 1".
   std::vector<std::string> lines() const;
 
  private:
   struct Node {
     std::string name;
-    std::string role;  ///< or "down"
+    std::string role;  ///< "down" after a crash
     std::string state;
     bool is_paused = false;
   };
@@ -36,8 +38,9 @@ class NodeStandings {
   std::map<sim::NodeId, Node> nodes_;
 };
 
-/// Makes the run up to that instant, and looks at its nodes. What their programs say of themselves
-/// (State state() const) stands there too.
+/// Runs the scenario up to `instant` and returns the nodes' status lines (see
+/// `NodeStandings::lines()`). They include the state that each node program reports through `State
+/// state() const`.
 std::vector<std::string> standings_at(sim::Time instant, const Scenario& scenario,
                                       const protocols::Room& room, const RunOptions& options);
 

@@ -1,5 +1,6 @@
 #pragma once
-// What the nodes of one run are given to run: the settings that it draws, and other versions.
+// Sets up the programs that the nodes of a run execute: randomly chosen settings and alternative
+// software versions.
 
 #include <deque>
 
@@ -8,11 +9,12 @@
 
 namespace ordeal::tools {
 
-/// The scenario's settings, each list replaced by one of its values.
+/// Returns the scenario's settings, with one value chosen at random from each list of values.
 protocols::Settings draw_settings(const Scenario& scenario, sim::Decisions& decisions);
 
-/// Draws the cluster's settings, and adds the scenario's nodes to it and to its world, down.
-/// Returns the cluster as each version sees it; programs may refer to these while the world runs.
+/// Chooses the cluster's settings and adds the scenario's nodes, not yet started, to the cluster
+/// and its world. Returns one copy of the cluster per software version. Node programs may refer to
+/// these copies, so the caller must keep them alive while the world runs.
 [[nodiscard]] std::deque<protocols::Cluster> add_nodes(const Scenario& scenario,
                                                        const protocols::Room& room,
                                                        protocols::Cluster& cluster);

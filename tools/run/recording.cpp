@@ -28,7 +28,7 @@ std::string_view micro_function_name(MicroFunction function) {
   return "?";
 }
 
-// A delete is a write of nothing to whoever judges a value.
+// Checkers treat a delete as a write of nil.
 checkers::Function recorded_function(checkers::HistoryBuilder& history,
                                      const Operation& operation) {
   if (operation.function == Function::transaction) return checkers::Function::kTxn;
@@ -44,7 +44,7 @@ Value read_result(checkers::HistoryBuilder& history, const Outcome& outcome, std
   return is_list ? list_of_integers(history, seen) : Value::integer(seen.front());
 }
 
-// The list of micro-operations; `outcome` is null for what is only asked.
+// Returns the list of micro-operations. `outcome` is null when recording the invocation.
 Value recorded_parts(checkers::HistoryBuilder& history, const Operation& transaction,
                      const Outcome* outcome, Reads reads) {
   checkers::ValuePool& values = history.values();
@@ -144,7 +144,7 @@ std::string outcome_text(const Outcome& outcome) {
     }
     return "ok -> [" + text + "]";
   }
-  // Siblings are told all; one value, or one and the list of it, as that value.
+  // Print all sibling values. A single `value` is printed as a scalar, even if `values` repeats it.
   if (outcome.values.size() > 1 || (!outcome.value && !outcome.values.empty())) {
     return "ok -> " + list_text(outcome.values);
   }

@@ -1,8 +1,8 @@
 #pragma once
-// Operations as histories have them. A transaction is one operation, "txn", whose input is the list
-// of its micro-operations, ["r" key nil], ["w" key value], ["append" key value], ["add" key value],
-// and whose output is the same list with what the reads saw. What a workload says otherwise stands
-// in its own file.
+// Converts protocol operations to history entries. A transaction is recorded as one "txn"
+// operation. Its input is the list of micro-operations (["r" key nil], ["w" key value], ["append"
+// key value], ["add" key value]), and its output is the same list with the read results filled in.
+// Workloads that use a different encoding document it in their own files.
 
 #include <string>
 
@@ -11,29 +11,32 @@
 
 namespace ordeal::tools {
 
-/// Function, key, input and expected value; time and process are left out.
+/// Returns the invocation for `operation` with function, key, input and expected value set. The
+/// caller sets the time and the process.
 checkers::Invocation recorded_invocation(checkers::HistoryBuilder& history,
                                          const protocols::Operation& operation);
 
-/// What reads return: a single value, or always a list, however short.
+/// Whether a read result is recorded as a single value or always as a list, however short.
 enum class Reads : std::uint8_t { values, lists };
 
-/// What an ok operation returned: of a read a number, a list if it saw several values, nil for
-/// none; of a transaction its micro-operations. Nil for what returns nothing.
+/// Returns the output to record for an operation. For a read this is an integer, a list if it saw
+/// several values, or nil if it saw none. For a transaction it is the list of micro-operations.
+/// Returns nil if the operation has no result or did not end with ok.
 checkers::Value recorded_output(checkers::HistoryBuilder& history,
                                 const protocols::Operation& operation,
                                 const protocols::Outcome& outcome, Reads reads = Reads::values);
 
-/// [1 2 3]
+/// Returns `numbers` as a history list value, such as [1 2 3].
 checkers::Value list_of_integers(checkers::HistoryBuilder& history,
                                  const std::vector<std::int64_t>& numbers);
 
 checkers::Completion recorded_completion(protocols::Ending ending);
 
-/// "read x", "write x = 1203", "txn [r x, append y 1203]"
+/// Formats a request, e.g. "read x", "write x = 1203", "txn [r x, append y 1203]".
 std::string asked_text(const protocols::Operation& operation);
 
-/// "ok", "ok -> 1203", "ok -> [[1, 2], nil]", "fail: not the expected value", "info: timeout"
+/// Formats an outcome, e.g. "ok", "ok -> 1203", "ok -> [[1, 2], nil]", "fail: not the expected
+/// value", "info: timeout".
 std::string outcome_text(const protocols::Outcome& outcome);
 
 }  // namespace ordeal::tools

@@ -55,7 +55,7 @@ std::vector<sim::PlannedFault> plan_faults(const Scenario& scenario, sim::World&
   return plan;
 }
 
-// The end of the faults: what is down starts, what is paused goes on, every link is whole again.
+// Ends the fault phase: heals all faults, resumes paused nodes and restarts crashed nodes.
 void mend_everything(sim::World& world, sim::FaultDriver& faults,
                      const std::vector<sim::NodeId>& nodes) {
   faults.end_all();
@@ -67,7 +67,8 @@ void mend_everything(sim::World& world, sim::FaultDriver& faults,
 
 }  // namespace
 
-// Everything that one run is made of, in the order it has to be made and, reversed, unmade.
+// Owns all components of a run. Members are declared in the order in which they must be
+// constructed; they must be destroyed in reverse order.
 class OngoingRun::Run {
  public:
   Run(const Scenario& scenario, const protocols::Room& room, const RunOptions& options)
@@ -112,7 +113,7 @@ class OngoingRun::Run {
     if (script_) script_->start();
   }
 
-  // Up to and including that instant, if the run lasts so long.
+  // Advances up to and including `instant`, or to the end of the run if that comes first.
   void go_to(sim::Time instant) {
     const std::array<Turn, 4> turns = {
         {{scenario_.run_time / 4, &Run::end_beginning},
@@ -186,7 +187,7 @@ class OngoingRun::Run {
     result.fault_effects = fault_effects(scenario_, *faults_, skipped_);
   }
 
-  // Somebody has forgotten a handler.
+  // Adds a warning for each message type that a node received but has no handler for.
   void warn_of_unheard(RunResult& result) const {
     for (const sim::World::Unheard& one : world_.unheard()) {
       result.warnings.push_back("EVD007: " + node_names_[one.node.value] + " got " +
@@ -205,7 +206,7 @@ class OngoingRun::Run {
   sim::World& world() { return world_; }
 
  private:
-  // What befalls the run from outside at a certain time. False: it ends with that.
+  // A phase transition at a fixed time. `take` returns false to end the run.
   struct Turn {
     sim::Duration at;
     bool (Run::*take)();
@@ -228,8 +229,9 @@ class OngoingRun::Run {
   }
   bool end() { return false; }
 
-  // As the world does. Where somebody looks at the events, in stretches so short that few of them
-  // have to wait for it. It is not done where they happen: that is on the small stack of a fiber.
+  // Like World::run_until(). If events are being observed, advances in short time slices so that
+  // few events are buffered. Observers are not called when an event is emitted, because that
+  // happens on a fiber's small stack.
   bool run_until(sim::Time end) {
     if (!world_.trace().keeps_events()) return world_.run_until(end);
     constexpr std::size_t kFew = 1'000;
@@ -245,7 +247,7 @@ class OngoingRun::Run {
     }
   }
 
-  // Of those that happened since the last time. Returns how many there were.
+  // Processes the events emitted since the last call and returns their number.
   std::size_t look_at_events() {
     world_.trace().take_events(fresh_);
     for (sim::TraceEvent& event : fresh_) {
@@ -276,7 +278,7 @@ class OngoingRun::Run {
   std::size_t turns_taken_ = 0;
 
   sim::Duration stretch_ = std::chrono::milliseconds(1);
-  std::vector<sim::TraceEvent> fresh_;  // not looked at yet
+  std::vector<sim::TraceEvent> fresh_;  // the batch of events being processed
   std::uint64_t seen_ = 0;
   std::vector<sim::TraceEvent> events_;
 };

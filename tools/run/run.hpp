@@ -1,6 +1,6 @@
 #pragma once
-// One run, from scenario to verdict: run(scenario, seed, overrides) is a pure function. It knows no
-// files, no terminal and no wall clock.
+// Executes one run of a scenario and computes its verdict. A run is a pure function of the
+// scenario, the seed and the overrides: it does not use files, the terminal or the wall clock.
 
 #include <cstdint>
 #include <functional>
@@ -27,58 +27,63 @@
 
 namespace ordeal::tools {
 
-/// In the order of exit codes' weight: a violation is never masked by anything but a bug of ours.
+/// The outcome of a run, in increasing order of precedence for the exit code. A violation is masked
+/// only by a bug in Ordeal or when the run deviates from its script.
 enum class RunVerdict : std::uint8_t { pass, inconclusive, broken, violation };
 
-/// "pass", "inconclusive", "broken", "violation".
+/// Returns "pass", "inconclusive", "broken" or "violation".
 const char* run_verdict_text(RunVerdict verdict);
 
-/// How a regression stands: its failure is there; it is not, though the run was on its way to it;
-/// or nobody can tell any more, for the run was not.
+/// The status of a regression scenario:
+/// - `fails`: the failure still occurs.
+/// - `fixed`: the run reached the triggering conditions and did not fail.
+/// - `stale`: the run no longer reaches those conditions, so it proves nothing.
 enum class Standing : std::uint8_t { none, fails, fixed, stale };
 
-/// "fails", "fixed", "stale"; empty for none.
+/// Returns "fails", "fixed" or "stale", or an empty string for `none`.
 const char* standing_text(Standing standing);
 
-/// Takes the events of a run one by one, in their order. `index` counts from 1.
+/// A callback that receives the trace events of a run in order. `index` starts at 1.
 using OnEvent =
     std::function<void(std::uint64_t index, const sim::TraceEvent& event, sim::NodeNames names)>;
 
-/// How much of a run somebody wants.
+/// How much of a run to execute and evaluate.
 enum class RunPart : std::uint8_t {
-  all,        ///< with its verdict
-  trace,      ///< its events and digest alone
-  beginning,  ///< the same of its first quarter
+  all,  ///< the entire run, with checks and verdict
+  trace,  ///< events and digest only, without checks
+  beginning,  ///< like `trace`, but only the first quarter of the run
 };
 
+/// The inputs of a run other than the scenario, and the optional outputs to collect.
 struct RunOptions {
   std::uint64_t seed = 1;
-  sim::Overrides overrides;               ///< beside the scenario's own, and winning over them
+  sim::Overrides overrides;  ///< take precedence over the scenario's overrides
   std::span<const std::uint8_t> answers;  ///< see sim::Decisions::answer_by()
   bool keep_events = false;               ///< fill RunResult::events
-  OnEvent on_event;                       ///< called with every event while the run goes on
+  OnEvent on_event;  ///< called for every event during the run
   bool list_decisions = false;            ///< fill RunResult::decisions, plan and asked
   RunPart part = RunPart::all;
   sim::StackPool* stacks = nullptr;
-  /// Called with the world before its first event, and with null after its last: for a watchdog.
+  /// Called with the world before its first event and with null after its last, e.g. for a
+  /// watchdog.
   std::function<void(sim::World*)> on_world;
 };
 
-/// One line of `check:` and what came of it.
+/// One entry of the scenario's `check:` list and its result.
 struct CheckResult {
   Check check;
   RunVerdict verdict = RunVerdict::pass;
   std::string name;              ///< "linearizable", "election-safety", "available"
-  std::string code;              ///< of a violation: LIN001, PRP001, AVL001
-  std::string title;             ///< of a violation or of an unknown: one line
-  std::string summary;           ///< of a pass, for the pass line: "3 keys", "98.1% >= 90%"
-  std::optional<Outage> outage;  ///< of "available": the longest
-  std::string certificate;       ///< of a checker, if asked for: "certificate verified: ..."
-  std::optional<checkers::Report> report;       ///< of a checker
-  std::optional<protocols::Property> property;  ///< of a property
+  std::string code;  ///< violation code: LIN001, PRP001, AVL001
+  std::string title;  ///< one-line reason, unless the check passed
+  std::string summary;  ///< shown on a pass: "3 keys", "98.1% >= 90%"
+  std::optional<Outage> outage;  ///< the longest outage; `available` only
+  std::string certificate;  ///< if requested: "certificate verified: ..."
+  std::optional<checkers::Report> report;  ///< set for checkers
+  std::optional<protocols::Property> property;  ///< set for properties
 };
 
-/// A role a node took, for "what the nodes were doing".
+/// A node's change of role, for the report section "what the nodes were doing".
 struct RoleChange {
   sim::Time time;
   std::string node;
@@ -87,71 +92,75 @@ struct RoleChange {
   std::uint64_t event = 0;  ///< index into the trace
 };
 
-/// Every role that was taken, the one that was taken least often first.
+/// Returns the distinct role names in `roles`, least frequent first.
 std::vector<std::string> rarest_roles_first(const std::vector<RoleChange>& roles);
 
+/// Everything recorded during a run, with the check results and the verdict.
 struct RunResult {
   std::uint64_t seed = 0;
   RunVerdict verdict = RunVerdict::pass;
-  Standing standing = Standing::none;  ///< of a regression that is replayed
+  Standing standing = Standing::none;  ///< set when replaying a regression
   std::uint64_t digest = 0;
-  std::uint64_t beginning_digest = 0;  ///< as it was after the first quarter
+  std::uint64_t beginning_digest = 0;  ///< digest after the first quarter of the run
   std::uint64_t event_count = 0;
   sim::Duration simulated{};
 
   checkers::History history;
   std::uint64_t operations = 0;
   std::uint64_t operations_ok = 0;
-  std::uint64_t operations_stated = 0;  ///< that ended as a script said they would
-  bool has_asked = false;               ///< did clients ask for anything?
+  std::uint64_t operations_stated = 0;  ///< ended with the result stated in the script
+  bool has_asked = false;  ///< true if any client issued a request
   bool has_final_reads = false;         ///< some client completed its final reads
   bool had_time_to_converge = true;     ///< see Properties::had_time_to_converge()
   std::vector<Waiting> waits;
-  std::size_t nodes_needed = 0;  ///< so many nodes have to be whole for the protocol to serve
+  std::size_t nodes_needed = 0;  ///< healthy nodes the protocol needs to serve requests
   protocols::LeaderCondition leader_condition;
   std::vector<sim::FaultRecord> faults;
   std::vector<FaultEffect> fault_effects;  ///< of every requested fault, begun or not
   std::vector<RoleChange> roles;
-  std::set<std::string> marks;  ///< that were reached
+  std::set<std::string> marks;  ///< failpoints that were reached
   std::vector<CheckResult> checks;
-  std::vector<protocols::Property> properties;  ///< all of them, the unchecked ones too
-  std::vector<protocols::Finding> findings;     ///< what the room has to tell besides
-  std::string role_number;                      ///< what the number of a role is: "term"
+  std::vector<protocols::Property> properties;  ///< all properties, even unchecked ones
+  std::vector<protocols::Finding> findings;  ///< diagnostics from the protocol
+  std::string role_number;  ///< name of a role's number, e.g. "term"
   protocols::Determinism determinism = protocols::Determinism::full;
   std::vector<protocols::NodeLog> logs;
-  std::optional<sim::Failure> failure;  ///< of a broken run
-  std::vector<std::string> warnings;    ///< "EVD001: ...", unmet sometimes-properties
+  std::optional<sim::Failure> failure;  ///< set if the run is broken
+  std::vector<std::string> warnings;  ///< "EVD001: ...", unmet `sometimes` properties
 
   std::vector<std::string> node_names;
-  std::vector<sim::TraceEvent> events;        ///< if kept
-  std::vector<sim::TraceEvent> causes;        ///< of a property's break, the nearest first
-  std::vector<sim::AskedDecision> decisions;  ///< if listed
-  std::vector<sim::PlannedFault> plan;        ///< if listed: the drawn faults, too
-  std::vector<Step> asked;                    ///< if listed: what the workload asked for
+  std::vector<sim::TraceEvent> events;  ///< only with `keep_events`
+  /// causal chain of a property violation, most recent event first
+  std::vector<sim::TraceEvent> causes;
+  std::vector<sim::AskedDecision> decisions;  ///< only with `list_decisions`
+  std::vector<sim::PlannedFault> plan;  ///< likewise; includes random faults
+  std::vector<Step> asked;  ///< likewise; the workload's requests
   std::vector<std::string> unused_overrides;
   std::vector<sim::BadOverride> bad_overrides;
 
-  /// The check that speaks for the run: the first violated, broken or inconclusive; else null.
+  /// Returns the check that determines the verdict: the first violated check, else the first broken
+  /// one, else the first inconclusive one. Returns null if all checks passed.
   const CheckResult* leading_check() const;
 };
 
-/// A run on its way, for whoever wants to change its luck: run_scenario() leads one to its end.
+/// A run that can be advanced in stages and reseeded in between. Use run_scenario() to execute a
+/// run from start to finish.
 class OngoingRun {
  public:
-  /// As run_scenario(). What it is given must outlive it.
+  /// Starts a run. The arguments are as for run_scenario() and must outlive this object.
   OngoingRun(const Scenario& scenario, const protocols::Room& room, const RunOptions& options);
   OngoingRun(const OngoingRun&) = delete;
   OngoingRun& operator=(const OngoingRun&) = delete;
   ~OngoingRun();
 
-  /// Goes on until everything has happened up to and including that instant, or to the run's end.
+  /// Processes all events up to and including `instant`, or until the run ends.
   void go_to(sim::Time instant);
-  /// From now on decisions fall as that seed has them: delays, orders, what clients ask for, and
-  /// the random faults that have not begun. What the scenario or an override gives stays.
+  /// Derives all later decisions from `seed`: delays, event order, client requests, and random
+  /// faults that have not begun yet. Values fixed by the scenario or an override are unchanged.
   void change_luck(std::uint64_t seed);
-  /// Has the property of that name been false, which nothing can undo?
+  /// Returns true if the named `always` property has been violated. Such a violation is permanent.
   bool has_broken(std::string_view property) const;
-  /// Goes on to the end. Once.
+  /// Runs to the end and returns the result. Call at most once.
   RunResult finish();
 
  private:
@@ -161,20 +170,23 @@ class OngoingRun {
   std::unique_ptr<Run> run_;
 };
 
-/// Runs it. Requires a scenario that load_scenario() accepted with these rooms.
+/// Runs `scenario` to the end and returns the result.
+/// REQUIRES: load_scenario() accepted `scenario` for this protocol.
 RunResult run_scenario(const Scenario& scenario, const protocols::Room& room,
                        const RunOptions& options);
 
-/// Does the result meet the scenario's `expect`? For one run; over many seeds a violation is
-/// expected of one of them only.
+/// Returns true if the result of a single run satisfies the scenario's `expect`. In a sweep over
+/// many seeds, an expected violation needs to occur in only one run.
 bool meets(const Expectation& expectation, const RunResult& result);
 
-/// Which faults the violation needs: for each fault of the result, whether the run without it (its
-/// decision faults/<id>/happens overridden) still ends in a violation of the same code.
+/// Whether a fault is necessary for a violation. `needed` is true if the run without the fault (its
+/// decision `faults/<id>/happens` overridden) no longer ends in a violation with the same code.
 struct Blame {
   std::string id;
   bool needed = false;
 };
+/// Repeats the run once per fault in `result`, each time without that fault, to find the faults
+/// that the violation needs. Returns an empty list if `result` is not a violation.
 std::vector<Blame> blame_faults(const Scenario& scenario, const protocols::Room& room,
                                 const RunResult& result, const RunOptions& options);
 

@@ -14,7 +14,7 @@ void add_count(std::vector<Number>& numbers, std::string name, std::uint64_t cou
   numbers.push_back({std::move(name), Unit::count, static_cast<std::int64_t>(count)});
 }
 
-// Of the operations that ended well: what a failed one took is the patience of its client.
+// Uses successful operations only: the latency of a failed one reflects the client's timeout.
 void add_latencies(std::vector<Number>& numbers, const checkers::History& history) {
   std::vector<std::int64_t> latencies;
   for (const checkers::Operation& operation : history.operations()) {
@@ -28,7 +28,8 @@ void add_latencies(std::vector<Number>& numbers, const checkers::History& histor
   numbers.push_back({"latency, longest", Unit::nanoseconds, latencies.back()});
 }
 
-// Only while clients ask for more: at the end of a run they finish what is under way.
+// Throughput covers only the period in which clients start new operations. At the end of a run they
+// merely finish pending ones.
 void add_operations(std::vector<Number>& numbers, const Scenario& scenario,
                     const RunResult& result) {
   std::uint64_t ok = 0, failed = 0, in_doubt = 0, ok_while_asked = 0;

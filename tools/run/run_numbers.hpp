@@ -1,10 +1,10 @@
 #pragma once
-// A run in numbers: how many operations and how fast, how many messages for them, how often
-// somebody took which role. All are whole numbers of virtual time and of events, so equal runs give
-// equal numbers on every machine.
+// Computes the metrics of a run: operation counts and latencies, message counts, and role changes.
+// All metrics are integers derived from virtual time and events, so identical runs give identical
+// metrics on every machine.
 //
-//   RunCounts counts(part_of(scenario));        takes the events while the run goes on
-//   numbers_of(scenario, result, counts)        {"messages", count, 11'791}, ...
+//   RunCounts counts(part_of(scenario));     // receives the events during the run
+//   numbers_of(scenario, result, counts)     // {"messages", count, 11'791}, ...
 
 #include <cstdint>
 #include <string>
@@ -16,27 +16,31 @@
 
 namespace ordeal::tools {
 
-/// The stretch of virtual time that a scenario's charts count by: a round one, at most 100 of them.
+/// Returns the bucket width for a scenario's charts: a round amount of virtual time that divides
+/// the run into at most 100 buckets.
 sim::Duration part_of(const Scenario& scenario);
 
-/// What only the events tell, counted while they stream by: memory does not grow with their number.
+/// Accumulates the metrics that are only available from trace events. Memory use does not grow with
+/// the number of events.
 class RunCounts {
  public:
-  /// Messages of one type that were sent, in each part of the run; a silent end is left out.
+  /// The number of messages of one type sent, in total and per time bucket. Trailing empty buckets
+  /// are omitted.
   struct Sent {
     std::string_view type;  ///< "AppendEntries"
     std::uint64_t all = 0;
     std::vector<std::uint64_t> by_part;
   };
 
-  /// Requires part > 0.
+  /// `part` is the bucket width.
+  /// REQUIRES: part > 0.
   explicit RunCounts(sim::Duration part) : part_(part) {}
 
-  /// The next event of the run.
+  /// Counts the next event of the run.
   void add(const sim::TraceEvent& event);
 
   sim::Duration part() const { return part_; }
-  /// In the order of their names.
+  /// Returns the counts per message type, sorted by type name.
   const std::vector<Sent>& sent() const { return sent_; }
   std::uint64_t messages() const;
   std::uint64_t lost() const { return lost_; }
@@ -53,6 +57,7 @@ class RunCounts {
 
 enum class Unit : std::uint8_t { count, nanoseconds, hundredths };
 
+/// A named metric.
 struct Number {
   std::string name;  ///< "messages", "latency, median", "became leader"
   Unit unit = Unit::count;
@@ -61,17 +66,17 @@ struct Number {
   friend bool operator==(const Number&, const Number&) = default;
 };
 
-/// The numbers of a run. One that has no meaning in it, such as the latency of operations where
-/// none ended well, is left out. Requires the run's result, with its history, and the counts of all
-/// its events.
+/// Returns the metrics of a run. Undefined metrics, such as latency when no operation succeeded,
+/// are omitted.
+/// REQUIRES: `result` includes its history, and `counts` has seen all events of the run.
 std::vector<Number> numbers_of(const Scenario& scenario, const RunResult& result,
                                const RunCounts& counts);
 
-/// The number of that name, or null.
+/// Returns the metric called `name`, or null if there is none.
 const Number* find_number(const std::vector<Number>& numbers, std::string_view name);
 
-/// The value below which so many percent of them lie (nearest rank). Requires some values, in
-/// order.
+/// Returns the given percentile, using the nearest-rank method.
+/// REQUIRES: `in_order` is sorted and not empty.
 std::int64_t quantile(const std::vector<std::int64_t>& in_order, std::size_t percent);
 
 }  // namespace ordeal::tools

@@ -21,9 +21,10 @@ using protocols::MicroOperation;
 using protocols::Operation;
 using protocols::Outcome;
 
-constexpr std::uint64_t kSampled = 40;  // operations of the workload: some of each kind
+constexpr std::uint64_t kSampled = 40;  // enough operations to include each kind
 
-// Registers, sets, counters, lists, accounts, queues, logs and locks, as it is asked.
+// An unreplicated reference object. Each key acts as a register, set, counter, list, account,
+// queue, log or lock, depending on the operation.
 class LoneObject {
  public:
   Outcome perform(const Operation& operation) {
@@ -38,7 +39,7 @@ class LoneObject {
       outcome.value = key.number;
       outcome.values = key.elements;
     } else if (!change(key, operation) && !use(key, operation, outcome)) {
-      key = {{operation.value}, operation.value};  // a write, or whatever a room's own does
+      key = {{operation.value}, operation.value};  // a write, or a protocol-specific operation
     }
     return outcome;
   }
@@ -46,12 +47,12 @@ class LoneObject {
  private:
   struct Key {
     std::vector<std::int64_t> elements;
-    std::optional<std::int64_t> number;  // the sum of those
-    std::int64_t polled = 0;             // so many of them
-    bool is_held = false;                // as a lock
+    std::optional<std::int64_t> number;  // sum of `elements`
+    std::int64_t polled = 0;  // number of elements polled so far
+    bool is_held = false;  // for locks
   };
 
-  // What gives nothing back. False for anything else.
+  // Applies an operation that has no result. Returns false for all other operations.
   static bool change(Key& key, const Operation& operation) {
     switch (operation.function) {
       case Function::add:
@@ -70,7 +71,7 @@ class LoneObject {
     }
   }
 
-  // What gives something back, or refuses. False for anything else.
+  // Applies an operation that has a result or is rejected. Returns false for all other operations.
   bool use(Key& key, const Operation& operation, Outcome& outcome) {
     switch (operation.function) {
       case Function::cas:
@@ -161,12 +162,12 @@ checkers::History sample_history(const Scenario& scenario) {
 std::string why_not_judged(const checkers::History& sample, const Scenario& scenario,
                            const Check& check) {
   if (checkers::shows_nothing(sample)) return "";
-  // The sample has one client, and a lock of a script passes from one to another.
+  // Scripts pass locks between clients, which the single-client sample cannot represent.
   const bool is_of_locks = std::ranges::any_of(scenario.steps, [](const Step& step) {
     return step.operation.function == Function::acquire;
   });
   if (is_of_locks) return "";
-  // Nobody here knows what a function of somebody's own would return.
+  // The reference object cannot predict the results of protocol-specific operations.
   const auto functions = find_workload(scenario.workload.kind)->functions;
   if (std::ranges::find(functions, Function::other) != functions.end()) return "";
   checkers::Judge judge(sample, check_options_of(check, scenario.workload));

@@ -1,6 +1,6 @@
 #pragma once
-// What a run's history will look like, known before the run: whether a checker can judge what
-// clients ask for is found out by letting it judge a sample.
+// Determines before a run whether a checker supports the scenario's workload, by applying the
+// checker to a sample history that is known to be correct.
 
 #include <string>
 #include <vector>
@@ -10,16 +10,17 @@
 
 namespace ordeal::tools {
 
-/// What clients and steps of the scenario ask for, and a lone object's answers, which are right.
-/// Requires clients.
+/// Returns a sample history: operations from the scenario's script and workload, executed
+/// sequentially on a single correct object.
+/// REQUIRES: the scenario has clients.
 checkers::History sample_history(const Scenario& scenario);
 
-/// Why this check of a checker finds no such history valid; empty: it does, and may judge the
-/// run's.
+/// Returns the reason why the checker of `check` does not accept `sample`, or an empty string if
+/// the checker can be used for this scenario.
 std::string why_not_judged(const checkers::History& sample, const Scenario& scenario,
                            const Check& check);
 
-/// The names of the checkers that can judge it.
+/// Returns the names of the checkers that support `sample`.
 std::vector<std::string> checkers_for(const checkers::History& sample, const Scenario& scenario);
 
 }  // namespace ordeal::tools

@@ -8,8 +8,9 @@
 namespace ordeal::tools {
 namespace {
 
-// Behind what a step has let through at this instant, before everything that luck orders. So a
-// message that was delivered has been seen by its receiver when the next step begins.
+// The event that resumes the script. It ranks after the messages that a step has released at this
+// instant and before all randomly ordered events, so the receiver of a delivered message has seen
+// it when the next step begins.
 const sim::EventType kGoOn = {
     [](sim::Kernel&, sim::Event& event) {
       reinterpret_cast<Script*>(static_cast<std::uintptr_t>(event.words[0]))
@@ -26,7 +27,7 @@ bool is_until(const Step* step, UntilKind kind) {
   return step != nullptr && step->kind == StepKind::until && step->until == kind;
 }
 
-// "ok", "ok: nil", "fail: timeout"
+// Formats an outcome, e.g. "ok", "ok: nil", "fail: timeout".
 std::string ended_text(const protocols::Operation& operation, const protocols::Outcome& outcome) {
   if (outcome.ending != protocols::Ending::ok) return outcome_text(outcome);
   const std::string seen = seen_text(operation, outcome);
@@ -49,7 +50,8 @@ Script::Script(const protocols::Cluster& cluster, const protocols::Room& room,
   }
 }
 
-// What a client asked when its machine went down is in doubt; when it is back the script goes on.
+// Handles a client node's change of state. If it crashed, its pending operation ends with `info`.
+// The script is woken so that it continues once the client has restarted.
 void Script::on_machine(sim::NodeId id) {
   const auto asked = asked_.find(world_.node(id).name());
   if (asked != asked_.end() && !asked->second.outcome && !world_.is_up(id)) {
@@ -66,7 +68,8 @@ void Script::start() {
   poke();
 }
 
-// Watchers cost every message and every mark something: only where a step asks for them.
+// Installs only the watchers that some step needs, because they slow down every message and every
+// failpoint.
 void Script::watch() {
   bool messages = false;
   bool marks = false;
@@ -128,7 +131,7 @@ void Script::go_on(bool in_a_step) {
   }
 }
 
-// Begins the step unless it is begun; true once it is done. May be asked as often as one likes.
+// Starts the step if necessary, and returns true once it is complete. May be called repeatedly.
 bool Script::attempt(const Step& step, bool in_a_step) {
   const bool is_new = !std::exchange(progress_.is_begun, true);
   if (is_new) tell(step, in_a_step);
@@ -167,8 +170,8 @@ bool Script::attempt(const Step& step, bool in_a_step) {
   return true;
 }
 
-// The step becomes what happens now, and the cause of what it does; within a node's event that
-// event goes on afterwards, and the step only happens in it.
+// Records the step in the trace. It becomes the current event and the cause of the step's effects.
+// Within a node's event the step is only recorded, because that event continues afterwards.
 void Script::tell(const Step& step, bool in_a_step) {
   sim::Kernel& kernel = world_.kernel();
   const std::string text = "step " + std::to_string(next_ + 1) + " " + step_text(step);
@@ -191,7 +194,7 @@ void Script::break_run(const Step& step, const std::string& what) {
                                                      step_text(step) + ": " + what);
 }
 
-// --- operations ----------------------------------------------------------------------------------
+// Operations
 
 const sim::Node& Script::client_of(const Step& step) const {
   return workload_->machine(client_index(step.client));
@@ -205,7 +208,7 @@ std::size_t Script::client_index(const std::string& name) const {
   return 0;
 }
 
-// Up, and done with what the script had it ask before.
+// Returns true if the step's client is up and has no pending scripted operation.
 bool Script::is_free(const Step& step) const {
   const auto asked = asked_.find(step.client);
   const bool is_at_it = asked != asked_.end() && !asked->second.outcome;
@@ -240,7 +243,7 @@ bool Script::has_ended(const Step& step) {
   return false;
 }
 
-// --- messages and marks --------------------------------------------------------------------------
+// Messages and failpoints
 
 sim::MessagePattern Script::pattern_of(const MessageWords& words) const {
   sim::MessagePattern pattern;
@@ -296,7 +299,8 @@ void Script::on_message(sim::MessageMoment moment, std::string_view type, sim::N
   if (++progress_.seen == step->nth) poke();
 }
 
-// The only thing that is done within a node's event: what is behind the mark has not happened yet.
+// This is the only place where the script advances within a node's event, so that the next step
+// runs before the code after the failpoint.
 void Script::on_mark(std::string_view mark, sim::NodeId node) {
   const Step* step = present();
   if (!is_until(step, UntilKind::mark) || !progress_.is_begun || mark != step->name) return;
@@ -304,7 +308,7 @@ void Script::on_mark(std::string_view mark, sim::NodeId node) {
   if (++progress_.seen == step->nth) go_on(true);
 }
 
-// --- the operator --------------------------------------------------------------------------------
+// Operator commands
 
 void Script::operate(const Step& step) {
   if (is_operating_) {
@@ -323,7 +327,7 @@ void Script::operate(const Step& step) {
   });
 }
 
-// Here, or by a later step?
+// Returns true if this step or a later one awaits the command.
 bool Script::is_command_awaited(const Step& command) const {
   if (command.is_awaited) return true;
   const auto begin = scenario_.steps.begin() + (&command - scenario_.steps.data());
@@ -347,7 +351,8 @@ bool Script::has_obeyed(const Step& step) {
 
 void Script::finish() {
   const Step* step = present();
-  // A client whose operation never ends, since the protocol was mended, does not go on to the next.
+  // Regressions may leave steps incomplete: once the protocol is fixed, an operation may never
+  // finish, and its client then never reaches the next step.
   if (step == nullptr || world_.failure() || scenario_.guards) return;
   std::string what = "not done when the faults ended";
   std::string waiting;

@@ -1,8 +1,8 @@
 #pragma once
-// A scenario's script at work: its steps, one after the other, each begun in the very event in
-// which the one before it was done. So a worked example happens exactly as it is told, whatever the
-// seed. A result that is not the stated one, and a step that is not done when the faults end, break
-// the run: a script that went otherwise has shown nothing.
+// Executes a scenario's script. Steps run in order, and each begins in the same event in which the
+// previous one completed, so a worked example unfolds exactly as written for every seed. If a
+// result differs from the stated one, or a step is incomplete when the fault phase ends, the run is
+// marked broken: a run that deviates from its script proves nothing.
 
 #include <cstdint>
 #include <map>
@@ -19,41 +19,46 @@
 
 namespace ordeal::tools {
 
+/// Drives the steps of one scenario during a run.
 class Script {
  public:
-  /// Requires that nodes and clients exist, and that all of these outlive the run. `workload` is
-  /// null for a room without clients. Adds the operator's machine if a step needs it.
+  /// Adds the operator (admin client) node if a step needs it. `workload` is null for a protocol
+  /// without clients.
+  /// REQUIRES: the nodes and clients exist, and all arguments outlive the run.
   Script(const protocols::Cluster& cluster, const protocols::Room& room, const Scenario& scenario,
          WorkloadDriver* workload, sim::FaultDriver& faults);
   Script(const Script&) = delete;
   Script& operator=(const Script&) = delete;
 
-  /// Begins with the first step at this instant, before anything else of it.
+  /// Schedules the first step at the current instant, ahead of the other events of that instant.
   void start();
-  /// The time for steps is over: breaks the run if one is not done.
+  /// Called when the fault phase ends. Marks the run as broken if a step is incomplete, unless the
+  /// scenario is a regression.
   void finish();
 
-  /// Of the operations that were awaited, those whose end the script had stated.
+  /// Returns the number of awaited operations that ended with a result stated in the script.
   std::uint64_t stated_count() const { return stated_; }
 
-  /// For this file's events: goes on with the present step.
+  /// Resumes the current step, with `cause` as the causing trace event. Only for the event handler
+  /// in script.cpp.
   void go_on_because_of(std::uint64_t cause);
 
  private:
-  /// What is known of the present step.
+  /// The progress of the current step.
   struct Progress {
     bool is_begun = false;
-    bool is_asked = false;      // of perform and begin
-    bool is_delivered = false;  // of deliver
-    std::uint64_t seen = 0;     // of until
-    sim::Time due{};            // of wait
+    bool is_asked = false;  // `perform`, `begin`: the request was issued
+    bool is_delivered = false;  // `deliver`: the message was released
+    std::uint64_t seen = 0;  // `until`: occurrences so far
+    sim::Time due{};  // `wait`: the end of the wait
   };
   struct Ended {
     protocols::Operation operation;
-    std::optional<protocols::Outcome> outcome;  // none yet, while it goes on
+    std::optional<protocols::Outcome> outcome;  // empty while the operation is pending
   };
 
-  /// `in_a_step`: in the midst of an event of a node, which goes on afterwards.
+  /// Executes steps until one has to wait. `in_a_step` is true when called from within a node's
+  /// event, which continues afterwards.
   void go_on(bool in_a_step);
   bool attempt(const Step& step, bool in_a_step);
   void tell(const Step& step, bool in_a_step);
@@ -85,13 +90,13 @@ class Script {
   sim::World& world_;
   sim::Node* desk_ = nullptr;
   std::size_t next_ = 0;
-  std::uint64_t cause_ = 0;  // of what the script does just now, outside of a node's events
+  std::uint64_t cause_ = 0;  // cause of the current action, when outside a node's event
   Progress progress_;
-  std::vector<sim::NodeId> clients_;    // their machines
-  std::map<std::string, Ended> asked_;  // by client
+  std::vector<sim::NodeId> clients_;  // the client nodes
+  std::map<std::string, Ended> asked_;  // last operation, by client name
   std::uint64_t stated_ = 0;
   bool is_operating_ = false;
-  std::string complaint_;  // why the operator's last command was refused; empty: it was not
+  std::string complaint_;  // error of the last operator command; empty on success
 };
 
 }  // namespace ordeal::tools

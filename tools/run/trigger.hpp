@@ -1,5 +1,6 @@
 #pragma once
-// Was a run on its way to what a regression guards against? Only then does a pass say anything.
+// Determines whether a run reached the conditions that trigger a regression's failure. A pass is
+// meaningful only if it did.
 
 #include <string>
 
@@ -8,14 +9,17 @@
 
 namespace ordeal::tools {
 
-/// Is it the failure that `breaks` names: a check's or a property's name, a code, or kBrokenRun?
+/// Returns true if the run shows the failure `what`, which is a check name, a property name, a
+/// violation code or `kBrokenRun`.
 bool breaks(const RunResult& result, const std::string& what);
 
-/// Was it so in that run? Empty; else what was otherwise, in words.
+/// Returns an empty string if the condition `one` held in the run, or else a description of the
+/// mismatch.
 std::string missing(const Circumstance& one, const RunResult& result);
 
-/// What a run lacks to be one that was on its way to what `scenario` guards against; empty:
-/// nothing. It went on to its end, there is a verdict on it, and every circumstance was so.
+/// Returns the reason why the run did not exercise the regression. Returns an empty string if the
+/// run completed, the guarded check was conclusive, and every trigger condition held.
+/// REQUIRES: `scenario.guards` is set.
 std::string missing_of_trigger(const Scenario& scenario, const RunResult& result);
 
 }  // namespace ordeal::tools

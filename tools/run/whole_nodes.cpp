@@ -9,7 +9,7 @@ namespace {
 
 sim::NodeId id_of(std::size_t index) { return {static_cast<std::uint32_t>(index)}; }
 
-// Does one of the faults touch the link, in either direction?
+// Returns true if any of the faults affects the link between `a` and `b`, in either direction.
 bool is_touched(const std::vector<const sim::FaultRecord*>& faults, sim::NodeId a, sim::NodeId b) {
   return std::ranges::any_of(faults, [&](const sim::FaultRecord* fault) {
     return std::ranges::any_of(fault->victims.links, [&](const sim::LinkSet& links) {
@@ -74,7 +74,7 @@ std::vector<sim::NodeId> whole_nodes(const std::vector<sim::FaultRecord>& faults
   for (const sim::FaultRecord& fault : faults) {
     const bool is_over = fault.ended && *fault.ended <= begin;
     if (!fault.befell_somebody || is_over || fault.began >= end) continue;
-    if (fault.victims.nodes.empty() && fault.victims.links.empty()) return {};  // everybody
+    if (fault.victims.nodes.empty() && fault.victims.links.empty()) return {};  // affects all
     active.push_back(&fault);
     for (const sim::NodeId victim : fault.victims.nodes) is_victim[victim.value] = true;
   }
@@ -90,8 +90,8 @@ std::vector<sim::NodeId> whole_nodes(const std::vector<sim::FaultRecord>& faults
     }
     if (reaches_clients) whole.push_back(id_of(node));
   }
-  // Whoever has the most bad links goes first: for one node that is cut off that is the node
-  // itself.
+  // Repeatedly remove the node with the most faulty links. If a single node is isolated, this
+  // removes exactly that node.
   while (true) {
     const auto bad_links = [&](sim::NodeId node) {
       return std::ranges::count_if(whole, [&](sim::NodeId other) {

@@ -1,6 +1,7 @@
 #pragma once
-// A protocol promises to serve while enough of its nodes are up and connected. This finds such
-// nodes from the faults of the run alone, so it works for every protocol.
+// Finds the healthy nodes for the liveness check: a protocol must serve requests while enough of
+// its nodes are up and connected. Only the run's fault records are used, so this works for every
+// protocol.
 
 #include <cstddef>
 #include <vector>
@@ -10,16 +11,18 @@
 
 namespace ordeal::tools {
 
-/// What faults could befall: `nodes` machines of the protocol, whose ids come first, and clients.
+/// The machines that faults can affect. Of `all` machines, the first `nodes` ids are protocol nodes
+/// and the rest are clients.
 struct Machines {
   std::size_t nodes = 0;
   std::size_t all = 0;
 };
 
-/// Returns nodes that are whole from `begin` to `end`: no fault touches one of them, a link between
-/// two of them, or a link between one of them and a client. It is mostly the largest such set. A
-/// fault touches its victims until it is mended, and for ever if it never is. The result is empty
-/// if a fault touches a client: what that one waits for says little about the nodes.
+/// Returns a set of nodes that are healthy from `begin` to `end`: no fault affects any of them, a
+/// link between two of them, or a link between one of them and a client. The search is greedy, so
+/// the set is usually but not always the largest. A fault affects its targets until it is healed,
+/// or forever if it never is. Returns an empty set if a fault affects a client, because that
+/// client's waiting time says little about the nodes.
 std::vector<sim::NodeId> whole_nodes(const std::vector<sim::FaultRecord>& faults,
                                      const Machines& machines, sim::Time begin, sim::Time end);
 

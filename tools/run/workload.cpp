@@ -17,8 +17,9 @@ void require_recorded(const std::optional<checkers::HistoryProblem>& problem) {
   sim::require(!problem.has_value(), "the workload records a well-formed history");
 }
 
-// A history that marks final reads says, as Maelstrom's do, that its other reads may be behind. So
-// they are marked where a scenario asks for agreement in the end, and for no more than that.
+// Returns true if final reads should be flagged in the history. As in Maelstrom, the flag implies
+// that other reads may be stale. It is therefore set only if the scenario checks eventual
+// convergence and no `counter` check constrains every read.
 bool marks_final_reads(const Scenario& scenario) {
   const auto is_of_the_end = [](const Check& check) {
     return check.model == "eventual" || check.name == "convergence";
@@ -39,7 +40,8 @@ WorkloadDriver::WorkloadDriver(const protocols::Cluster& cluster, const protocol
   sim::require(row != nullptr, "a scenario's workload is a row of the table");
   processes_.resize(static_cast<std::size_t>(scenario.clients.count));
   generator_ = row->make(scenario.workload, processes_.size());
-  // Own functions are numbered as the mix has them, and not as luck brings them.
+  // Intern custom function names in the order of the mix, so that their ids do not depend on the
+  // seed.
   if (std::ranges::find(row->functions, protocols::Function::other) != row->functions.end()) {
     for (const MixRow& part : row->mix) history_.function(part.name);
   }
@@ -51,7 +53,7 @@ WorkloadDriver::WorkloadDriver(const protocols::Cluster& cluster, const protocol
   world_.watch_machines([this](sim::NodeId id) { on_machine(id); });
 }
 
-// A client's machine that comes back has forgotten what it was at: it goes on as a new process.
+// A restarted client node has lost its pending operation and continues as a new process.
 void WorkloadDriver::on_machine(sim::NodeId id) {
   const auto found =
       std::find_if(processes_.begin(), processes_.end(),
@@ -76,7 +78,8 @@ void WorkloadDriver::start() {
   if (!is_open_ && !processes_.empty()) go_on(0);
 }
 
-// The first client opens, and then all begin.
+// Starts a client's fiber. The first client performs the setup operation before any client begins
+// its workload.
 void WorkloadDriver::go_on(std::size_t client) {
   sim::Node& machine = *processes_[client].machine;
   if (is_open_ && scenario_.workload.is_only_steps()) return;
@@ -106,7 +109,7 @@ void WorkloadDriver::open_and_run() {
 }
 
 void WorkloadDriver::read_everything() {
-  if (!is_open_ && !scenario_.workload.is_only_steps()) return;  // nothing was ever there
+  if (!is_open_ && !scenario_.workload.is_only_steps()) return;  // setup never succeeded
   const FinalReads who = scenario_.workload.final_reads;
   for (std::size_t client = 0; client < processes_.size(); ++client) {
     if (who == FinalReads::none || (who == FinalReads::one && client > 0)) return;
@@ -138,7 +141,7 @@ void WorkloadDriver::run(std::size_t client) {
   const std::optional<std::int64_t>& most = scenario_.workload.operations_max;
   while (true) {
     pace(process);
-    while ((process.busy || process.is_held_back) && !winding_down_) {  // by a script's step
+    while ((process.busy || process.is_held_back) && !winding_down_) {  // in use by the script
       process.machine->sleep(std::chrono::milliseconds(1));
     }
     if (winding_down_ || (most && operations_ >= static_cast<std::uint64_t>(*most))) return;
@@ -148,8 +151,8 @@ void WorkloadDriver::run(std::size_t client) {
   }
 }
 
-// Keeps the rate, which is each client's own: shared among them, one client more would slow the
-// others.
+// Sleeps to maintain the configured rate. The rate is per client: with a shared rate, adding a
+// client would slow down the others.
 void WorkloadDriver::pace(Process& process) {
   const std::int64_t per_minute = scenario_.workload.operations_per_minute;
   if (per_minute == 0) return;
@@ -227,8 +230,8 @@ void WorkloadDriver::record_completion(const Process& process, const Operation& 
   require_recorded(history_.complete(conclusion));
 }
 
-// A process in doubt may still be at work somewhere: its machine goes on as a new process, with a
-// new session, as Jepsen's threads do.
+// Replaces the process with a new one that has a new session, as Jepsen's worker threads do. An
+// indeterminate operation of the old process may still be executing.
 void WorkloadDriver::renew(Process& process) {
   if (process.client) process.number += static_cast<std::int64_t>(processes_.size());
   generator_->forget(static_cast<std::size_t>(&process - processes_.data()));

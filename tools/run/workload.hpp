@@ -1,6 +1,6 @@
 #pragma once
-// Clients at work: one process on each client machine, asking for one operation at a time, and the
-// history of what they asked. What they ask is the generator's part (tools/run/workloads/).
+// Runs the clients and records their history. Each client node runs one logical process, which
+// issues one operation at a time. The operations come from a generator (tools/run/workloads/).
 
 #include <memory>
 #include <optional>
@@ -17,25 +17,27 @@
 
 namespace ordeal::tools {
 
-/// A process began an operation; part of the trace and of its digest.
+/// Trace event: a process invoked an operation. Included in the digest.
 struct Invoked {
   std::int64_t process = 0;
   std::string operation;  ///< "write x = 1203"
 };
 BOOST_DESCRIBE_STRUCT(Invoked, (), (process, operation))
 
-/// And how it ended.
+/// Trace event: a process completed an operation.
 struct Completed {
   std::int64_t process = 0;
   std::string ending;  ///< "ok", "ok -> 1203", "fail: not the expected value", "info: timeout"
 };
 BOOST_DESCRIBE_STRUCT(Completed, (), (process, ending))
 
-/// Paces the clients of one run, performs and records what they ask for, renews processes that are
-/// in doubt or whose machine was restarted, winds down, and lets them read everything in the end.
+/// Drives the clients of one run. It paces, performs and records their operations, replaces a
+/// process after an indeterminate (`info`) operation or a restart of its node, stops the workload,
+/// and performs the final reads.
 class WorkloadDriver {
  public:
-  /// Requires that the cluster's nodes exist. Adds the client machines.
+  /// Adds the client nodes.
+  /// REQUIRES: the cluster's nodes exist.
   WorkloadDriver(const protocols::Cluster& cluster, const protocols::Room& room,
                  const Scenario& scenario);
   WorkloadDriver(const WorkloadDriver&) = delete;
@@ -43,49 +45,52 @@ class WorkloadDriver {
 
   /// Starts every process.
   void start();
-  /// No process begins another operation; pending ones go on.
+  /// Stops processes from starting new operations. Pending operations continue.
   void wind_down() { winding_down_ = true; }
-  /// As Workload::final_reads says, after the other operations: what was written last should be
-  /// seen, and by everybody.
+  /// Starts the final reads selected by `Workload::final_reads`. Each client first finishes its
+  /// pending operation. The reads test that the last writes are visible to the clients.
   void read_everything();
   /// Returns true once some client has completed all of its final reads successfully.
   bool has_final_reads() const { return has_final_reads_; }
 
   std::size_t client_count() const { return processes_.size(); }
   sim::Node& machine(std::size_t client) { return *processes_[client].machine; }
-  /// At something, or waiting for what has to be there first.
+  /// Returns true if the client has a pending operation or the setup operation has not succeeded
+  /// yet.
   bool is_busy(std::size_t client) const { return !is_open_ || processes_[client].busy; }
-  /// The workload lets the client ask for nothing more: somebody waits until it is free.
+  /// Suspends or resumes generated operations for a client, so that a script step can use it.
   void hold_back(std::size_t client, bool holds) { processes_[client].is_held_back = holds; }
-  /// From now on remembers each operation that the workload asks for, as the step that would.
+  /// Starts recording each operation as an equivalent script step. asked() returns these steps.
   void listen() { is_listening_ = true; }
   const std::vector<Step>& asked() const { return asked_; }
 
-  /// Performs and records one operation, on a fiber of that client's machine. Requires that the
-  /// client is not busy.
+  /// Performs and records one operation, blocking until it completes.
+  /// REQUIRES: called from a fiber of that client's node, and the client is not busy.
   protocols::Outcome perform(std::size_t client, const protocols::Operation& operation);
 
   std::uint64_t operation_count() const { return operations_; }
   std::uint64_t ok_count() const { return operations_ok_; }
-  /// Did any client ask for anything, be it only for what has to be there first?
+  /// Returns true if any client issued a request, including the setup operation.
   bool has_asked() const { return operations_ > 0 || openings_ > 0; }
-  /// Of all operations. What a client waits for while its machine is paused or down is left out.
+  /// Returns the waiting intervals of all operations, including pending ones. Waits during which
+  /// the client's node was paused or down are excluded.
   std::vector<Waiting> waits() const;
-  /// Ends the recording. Once.
+  /// Finishes the history and returns it. Call at most once.
   checkers::History take_history() { return history_.finish(); }
 
  private:
   struct Process {
     sim::Node* machine = nullptr;
     std::unique_ptr<protocols::Client> client;
-    std::int64_t number = 0;  // its Jepsen process; a process in doubt is followed by a new one
+    std::int64_t number = 0;  // Jepsen process id; replaced after an `info` operation
     std::uint64_t asked = 0;
     bool busy = false;
     bool is_down = false;
     bool is_held_back = false;
     bool is_at_final_reads = false;
     bool has_seen_opening = false;         // an operation of this session has succeeded
-    std::optional<sim::Time> waits_since;  // with an operation, and with its machine at work
+    // start of the pending operation; cleared if the node pauses or crashes
+    std::optional<sim::Time> waits_since;
   };
 
   void on_machine(sim::NodeId id);

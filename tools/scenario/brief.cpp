@@ -19,7 +19,7 @@ std::string text_of(const Lines& lines) {
 
 std::size_t indent_of(const std::string& line) { return line.find_first_not_of(" -"); }
 
-// The first line that is not below `begin`.
+// Returns the index of the first line after `begin` that is not nested under it.
 std::size_t end_of(const Lines& lines, std::size_t begin) {
   std::size_t end = begin + 1;
   while (end < lines.size() && indent_of(lines[end]) > indent_of(lines[begin])) ++end;

@@ -1,5 +1,5 @@
 #pragma once
-// A scenario for people to read: what goes without saying is left out.
+// Prints a scenario in a short form for human readers, omitting default values.
 
 #include <string>
 
@@ -8,8 +8,9 @@
 
 namespace ordeal::tools {
 
-/// The resolved text without each section and line that a reader fills in by itself: read again, it
-/// is the same scenario. Requires one of this room.
+/// Returns the resolved YAML without the sections and lines that the loader fills in by default.
+/// Loading the result yields the same scenario.
+/// REQUIRES: `scenario` uses the protocol `room`.
 std::string brief_text(const Scenario& scenario, const protocols::Room& room);
 
 }  // namespace ordeal::tools

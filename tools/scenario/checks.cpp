@@ -18,8 +18,8 @@ Words checker_names() {
   return names;
 }
 
-// What the protocol claims. A room tells only by making its properties, over a world in which
-// nothing runs.
+// Returns the names of the protocol's properties under `settings`. They are only available by
+// constructing the properties, so this builds a world that is never run.
 Words property_names(const Reading& reading, const protocols::Settings& settings) {
   Words names;
   if (reading.room == nullptr || !reading.room->properties || !reading.nodes_are_known)
@@ -35,7 +35,8 @@ Words property_names(const Reading& reading, const protocols::Settings& settings
   return names;
 }
 
-// What it claims whichever settings are drawn: a check that some runs skip would pass in silence.
+// Returns the properties that exist for every value of each randomly chosen setting. A check on any
+// other property would be skipped in some runs and silently pass.
 Words property_names(const Reading& reading) {
   Words names = property_names(reading, reading.scenario.settings);
   for (const auto& [setting, values] : reading.scenario.drawn_settings) {
@@ -109,8 +110,8 @@ void read_available(Reading& reading, const Value& value, Check& check) {
   if (least != nullptr) check.at_least_percent = read_percent(reading.document, *least).value_or(0);
 }
 
-// The operator's command that changes what clients wrote, which their history does not tell of;
-// empty: none.
+// Returns the name of an operator command that modifies data after clients may have written it, or
+// an empty string if there is none. Such changes do not appear in the history.
 std::string unseen_change(const Reading& reading) {
   bool has_written = !reading.scenario.workload.is_only_steps();
   for (const Step& step : reading.scenario.steps) {
@@ -124,13 +125,14 @@ std::string unseen_change(const Reading& reading) {
   return "";
 }
 
-// Is all that clients ask for known by now?
+// Returns true if the scenario has clients and has been parsed without errors so far, so that all
+// client operations are known.
 bool is_whole(const Reading& reading) {
   return reading.room != nullptr && reading.nodes_are_known && has_clients(reading) &&
          reading.document.error_count() == 0;
 }
 
-// Tells of a checker that cannot judge what clients ask for.
+// Reports an error if the checker does not support the clients' operations.
 void check_fit(Reading& reading, const Check& check, const Place& place) {
   if (!is_whole(reading)) return;
   const std::string change = unseen_change(reading);
@@ -153,7 +155,8 @@ void check_fit(Reading& reading, const Check& check, const Place& place) {
                          "these can: " + listed(checkers_for(sample, reading.scenario)));
 }
 
-// One item: a word, or a map of one key. False after telling.
+// Parses one item of `check:`, which is a name or a map with one key. Returns false after reporting
+// an error.
 bool read_check(Reading& reading, const Value& item, Check& check) {
   Document& document = reading.document;
   const Words checkers = checker_names();

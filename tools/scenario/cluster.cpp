@@ -12,7 +12,7 @@ namespace {
 
 constexpr std::uint64_t kNodesMax = 1'000;
 
-// Does the name mean a client, c1 and so on?
+// Returns true if `name` has the form of a client name: c1, c2, ...
 bool is_client_name(const std::string& name) {
   return name.size() > 1 && name[0] == 'c' && name[1] != '0' &&
          std::all_of(name.begin() + 1, name.end(), [](char c) { return c >= '0' && c <= '9'; });
@@ -78,7 +78,7 @@ void read_protocol(Reading& reading, const Value& value) {
                  name, known, "built in are: " + listed(known));
 }
 
-// Empty for the protocol as it is written.
+// Returns the variant's name, or an empty string for the unmodified protocol or on error.
 std::string read_variant(Reading& reading, const Value& value) {
   const std::optional<std::string> name = read_text(reading.document, value, "the variant");
   if (!name || *name == "none" || reading.room == nullptr) return "";
@@ -92,7 +92,8 @@ std::string read_variant(Reading& reading, const Value& value) {
   return "";
 }
 
-// A file that lies beside the scenario is meant before one that lies where sim was started.
+// Resolves one argument of a command line. A file next to the scenario takes precedence over a file
+// in the working directory.
 std::string word_of_command(const Reading& reading, const std::string& word) {
   const std::filesystem::path beside =
       std::filesystem::path(reading.document.source().name()).parent_path() / word;
@@ -192,7 +193,7 @@ void read_program(Reading& reading, const Fields& fields) {
   }
   const Place place = fields.place_of(settings != nullptr ? "settings" : "run");
   if (reading.document.error_count() == errors && !accept_settings(reading, {}, place)) {
-    reading.nodes_are_known = false;  // there is no such cluster
+    reading.nodes_are_known = false;  // the protocol rejects this configuration
   }
   if (const Value* versions = fields.find("versions")) read_versions(reading, *versions);
 }

@@ -1,7 +1,10 @@
 #pragma once
-// The codes of everything that can be wrong with a scenario, in one table. A code is for ever: it
-// may be retired, never given to something else. YAML1xx: the shape of the file; YAML2xx: one
-// value; SEM3xx: values that are well-formed and make no sense; SEM4xx: warnings.
+// Defines the codes of all scenario diagnostics. Codes are permanent: a code may be retired but
+// never reused.
+// - YAML1xx: errors in the structure of the file.
+// - YAML2xx: errors in a single value.
+// - SEM3xx: well-formed values that are semantically invalid.
+// - SEM4xx: warnings.
 
 #include <span>
 #include <string_view>
@@ -75,12 +78,13 @@ inline constexpr std::string_view kUnmetPrerequisite = "SEM420";
 
 }  // namespace codes
 
+/// A diagnostic code and its explanation.
 struct ScenarioCodeRow {
   std::string_view code;
-  std::string_view sentence;  ///< what it means and what to do
+  std::string_view sentence;  ///< the meaning and the remedy
 };
 
-/// Every code above, in order.
+/// Returns an entry for each code above, in the same order.
 std::span<const ScenarioCodeRow> scenario_codes();
 
 }  // namespace ordeal::tools

@@ -1,4 +1,4 @@
-// What a script tells the operator: a command of the room's, with the room's own words.
+// Parses `operator` steps, which run an administrative command with protocol-specific arguments.
 
 #include <algorithm>
 
@@ -13,7 +13,7 @@ using protocols::CommandRow;
 using protocols::CommandWord;
 using Words = std::vector<std::string>;
 
-// Null after telling that the room has no such command.
+// Returns the command's descriptor, or null after reporting that the protocol has no such command.
 const CommandRow* find_row(Reading& reading, const Value& name) {
   Words commands;
   for (const CommandRow& row : reading.room->commands) {
@@ -35,7 +35,7 @@ std::optional<std::string> read_word(Reading& reading, const Value& value,
   return read_text(reading.document, value, "\"" + word.name + "\" of a command");
 }
 
-// Words that the room has not listed are taken as they are.
+// Copies the arguments of a command that declares none, checking only that they are scalars.
 bool read_unlisted_words(Document& document, const Value& item, protocols::Command& command) {
   bool is_good = true;
   for (std::size_t i = 0; i < item.keys.size(); ++i) {

@@ -11,7 +11,7 @@
 namespace ordeal::tools {
 namespace {
 
-// Of a source line, beside its number.
+// Returns the terminal width available for a source line, next to its line number.
 std::size_t source_columns() { return terminal().columns - 10; }
 
 struct Paint {
@@ -26,10 +26,10 @@ constexpr std::string_view kYellow = "1;33";
 constexpr std::string_view kBlue = "1;34";
 constexpr std::string_view kBold = "1";
 
-// The part of a line that is shown: characters [first, first + count), and what it looks like.
+// The displayed part of a source line, and the caret's position in it.
 struct Excerpt {
   std::string text;
-  std::size_t caret_column = 0;  // from 0
+  std::size_t caret_column = 0;  // 0-based
 };
 
 // Gives each control character one column, so that the carets line up with the source.

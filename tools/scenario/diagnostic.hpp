@@ -1,6 +1,6 @@
 #pragma once
-// What is wrong with a scenario, where, and what to write instead. One shape and one renderer for
-// errors and warnings, in the way of rustc:
+// Represents and renders scenario errors and warnings. A diagnostic gives the problem, its location
+// and a suggested fix, in the style of rustc:
 //
 //   error[YAML104]: unknown key "partiton"
 //     --> scenarios/raft.yaml:14:13
@@ -22,23 +22,24 @@ enum class Severity : std::uint8_t { error, warning };
 
 struct Diagnostic {
   Severity severity = Severity::error;
-  std::string code;         ///< a row of codes.cpp
-  std::string message;      ///< one line, no full stop
-  SourcePlace place;        ///< line 0 for what stands in no file; file is "--set a.b=c" then
-  std::string source_line;  ///< the whole line at `place`; not shown when empty
+  std::string code;  ///< a code from codes.hpp
+  std::string message;  ///< one line, without a trailing period
+  SourcePlace place;  ///< for an option, line is 0 and file is "--set a.b=c"
+  std::string source_line;  ///< the entire line at `place`; not shown if empty
   int caret_length = 1;     ///< in characters
-  std::string suggestion;   ///< the word to write instead; may be empty
-  std::string help;         ///< what would be right; may be empty
+  std::string suggestion;  ///< the "did you mean" replacement; may be empty
+  std::string help;  ///< describes valid input; may be empty
 };
 
-/// The order in which people read: by file, line and column; what stands in no file comes last.
+/// Sorts by line and column. Diagnostics without a position in the file come last.
 void sort_by_place(std::vector<Diagnostic>& diagnostics);
 
-/// The text above, with a line break at its end. Control characters of the source are shown as '?',
-/// and a long source line is cut to the part around the place.
+/// Formats a diagnostic as shown at the top of this file, with a trailing newline. Control
+/// characters are shown as '?', and a long source line is trimmed to the part around the error.
 std::string render(const Diagnostic& diagnostic, bool color);
 
-/// "2 errors, 1 warning"; "nothing wrong" for none.
+/// Returns a summary such as "2 errors, 1 warning", or "nothing wrong". `left_out` is the number of
+/// further diagnostics that are not shown.
 std::string summary_text(const std::vector<Diagnostic>& diagnostics, std::size_t left_out);
 
 }  // namespace ordeal::tools

@@ -11,7 +11,7 @@ namespace {
 
 constexpr std::array<std::string_view, 4> kNoDifference = {"scenario", "about", "seeds", "limits"};
 
-// On one line, as YAML.
+// Formats `value` as single-line YAML.
 std::string flow_text(const Value* value) {
   if (value == nullptr) return "";
   if (value->is_scalar()) return value->is_quoted ? in_quotes(value->text) : value->text;
@@ -60,7 +60,8 @@ class Differences {
     }
   }
 
-  // One thing more moves those behind it, which are the same all the same.
+  // If the lengths differ, matches list items by value: an inserted item must not make all later
+  // items differ.
   void compare_items(const Value& a, const Value& b, const std::string& path) {
     const auto has = [](const Value& list, const Value& item) {
       return std::ranges::any_of(

@@ -1,5 +1,5 @@
 #pragma once
-// What two scenarios say otherwise, key by key.
+// Compares two scenarios key by key.
 
 #include <string>
 #include <vector>
@@ -8,14 +8,16 @@
 
 namespace ordeal::tools {
 
+/// A key whose value differs between scenarios `a` and `b`.
 struct ScenarioDifference {
-  std::string path;  ///< as --set takes it: "nodes.settings.heartbeat", "faults.2.at"
-  std::string a;     ///< "50ms"; empty where only the other says something
+  std::string path;  ///< in --set syntax: "nodes.settings.heartbeat", "faults.2.at"
+  std::string a;  ///< e.g. "50ms"; empty if the key is absent
   std::string b;
 };
 
-/// In the order of the first, with every default filled in. What a scenario is called and what is
-/// told of it to people is no difference, nor are its seeds. Requires resolved scenarios.
+/// Returns the differences in the key order of `a`, with all defaults filled in. The name, the
+/// description, the seeds and the limits are ignored.
+/// REQUIRES: both scenarios are resolved.
 std::vector<ScenarioDifference> differences_of(const Scenario& a, const Scenario& b);
 
 }  // namespace ordeal::tools

@@ -10,7 +10,7 @@ namespace {
 using sim::Distribution;
 using sim::Duration;
 
-// The logarithm's standard deviation, "0.5", in thousandths.
+// Parses the standard deviation of the logarithm, e.g. "0.5", and returns it in thousandths.
 std::optional<std::uint32_t> read_sigma(Document& document, const Value& value) {
   if (!is_word(document, value, "sigma")) return std::nullopt;
   std::uint32_t thousandths = 0;

@@ -24,7 +24,7 @@ std::vector<std::string> parts_of(const std::string& path) {
   return parts;
 }
 
-// The number of a list's item, from 1; 0 for a part that is none.
+// Returns the 1-based list index in a path component, or 0 if it is not a number.
 std::size_t item_number(const std::string& part) {
   std::uint64_t number = 0;
   parse_whole(part, number);
@@ -34,9 +34,9 @@ std::size_t item_number(const std::string& part) {
 constexpr std::size_t kBytesMax = std::size_t{1} << 20;
 constexpr std::size_t kDepthMax = 64;
 
-// Where more lists and maps than kDepthMax are open, as a byte offset. yaml-cpp takes quadratic
-// time for brackets that nothing closes, and a call's stack for every "- " of a line. Brackets in
-// quotes and comments count too as long as they are open: no text that is meant has so many.
+// Returns the byte offset at which nesting exceeds kDepthMax, if any. yaml-cpp takes quadratic time
+// on unclosed brackets and recurses for every "- " on a line. Unclosed brackets in quotes and
+// comments are counted too; no legitimate file has that many.
 std::optional<std::size_t> too_deep_at(std::string_view text) {
   std::size_t brackets = 0;
   std::size_t dashes = 0;
@@ -53,7 +53,7 @@ std::optional<std::size_t> too_deep_at(std::string_view text) {
   return std::nullopt;
 }
 
-// Where tabs stand outside of comments, as byte offsets in the line.
+// Returns the byte offsets of the tabs in `line` that are outside comments and quotes.
 std::vector<std::size_t> tabs_in(const std::string& line) {
   std::vector<std::size_t> tabs;
   char quote = 0;
@@ -62,7 +62,7 @@ std::vector<std::size_t> tabs_in(const std::string& line) {
     if (quote == 0 && line[i] == '#' && after_blank) break;
     if (line[i] == '\t' && quote == 0) tabs.push_back(i);
     if (quote == 0 && (line[i] == '"' || line[i] == '\'')) {
-      // An apostrophe within a word is no quote.
+      // An apostrophe inside a word does not start a quoted string.
       if (after_blank || line[i - 1] == '[' || line[i - 1] == '{' || line[i - 1] == ',')
         quote = line[i];
     } else if (quote != 0 && line[i] == quote) {
@@ -117,7 +117,8 @@ Document::Document(SourceText source, std::vector<SetOption> sets)
   has_tree_ = true;
 }
 
-// What must be told before a parser sees it: too much, bytes that are no text, and tabs.
+// Rejects input that must not reach the parser: excessive size or nesting, invalid UTF-8, and tabs.
+// Returns true if it reported an error.
 bool Document::refuse_bad_text() {
   if (source_.text().size() > kBytesMax) {
     const auto [line, column] = source_.place_of(kBytesMax);

@@ -1,7 +1,7 @@
 #pragma once
-// A scenario file as a tree in which every key and value knows where it stands. yaml-cpp parses;
-// the tree is our own because its nodes forget duplicate keys and quotes, and because --set grafts
-// values onto it.
+// Represents a scenario file as a tree in which every key and value has a source location. yaml-cpp
+// does the parsing, but its node type is not used because it loses duplicate keys and quoting, and
+// because `--set` options must be merged into the tree.
 
 #include <cstddef>
 #include <string>
@@ -13,22 +13,22 @@
 
 namespace ordeal::tools {
 
-/// One --set path.to.key=value. A part of the path that is a number counts a list's items from 1.
+/// One `--set path.to.key=value` option. A numeric path component is a 1-based list index.
 struct SetOption {
   std::string path;   ///< "workload.keys"
   std::string value;  ///< YAML: "8", "[a, b]", "{kind: exponential, mean: 5ms}"
 };
 
-/// Splits "path.to.key=value" at the first '='. False, and `option` untouched, if there is none or
-/// the path is not one.
+/// Splits "path.to.key=value" at the first '='. Returns false and leaves `option` unchanged if
+/// there is no '=' or the path is invalid.
 bool read_set_option(std::string_view text, SetOption& option);
 
-/// Where a key or value stands.
+/// The source location of a key or value.
 struct Place {
-  int line = 0;    ///< 1-based; 0 when it came from a --set
+  int line = 0;  ///< 1-based; 0 if it came from a --set option
   int column = 0;  ///< 1-based, in characters
   int length = 1;  ///< in characters
-  int set = -1;    ///< index of the --set it came from
+  int set = -1;  ///< index of the --set option, or -1
 };
 
 struct Key {
@@ -36,29 +36,31 @@ struct Key {
   Place place;
 };
 
+/// A node of the YAML tree.
 struct Value {
   enum class Kind { null, scalar, list, map };
   Kind kind = Kind::null;
-  std::string text;          ///< of a scalar; "null" or "~" where that is written for nothing
-  bool is_quoted = false;    ///< so "no" is a word and no is not
-  bool is_reported = false;  ///< wrong by itself, and told: readers keep silent
+  std::string text;  ///< a scalar's text; "null" or "~" for an explicit null
+  bool is_quoted = false;  ///< distinguishes the string "no" from the boolean no
+  bool is_reported = false;  ///< already reported as invalid; suppresses further errors
   Place place;
-  std::vector<Key> keys;     ///< of a map; the value of keys[i] is items[i]
-  std::vector<Value> items;  ///< of a list or map
+  std::vector<Key> keys;  ///< maps only; the value of keys[i] is items[i]
+  std::vector<Value> items;  ///< list elements or map values
 
   bool is_scalar() const { return kind == Kind::scalar; }
   bool is_list() const { return kind == Kind::list; }
   bool is_map() const { return kind == Kind::map; }
-  /// The value of a key of a map, or null.
+  /// Returns the value of `key` in this map, or null if it is absent.
   const Value* find(std::string_view key) const;
-  /// The keys of a map that are among these words, in the order of the file.
+  /// Returns the keys of this map that appear in `words`, in file order.
   std::vector<const Key*> keys_among(const std::vector<std::string>& words) const;
 };
 
-/// A file being read: its tree, and what is wrong with it so far.
+/// A scenario file being loaded: its tree and the diagnostics reported so far.
 class Document {
  public:
-  /// Parses at once; has_tree() is false when nothing can be said beyond what the diagnostics say.
+  /// Parses `source` and applies `sets`. If no usable tree results, has_tree() is false and
+  /// diagnostics() gives the reason.
   Document(SourceText source, std::vector<SetOption> sets);
 
   bool has_tree() const { return has_tree_; }
@@ -67,11 +69,13 @@ class Document {
   const std::vector<Diagnostic>& diagnostics() const { return diagnostics_; }
   std::size_t error_count() const { return error_count_; }
 
-  /// Adds an error or a warning at a place.
+  /// Adds an error or a warning at `place`. The returned reference is valid until the next
+  /// diagnostic is added.
   Diagnostic& error(std::string_view code, const Place& place, std::string message,
                     std::string help = "");
   Diagnostic& warning(std::string_view code, const Place& place, std::string message,
                       std::string help = "");
+  /// Converts `place` to a location that names the file or the `--set` option.
   SourcePlace source_place(const Place& place) const;
 
  private:

@@ -29,9 +29,10 @@ namespace {
 using FaultPointer = std::shared_ptr<const sim::Fault>;
 using Names = std::vector<std::string>;
 
-// --- cuts ---------------------------------------------------------------------------------------
+// Network partitions
 
-// Tells of nodes that are in two groups, and of those in none.
+// Reports an error for a node in two groups and a warning for nodes in no group. Returns false on
+// error.
 bool groups_are_good(Reading& reading, const Value& value, const std::vector<Names>& groups) {
   Names seen;
   bool is_good = true;
@@ -126,7 +127,7 @@ FaultPointer read_isolate(Reading& reading, const Value& value) {
   return target ? std::make_shared<sim::Isolate>(*target) : nullptr;
 }
 
-// --- machines -----------------------------------------------------------------------------------
+// Node faults
 
 FaultPointer read_crash(Reading& reading, const Value& value, const Fields& fields) {
   const auto target = read_target(reading, value);
@@ -230,7 +231,7 @@ FaultPointer read_disk_fault(Reading& reading, const std::string& kind, const Va
                                           sim::DiskTrouble{kind == "stall" ? stalls : fails, file});
 }
 
-// --- links --------------------------------------------------------------------------------------
+// Link faults
 
 std::optional<sim::Links> read_one_link(Reading& reading, const Value& value) {
   if (!is_word(reading.document, value, "a link")) return std::nullopt;
@@ -310,9 +311,9 @@ FaultPointer read_disturbance(Reading& reading, const std::string& kind, const V
   return std::make_shared<sim::Reorder>(share, by, *links);
 }
 
-// --- messages -----------------------------------------------------------------------------------
+// Message faults
 
-// One side of the links, if it is given. False after telling.
+// Parses the optional `from` or `to` endpoint. Returns false after reporting an error.
 bool read_side(Reading& reading, const Value* value, std::optional<sim::Target>& side) {
   if (value != nullptr) side = read_target(reading, *value);
   return value == nullptr || side.has_value();

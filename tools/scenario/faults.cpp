@@ -17,8 +17,8 @@ Words fault_kinds() {
   return kinds;
 }
 
-// The one kind of a fault's map; empty after telling that there is none, or two. When a word was
-// probably meant as a kind, its error says so.
+// Returns the fault kind named in `item`, or an empty string after reporting that it names none or
+// several. If a key looks like a misspelled kind, the error suggests the correction.
 std::string kind_of(Reading& reading, const Value& item) {
   Words kinds = fault_kinds();
   kinds.push_back("random");
@@ -55,7 +55,7 @@ std::string kind_of(Reading& reading, const Value& item) {
   return "";
 }
 
-// `at` or `at_mark`. False after telling.
+// Parses the fault's start, `at` or `at_mark`. Returns false after reporting an error.
 bool read_beginning(Reading& reading, const Fields& fields, sim::PlannedFault& planned) {
   Document& document = reading.document;
   if (fields.exclude("at", "at_mark")) return false;
@@ -78,8 +78,8 @@ bool read_beginning(Reading& reading, const Fields& fields, sim::PlannedFault& p
   return true;
 }
 
-// The map with this kind's word for how long it lasts in the place of another kind's, which is
-// told.
+// Returns a copy of `item` in which a duration key that belongs to another fault kind is replaced
+// by `lasts_key`. Reports each such key as an error.
 Value with_own_lasts_key(Reading& reading, const Value& item, const std::string& kind,
                          const std::string& lasts_key, const Words& known) {
   Value mended = item;
@@ -109,7 +109,8 @@ Value with_own_lasts_key(Reading& reading, const Value& item, const std::string&
 
 enum class Timing { planned, repeated, none };
 
-// A fault of the table with all its keys; without a fault after telling.
+// Parses a fault of a registered kind with all its keys. On error, reports it and returns a result
+// whose `fault` is null.
 sim::PlannedFault read_tabled(Reading& reading, const Value& item, const std::string& kind,
                               const std::string& default_id, Timing timing) {
   const sim::FaultRow& row = *sim::find_fault(kind);
@@ -133,7 +134,7 @@ sim::PlannedFault read_tabled(Reading& reading, const Value& item, const std::st
   return planned;
 }
 
-// {every: 2s..5s, crash: leader, restart_after: 1s}
+// Parses a repeating fault, such as {every: 2s..5s, crash: leader, restart_after: 1s}.
 void read_repeated(Reading& reading, const Value& item, const std::string& kind,
                    const std::string& id) {
   const sim::PlannedFault planned = read_tabled(reading, item, kind, id, Timing::repeated);
@@ -151,7 +152,8 @@ void read_repeated(Reading& reading, const Value& item, const std::string& kind,
   add_generator(reading, *item.find("every"), std::move(random));
 }
 
-// {at: 5s, crash: all, one_by_one: 2s} is one fault for each node: 1/n1 at 5 s, 1/n2 at 7 s.
+// Expands {at: 5s, crash: all, one_by_one: 2s} into one fault per node: 1/n1 at 5 s, 1/n2 at 7 s,
+// and so on.
 void plan_one_by_one(Reading& reading, const Value& item, const std::string& kind,
                      const sim::PlannedFault& all) {
   const Value& given = *item.find("one_by_one");
@@ -217,7 +219,7 @@ std::string read_fault_id(Reading& reading, const Fields& fields, const std::str
 
 bool is_new_fault(Reading& reading, const Fields& fields, const std::string& id) {
   const Scenario& scenario = reading.scenario;
-  // The generator 1 calls its faults 1/1, 1/2.
+  // A generator with id 1 names its faults 1/1, 1/2, ..., so those ids conflict too.
   const bool generates = fields.find("every") != nullptr;
   const bool is_taken =
       std::any_of(scenario.faults.begin(), scenario.faults.end(),

@@ -1,5 +1,5 @@
 #pragma once
-// A map that is being read: which keys may stand in it, which are there.
+// Validates and looks up the keys of a YAML map.
 
 #include <string>
 #include <string_view>
@@ -10,32 +10,34 @@
 
 namespace ordeal::tools {
 
-/// "a, b, c"
+/// Joins `words` with commas: "a, b, c".
 std::string listed(const std::vector<std::string>& words);
 
-/// "did you mean" and the rest of it: a word that is none of `known`, at a place. `what` begins the
-/// message ("unknown key"), `help` says what there is. The result is good until the next is told.
+/// Reports that `word` is not in `known`, with a "did you mean" suggestion. `what` starts the
+/// message ("unknown key"), and `help` lists the valid choices. The returned reference is valid
+/// until the next diagnostic is added.
 Diagnostic& report_unknown(Document& document, std::string_view code, const Place& place,
                            const std::string& what, const std::string& word,
                            const std::vector<std::string>& known, const std::string& help);
 
+/// A view of a YAML map that reports unknown, missing and conflicting keys to the document.
 class Fields {
  public:
-  /// Tells of a value that is no map, and of keys that are not `known`. `what` is for people: "a
-  /// fault".
+  /// Reports an error if `value` is not a map, and for each key that is not in `known`. `what`
+  /// names the map in messages, e.g. "a fault".
   Fields(Document& document, const Value& value, std::string what, std::vector<std::string> known);
 
-  /// False when there was no map; then there are no fields either.
+  /// Returns false if the value was not a valid map. All lookups then return null.
   bool is_map() const { return is_map_; }
   const Place& place() const { return value_.place; }
-  /// The value of a key, or null.
+  /// Returns the value of `key`, or null if it is absent.
   const Value* find(std::string_view key) const { return is_map_ ? value_.find(key) : nullptr; }
-  /// The same, and told when it is missing, unless an unknown key was probably meant to be it.
-  /// `example` shows how it would look.
+  /// Like find(), but reports a missing key, unless an unknown key was probably a misspelling of
+  /// it. The error shows `example`.
   const Value* need(std::string_view key, const std::string& example) const;
-  /// Tells when two keys that exclude each other are both there. True if so.
+  /// Reports an error and returns true if both of two mutually exclusive keys are present.
   bool exclude(std::string_view one, std::string_view other) const;
-  /// Where the key stands, else where the map does.
+  /// Returns the location of `key`, or of the map if the key is absent.
   Place place_of(std::string_view key) const;
 
  private:
@@ -43,7 +45,7 @@ class Fields {
   const Value& value_;
   std::string what_;
   bool is_map_ = false;
-  std::vector<std::string> meant_;  // keys that unknown ones were probably meant to be
+  std::vector<std::string> meant_;  // corrections suggested for unknown keys
 };
 
 }  // namespace ordeal::tools

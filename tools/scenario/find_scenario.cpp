@@ -13,7 +13,7 @@ namespace fs = std::filesystem;
 constexpr const char* kEnding = ".yaml";
 constexpr const char* kHere = "scenarios";
 
-// The path itself, or with the ending that was left out; empty if there is no such file.
+// Returns `path`, or else `path` + ".yaml", if that file exists. Otherwise returns an empty path.
 fs::path file_at(const fs::path& path) {
   std::error_code ignored;
   if (fs::is_regular_file(path, ignored)) return path;

@@ -1,6 +1,6 @@
 #pragma once
-// From what a person calls a scenario to its file: a path, or the name of one that came with the
-// program, raft/quiet_cluster.
+// Resolves a scenario name to a file. A name is either a path or the name of a bundled scenario,
+// such as raft/quiet_cluster.
 
 #include <filesystem>
 #include <string>
@@ -8,23 +8,27 @@
 
 namespace ordeal::tools {
 
-/// The file of that name, with or without ".yaml": from here, then from each of `folders`, in which
-/// it may lie below scenarios/. What is nearer wins. Empty for none.
+/// Returns the file for `name`, in which ".yaml" is optional, or an empty path if there is none.
+/// Searches the working directory, then each of `folders` (its scenarios/ subdirectory first). The
+/// first match wins.
 std::filesystem::path find_scenario(const std::string& name,
                                     const std::vector<std::string>& folders);
 
-/// What was probably meant by a name that find_scenario() knows nothing of: such as it takes, of
-/// the same file elsewhere, or of one spelt nearly so. Empty for none.
+/// Suggests a correction for a name that find_scenario() could not resolve: the same file name in
+/// another directory, or a similar spelling. The result is a name that find_scenario() accepts, or
+/// empty if there is no suggestion.
 std::string scenario_meant(const std::string& name, const std::vector<std::string>& folders);
 
-/// Is there a folder scenarios/NAME, here or in one of `folders`?
+/// Returns true if the directory scenarios/`name` exists in the working directory or in one of
+/// `folders`.
 bool is_folder_of_scenarios(const std::string& name, const std::vector<std::string>& folders);
 
-/// The scenario files below a folder, sorted; none if there is no such folder.
+/// Returns all scenario files under `folder`, recursively and sorted. Empty if the directory does
+/// not exist.
 std::vector<std::filesystem::path> scenarios_below(const std::filesystem::path& folder);
 
-/// "raft/quiet_cluster": what find_scenario() takes for a file below scenarios/ of one of its
-/// folders.
+/// Returns the name under which find_scenario() finds `file`, which lies under the directory
+/// `scenarios`. Example: "raft/quiet_cluster".
 std::string name_below(const std::filesystem::path& file, const std::filesystem::path& scenarios);
 
 }  // namespace ordeal::tools

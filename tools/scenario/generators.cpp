@@ -1,4 +1,5 @@
-// Items of `faults` that stand for many: drawn by luck, or all in turn.
+// Parses the items of `faults` that generate many faults, either at random (`random`) or
+// exhaustively (`each`).
 #include <algorithm>
 #include <tuple>
 
@@ -13,7 +14,8 @@ namespace {
 
 using Words = std::vector<std::string>;
 
-// Those that a generator can draw, or that it draws where a scenario says "all".
+// Returns the fault kinds that a generator can choose. If `all` is true, returns only those that
+// the keyword "all" includes.
 Words drawn_kinds(bool all) {
   Words kinds;
   for (const sim::FaultRow& row : sim::fault_table()) {
@@ -26,12 +28,12 @@ Words drawn_kinds(bool all) {
   return kinds;
 }
 
-// What a list of kinds may hold.
+// The values allowed in a list of fault kinds, and the wording for error messages.
 struct KindWords {
   std::string key;   // "random"
   std::string each;  // "a random fault"
   Words known;
-  Words all;  // what the word "all" stands for
+  Words all;  // the expansion of "all"
 };
 
 std::optional<Words> read_kinds(Reading& reading, const Value& value, const KindWords& words) {
@@ -61,7 +63,7 @@ std::optional<Words> read_kinds(Reading& reading, const Value& value, const Kind
   return kinds;
 }
 
-// A list of machines, or all clients. Empty after telling what is wrong.
+// Parses `among`: a list of machines, or "clients". Returns an empty list after reporting an error.
 Words read_among(Reading& reading, const Value& value) {
   if (value.is_scalar() && value.text == "clients") {
     const Words clients = reading.client_names();
@@ -154,7 +156,7 @@ void read_random(Reading& reading, const Value& item, std::size_t position) {
   add_generator(reading, *every, std::move(random));
 }
 
-// {each: [crash, pause], times: 10, pairs: true, lasts: 300ms}
+// Example: {each: [crash, pause], times: 10, pairs: true, lasts: 300ms}
 void read_each(Reading& reading, const Value& item, std::size_t position) {
   Document& document = reading.document;
   const Fields fields(document, item, "each fault", {"id", "each", "times", "pairs", "lasts"});

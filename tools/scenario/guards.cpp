@@ -1,5 +1,5 @@
-// What a regression guards: which failure, and by what one can tell that a run was on the way to
-// it.
+// Parses the `guards` section of a regression: the failure that it guards against, and the
+// conditions that show that a run exercised that failure's trigger.
 
 #include <algorithm>
 

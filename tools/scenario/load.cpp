@@ -21,7 +21,7 @@
 namespace ordeal::tools {
 namespace {
 
-// The name of a scenario that does not say its own: "raft" for scenarios/raft.yaml.
+// Returns the default scenario name, derived from the file name: "raft" for scenarios/raft.yaml.
 std::string stem_of(const std::string& path) {
   std::string name = path.substr(path.find_last_of('/') + 1);
   name = name.substr(0, name.find('.'));
@@ -55,7 +55,7 @@ void read_titles(Reading& reading, const Fields& fields) {
   }
 }
 
-// Parts that need others are read after them, whatever their order in the file.
+// Parses the sections in dependency order, regardless of their order in the file.
 void read_parts(Reading& reading, const Fields& fields) {
   const auto read = [&](std::string_view key, void (*part)(Reading&, const Value&)) {
     if (const Value* value = fields.find(key)) part(reading, *value);
@@ -88,7 +88,7 @@ void read_parts(Reading& reading, const Fields& fields) {
   }
   if (const Value* seeds = fields.find("seeds")) {
     const auto range = read_count_range(reading.document, *seeds, "\"seeds\"");
-    const bool is_number = seeds->text.find('.') == std::string::npos;  // 20 seeds, from 1 on
+    const bool is_number = seeds->text.find('.') == std::string::npos;  // "20" means 1..20
     if (range && is_number && range->greatest == 0) {
       reading.document.error(codes::kOutOfBounds, seeds->place, "the number of seeds is at least 1",
                              "to run seed 0 alone, write 0..0");

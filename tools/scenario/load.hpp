@@ -1,5 +1,5 @@
 #pragma once
-// From a scenario file to a Scenario, or to everything that is wrong with it.
+// Loads a scenario file, producing either a Scenario or a list of its errors.
 
 #include <cstddef>
 #include <optional>
@@ -13,23 +13,25 @@
 
 namespace ordeal::tools {
 
-/// What loading came to. There is a scenario exactly when there is no error; warnings may be beside
-/// it.
+/// The result of loading. `scenario` is set if and only if there are no errors; there may still be
+/// warnings.
 struct LoadedScenario {
   std::optional<Scenario> scenario;
-  std::vector<Diagnostic> diagnostics;  ///< in the order of the file, at most kDiagnosticsMax
-  std::size_t left_out = 0;             ///< beyond that
-  bool is_unreadable = false;           ///< there is no such file, or it cannot be read
+  std::vector<Diagnostic> diagnostics;  ///< in file order; at most kDiagnosticsMax
+  std::size_t left_out = 0;  ///< diagnostics dropped beyond that limit
+  bool is_unreadable = false;  ///< the file is missing or cannot be read
 };
 
 inline constexpr std::size_t kDiagnosticsMax = 20;
 
-/// Reads the file that find_scenario() finds; "-" is nothing special.
+/// Loads the file that find_scenario() finds for `name` and applies the `--set` options in `sets`.
+/// `rooms` lists the available protocols. "-" does not mean standard input.
 LoadedScenario load_scenario(const std::string& name, const std::vector<protocols::Room>& rooms,
                              const std::vector<SetOption>& sets = {},
                              const std::vector<std::string>& folders = {});
 
-/// The same for a text that is at hand. `name` is what places say: a path. Promises: pure.
+/// Like load_scenario(), but parses `text`. `name` is the path shown in source locations. Has no
+/// side effects.
 LoadedScenario load_scenario_text(const std::string& name, const std::string& text,
                                   const std::vector<protocols::Room>& rooms,
                                   const std::vector<SetOption>& sets = {});

@@ -7,7 +7,8 @@
 namespace ordeal::tools {
 namespace {
 
-// {mark: voted, node: n1}, {sent: Vote, from: n1}, {delivered: Vote, to: n1}, {role: leader}
+// Parses a fault trigger: {mark: voted, node: n1}, {sent: Vote, from: n1}, {delivered: Vote, to:
+// n1} or {role: leader}.
 std::optional<sim::Moment> read_moment(Reading& reading, const Fields& fields) {
   using Kind = sim::Moment::Kind;
   struct Row {

@@ -36,11 +36,12 @@ void report_no_such_machine(Reading& reading, const Place& place, const std::str
            : words.back() == "all" ? "; or write any, minority or all"
                                    : "; or write any, minority, all, or a role such as " +
                                          (contains(words, "leader") ? "leader" : words.back())));
-  // n6 is as far from n1 as from n2: no misspelling, a miscount.
+  // A name that differs only in its number (n6 for n1) is a miscount rather than a typo, and any
+  // suggestion would be arbitrary.
   if (without_digits(error.suggestion) == without_digits(name)) error.suggestion.clear();
 }
 
-// One of those that the room lists; any, where it lists none.
+// Parses a name that must be in `listed_words`. Accepts any name if the protocol lists none.
 std::optional<std::string> read_listed(Reading& reading, const Value& value, std::string_view code,
                                        const std::string& what,
                                        const std::vector<std::string>& listed_words) {

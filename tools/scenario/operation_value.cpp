@@ -1,4 +1,4 @@
-// Operations and their results as steps spell them: "write x = 2", [read x, append y 3].
+// Parses the operations and expected results in script steps: "write x = 2", [read x, append y 3].
 
 #include <algorithm>
 #include <sstream>
@@ -36,7 +36,7 @@ bool is_key(const std::string& text) {
   return !text.empty();
 }
 
-// One operation's text, split: its word, key and numbers, with the signs between them.
+// An operation's text, split into function name, key and remaining arguments.
 struct Spelled {
   std::string word;
   std::string key;
@@ -52,19 +52,19 @@ Spelled split(const std::string& text) {
   return spelled;
 }
 
-// "= 2"
+// Parses "= 2".
 bool parse_assigned(const std::string& rest, std::int64_t& value) {
   return rest.starts_with("= ") && parse_integer(rest.substr(2), value);
 }
 
-// "1 -> 2"
+// Parses "1 -> 2".
 bool parse_swap(const std::string& rest, std::int64_t& expected, std::int64_t& value) {
   const std::size_t arrow = rest.find(" -> ");
   return arrow != std::string::npos && parse_integer(rest.substr(0, arrow), expected) &&
          parse_integer(rest.substr(arrow + 4), value);
 }
 
-// "reserve": words of the mix of somebody's own workload.
+// Returns the custom operation names, such as "reserve", from the mixes of all workloads.
 std::vector<std::string> own_words() {
   std::vector<std::string> words;
   for (const WorkloadRow& row : workload_table()) {
@@ -171,7 +171,8 @@ std::optional<std::string> seen_of(const Value& value, bool in_transaction) {
   return text + "]";
 }
 
-// A list of one value is that value, and of none is nothing.
+// Normalizes an expected read result: a one-element list becomes that element, and an empty list
+// becomes nil.
 std::optional<std::string> seen_by_read(const Value& value) {
   if (value.is_list() && value.items.empty()) return "nil";
   return seen_of(value.is_list() && value.items.size() == 1 ? value.items[0] : value, false);

@@ -118,7 +118,8 @@ std::string workload_section(const Scenario& scenario) {
   return text;
 }
 
-// "13s", {mark: "voted", node: n1, count: 1, after: 3s, within: 500ms}
+// Formats the value of `at`: "13s" or {mark: "voted", node: n1, count: 1, after: 3s, within:
+// 500ms}.
 std::string beginning_text(const sim::PlannedFault& planned) {
   const std::string at = planned.at ? duration_text(planned.at->time_since_epoch()) : "";
   if (!planned.moment) return at;
@@ -131,7 +132,7 @@ std::string beginning_text(const sim::PlannedFault& planned) {
          (planned.patience ? ", within: " + duration_text(*planned.patience) : "") + "}";
 }
 
-// ", crash: n1, disk: random, restart_after: 2s"
+// Formats the kind-specific keys, e.g. ", crash: n1, disk: random, restart_after: 2s".
 std::string fault_keys(const sim::Fault& fault, std::optional<sim::Duration> lasts) {
   std::string text;
   for (const auto& [key, value] : fault.words()) text += ", " + key + ": " + value;

@@ -1,6 +1,6 @@
 #pragma once
-// A scenario as YAML again, with every default filled in: one spelling for each value, so that
-// equal scenarios give equal texts.
+// Prints a scenario as canonical YAML. All defaults are filled in and each value has a single
+// spelling, so equal scenarios produce equal text.
 
 #include <string>
 #include <string_view>
@@ -10,17 +10,18 @@
 
 namespace ordeal::tools {
 
-/// Promises: loading it with the same rooms gives a scenario that prints the same.
+/// Returns the canonical YAML for `scenario`. Loading it with the same protocols yields a scenario
+/// that prints identically.
 std::string resolved_text(const Scenario& scenario);
 
-/// One item of `reached:`, "{fault: cut, node: n1, role: leader}".
+/// Formats one item of `reached:`, e.g. "{fault: cut, role: leader, node: n1}".
 std::string circumstance_text(const Circumstance& one);
 
-/// The text in double quotes, with whatever YAML would misread escaped.
+/// Returns `text` as a double-quoted YAML string, with special characters escaped.
 std::string in_quotes(std::string_view text);
 
-/// One item of `faults:`, "{id: 2, at: 13s, crash: n5, disk: random, restart_after: 2s}". Drawn
-/// faults too: what a generator drew is written down as if it had been scripted.
+/// Formats one item of `faults:`, e.g. "{id: 2, at: 13s, crash: n5, disk: random, restart_after:
+/// 2s}". Randomly generated faults are printed in the same form as explicit ones.
 std::string fault_text(const sim::PlannedFault& planned);
 
 }  // namespace ordeal::tools

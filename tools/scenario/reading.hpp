@@ -1,6 +1,7 @@
 #pragma once
-// A scenario while it is being read: the parts of the reader and what they share. Each part is a
-// key of the file; each tells what is wrong and goes on, so that a file's errors are told at once.
+// Declares the scenario loader's internal parsers, one for each section of the file, and their
+// shared state. A parser reports errors to the document and continues, so that one pass finds all
+// errors in a file. Parsers that return a value return nullopt, null or false on error.
 
 #include <optional>
 #include <string>
@@ -14,38 +15,40 @@
 
 namespace ordeal::tools {
 
+/// The state shared by the parsers while one scenario is loaded.
 struct Reading {
   Document& document;
   const std::vector<protocols::Room>& rooms;
   Scenario& scenario;
-  const protocols::Room* room = nullptr;  ///< null while the protocol is not known
-  bool nodes_are_known = false;           ///< else names of nodes cannot be judged
+  const protocols::Room* room = nullptr;  ///< null until the protocol is known
+  bool nodes_are_known = false;  ///< if false, node names cannot be validated
   bool workload_is_given = false;
 
-  /// The names of client machines.
+  /// Returns the names of the client nodes.
   std::vector<std::string> client_names() const;
-  /// "n1..n5", "a, b, c"
+  /// Formats the node names for messages: "n1..n5" or "a, b, c".
   std::string nodes_text() const;
 };
 
-// --- cluster.cpp -------------------------------------------------------------------------------
+// cluster.cpp
 void read_nodes(Reading& reading, const Value& value);
 void read_clocks(Reading& reading, const Value& value);
-/// The name of one of the scenario's versions.
+/// Parses the name of a software version declared in the scenario.
 std::optional<std::string> read_version_name(Reading& reading, const Value& value);
 
-// --- settings.cpp ------------------------------------------------------------------------------
-/// Adds those that the map gives to `settings`. A list of values goes to `drawn` as well, and is an
-/// error where that is null. Requires that the protocol is known.
+// settings.cpp
+/// Adds the settings in the map `value` to `settings`. A list of values is also stored in `drawn`;
+/// lists are an error if `drawn` is null.
+/// REQUIRES: the protocol is known.
 void read_settings(Reading& reading, const Value& value, protocols::Settings& settings,
                    DrawnSettings* drawn);
-/// Tells, and returns false, when the protocol objects to the scenario's settings with `own` on top
-/// of them, in any way in which they may be drawn.
+/// Validates the scenario's settings, overlaid with `own`, for every combination of randomly chosen
+/// values. Reports an error and returns false if the protocol rejects any combination.
 bool accept_settings(Reading& reading, const protocols::Settings& own, const Place& place);
-/// The words of a kind that lists them: "wall|lamport|siblings".
+/// Splits an enumerated setting type, such as "wall|lamport|siblings", into its choices.
 std::vector<std::string> choices_of(const std::string& kind);
 
-// --- surroundings.cpp --------------------------------------------------------------------------
+// surroundings.cpp
 void read_clients(Reading& reading, const Value& value);
 void read_network(Reading& reading, const Value& value);
 void read_disk(Reading& reading, const Value& value);
@@ -53,63 +56,69 @@ void read_time(Reading& reading, const Value& value);
 void read_limits(Reading& reading, const Value& value);
 void read_override(Reading& reading, const Value& value);
 
-// --- workload.cpp ------------------------------------------------------------------------------
-/// The first that the room serves, with its defaults.
+// workload.cpp
+/// Selects the first workload that the protocol supports, with default parameters.
 void default_workload(Reading& reading);
 void read_workload(Reading& reading, const Value& value);
-/// Of a scenario whose clients do what steps say, where no kind is given: the first workload of the
-/// room whose checker can judge that.
+/// For a scenario whose operations all come from its script and that specifies no workload kind,
+/// selects the protocol's first workload whose checker supports those operations.
 void choose_workload_for_steps(Reading& reading);
 
-// --- faults.cpp --------------------------------------------------------------------------------
+// faults.cpp
 void read_faults(Reading& reading, const Value& value);
-/// A fault without a time, as the step at that position; nothing after telling what is wrong.
+/// Parses a fault without a start time, used as the script step at `position`. Returns nullopt
+/// after reporting an error.
 std::optional<sim::PlannedFault> read_unplanned_fault(Reading& reading, const Value& item,
                                                       const std::string& kind,
                                                       std::size_t position);
-/// "7", "split", "3/4": what names the fault's decisions. Empty after telling what is wrong.
+/// Returns the fault's `id` ("7", "split", "3/4"), which names its decisions, or `standard` if none
+/// is given. Returns an empty string after reporting an error.
 std::string read_fault_id(Reading& reading, const Fields& fields, const std::string& standard);
-/// Tells when the id is taken.
+/// Returns true if `id` is unused. Otherwise reports an error and returns false.
 bool is_new_fault(Reading& reading, const Fields& fields, const std::string& id);
 
-// --- generators.cpp ----------------------------------------------------------------------------
-/// Adds it to the scenario, and warns at `every` if none of its faults can begin.
+// generators.cpp
+/// Adds the generator `random` to the scenario. Warns at `every` if the run ends before its first
+/// fault.
 void add_generator(Reading& reading, const Value& every, sim::RandomFaults random);
-/// Each reads the item of `faults` at that position, counted from 1.
+/// These two functions parse the `random` or `each` item at the 1-based `position` in `faults`.
 void read_random(Reading& reading, const Value& item, std::size_t position);
 void read_each(Reading& reading, const Value& item, std::size_t position);
 
-// --- moments.cpp -------------------------------------------------------------------------------
-/// The map behind `at:`, {sent: Vote, from: n1, after: 2s}: when that fault begins. False after
-/// telling what is wrong.
+// moments.cpp
+/// Parses an event trigger given as `at:`, such as {sent: Vote, from: n1, after: 2s}, into
+/// `planned`. Returns false after reporting an error.
 bool read_at_moment(Reading& reading, const Value& at, sim::PlannedFault& planned);
-/// All that the room says its nodes do with such settings.
+/// Returns all triggers that the protocol declares for these settings: failpoints, roles, and the
+/// sending and delivery of each message type.
 std::vector<sim::Moment> moments_of(const protocols::Room& room,
                                     const protocols::Settings& settings);
 
-// --- steps.cpp ---------------------------------------------------------------------------------
-/// After everything else that steps name.
+// steps.cpp
+/// Parses the script.
+/// REQUIRES: all sections that steps can refer to have been parsed.
 void read_steps(Reading& reading, const Value& value);
 
-// --- command.cpp -------------------------------------------------------------------------------
-/// What {operator: ...} tells the operator, whether it is awaited, and how it has to end. False
-/// after telling what is wrong.
+// command.cpp
+/// Parses an {operator: ...} step: the command, whether it is awaited, and its expected result.
+/// Returns false after reporting an error.
 bool read_command(Reading& reading, const Value& item, Step& step);
-/// How a command has to end; `value` may be null.
+/// Parses a command's expected result. `value` may be null.
 bool read_command_result(Reading& reading, const Value* value, Step& step);
 
-// --- operation_value.cpp -----------------------------------------------------------------------
-/// "write x = 2", "[read x, append y 3]"
+// operation_value.cpp
+/// Parses an operation such as "write x = 2" or "[read x, append y 3]".
 std::optional<protocols::Operation> read_operation(Document& document, const Value& value);
-/// "ok", "2", "[1, 2]", "{fail: no majority}"; of a transaction "[[1], nil]", one for each read.
+/// Parses an expected result: "ok", "2", "[1, 2]" or "{fail: no majority}". A transaction's result
+/// has one element per read: "[[1], nil]".
 std::optional<StatedResult> read_result(Document& document, const Value& value,
                                         bool is_transaction);
 
-// --- fault_kinds.cpp ---------------------------------------------------------------------------
-/// The fault of that kind that the map describes; null after telling what is wrong.
+// fault_kinds.cpp
+/// Builds a fault of `kind` from `fields`. Returns null after reporting an error.
 std::shared_ptr<const sim::Fault> read_fault(Reading& reading, const std::string& kind,
                                              const Fields& fields);
-/// The keys that describe such a fault, its own word first.
+/// Returns the keys specific to a fault kind, starting with the kind itself.
 std::vector<std::string> keys_of_fault(const std::string& kind);
 
 // --- exec_faults.cpp ---------------------------------------------------------------------------
@@ -127,39 +136,45 @@ void check_exec_environment(Reading& reading, const Fields& fields);
 /// not met. REQUIRES: the whole scenario was read without errors.
 void check_prerequisites(Reading& reading, const Value& program);
 
-// --- names.cpp ---------------------------------------------------------------------------------
+// names.cpp
 bool contains(const std::vector<std::string>& words, const std::string& word);
-/// The words that mean a role, in the protocols of the field.
+/// Returns the role names commonly used in distributed protocols.
 const std::vector<std::string>& role_words();
-/// The name of a node of the scenario, or, where so told, of a client.
+/// Parses the name of one of the scenario's nodes or, if `or_client` is true, of a client.
 std::optional<std::string> read_machine(Reading& reading, const Value& value, bool or_client);
-/// A list of machines, without doubles; may not be empty.
+/// Parses a non-empty list of machine names without duplicates.
 std::optional<std::vector<std::string>> read_machines(Reading& reading, const Value& value,
                                                       const std::string& what, bool or_client);
-/// A type of message of the room's, or all.
+/// Parses one of the protocol's message types, or "all".
 std::optional<std::string> read_message_type(Reading& reading, const Value& value);
-/// A mark that the room's code reaches.
+/// Parses the name of one of the protocol's failpoints.
 std::optional<std::string> read_mark(Reading& reading, const Value& value);
-/// A role that the room's nodes take.
+/// Parses one of the protocol's role names.
 std::optional<std::string> read_role(Reading& reading, const Value& value);
-/// "n1", "c1", "leader", "any", "minority", "all", {role: sequencer}, {node: n1}.
+/// Parses a fault target: "n1", "c1", "leader", "any", "minority", "all", {role: sequencer} or
+/// {node: n1}.
 std::optional<sim::Target> read_target(Reading& reading, const Value& value);
 
-// --- checks.cpp --------------------------------------------------------------------------------
+// checks.cpp
 void read_checks(Reading& reading, const Value& value);
-/// What judges the workload in this room, which has to be known; empty: no checker does.
+/// Returns the default checker for the scenario's workload and protocol, or an empty string if
+/// there is none.
+/// REQUIRES: the protocol is known.
 std::string default_checker(const Reading& reading);
+/// Adds the checks for a scenario without a `check` section: the default checker, if it is
+/// applicable, and the protocol's invariants.
 void default_checks(Reading& reading);
 void read_expect(Reading& reading, const Value& value);
-/// A code, a checker's or a property's name, or one of `words`: what a run of this scenario can
-/// end in.
+/// Parses the name of a violation that this scenario can produce: a code, a checker name, a
+/// property name, or one of `words`.
 std::optional<std::string> read_violation(Reading& reading, const Value& value,
                                           const std::vector<std::string>& words);
-/// The name of something that the protocol claims.
+/// Parses the name of one of the protocol's properties.
 std::optional<std::string> read_property(Reading& reading, const Value& value);
 
-// --- guards.cpp --------------------------------------------------------------------------------
-/// After faults, steps and `expect`.
+// guards.cpp
+/// Parses the `guards` section of a regression.
+/// REQUIRES: `faults`, `steps` and `expect` have been parsed.
 void read_guards(Reading& reading, const Value& value);
 
 }  // namespace ordeal::tools

@@ -1,6 +1,6 @@
 #pragma once
-// A scenario, as data. What the YAML says, with every default filled in; resolved and printed it is
-// a runnable scenario again.
+// Defines a scenario as data: the contents of the YAML file with all defaults filled in. Printing
+// it (see print.hpp) yields a runnable scenario file again.
 
 #include <cstdint>
 #include <map>
@@ -24,82 +24,89 @@
 namespace ordeal::tools {
 
 struct Clients {
-  int count = 2;  ///< client machines c1.. with one process each
+  int count = 2;  ///< client nodes c1, c2, ..., with one process each
   sim::Duration timeout = std::chrono::seconds(1);
   bool retries = true;
 };
 
-/// One line of `check:`.
+/// One entry of the `check:` list.
 struct Check {
   enum class Kind : std::uint8_t { checker, properties, property, available };
   Kind kind = Kind::checker;
-  std::string name;                             ///< "linearizable", or one property's name
-  std::string model;                            ///< of a checker; empty for what fits the workload
-  std::uint64_t budget = 0;                     ///< steps of a checker's search; 0 for its default
-  int at_least_percent = 0;                     ///< of available; 0: not demanded
-  std::optional<sim::Duration> outage_at_most;  ///< of available
-  std::optional<sim::Duration> served_within;   ///< of available: while the protocol promises to
-  bool verify = false;  ///< of a checker: its verdict is certified, and that verified
-  bool border = false;  ///< of a checker: its page shows the models on both sides of it
+  std::string name;  ///< a checker ("linearizable") or a property
+  std::string model;  ///< checker: consistency model; empty to fit the workload
+  std::uint64_t budget = 0;  ///< checker: search step limit; 0 for default
+  int at_least_percent = 0;  ///< `available`: minimum uptime; 0 for none
+  std::optional<sim::Duration> outage_at_most;  ///< `available`: longest outage allowed
+  /// `available`: longest outage allowed while enough nodes are healthy
+  std::optional<sim::Duration> served_within;
+  bool verify = false;  ///< checker: produce a certificate for the verdict and verify it
+  bool border = false;  ///< checker: report the strongest satisfied and weakest violated models
   SourcePlace place;
 };
 
-/// What the run is expected to end in.
+/// The expected outcome of a run. If neither flag is set, a pass is expected.
 struct Expectation {
-  bool violation = false;     ///< else a pass, or
-  bool inconclusive = false;  ///< nothing that can be judged
-  std::string what;  ///< a code (LIN001) or a check's or property's name; empty: any violation
+  bool violation = false;
+  bool inconclusive = false;
+  std::string what;  ///< a code (LIN001), check name or property name; empty for any violation
 };
 
-/// Something that was so in every run that failed: the failure hangs on it, not it on the failure.
+/// A condition that held in every failing run and is a precondition of the failure, not a
+/// consequence of it.
 struct Circumstance {
   enum class Kind : std::uint8_t {
-    fault,     ///< the fault `name` befell somebody; or, if it is aimed at messages, met one
-    mark,      ///< some node reached the mark `name`
-    property,  ///< the property `name` came true, or was put to the test
+    fault,  ///< fault `name` affected a target or, for a message fault, matched a message
+    mark,  ///< a node reached the failpoint `name`
+    property,  ///< property `name` came true or was evaluated
   };
   Kind kind = Kind::fault;
   std::string name;
-  std::string role;  ///< of a fault: that somebody had when it began; empty: does not matter
-  std::string node;  ///< who had to have it; empty: anybody
+  std::string role;  ///< for a fault: a role held when it began; empty to ignore roles
+  std::string node;  ///< the node that must have held `role`; empty for any
 };
 
-/// What a regression is kept for: see tools/run/trigger.hpp.
+/// The failure that a regression guards against, and its trigger conditions. See
+/// tools/run/trigger.hpp.
 struct Guards {
-  std::string breaks;  ///< a check's or a property's name, or a code; kBrokenRun
+  std::string breaks;  ///< a check name, property name, violation code or kBrokenRun
   std::vector<Circumstance> reached;
-  std::uint64_t runs = 1;  ///< that reach it all and pass, until it counts as fixed
+  std::uint64_t runs = 1;  ///< passing runs that must meet all conditions to count as fixed
 };
 
-/// What a run breaks that could not go on.
+/// The value of `Guards::breaks` for a run that could not continue.
 inline constexpr std::string_view kBrokenRun = "broken";
 
+/// An inclusive range of seeds.
 struct SeedRange {
   std::uint64_t first = 1;
   std::uint64_t last = 1;
 };
 
-/// The values that settings may have. Each run draws one, by the decision settings/<name>.
+/// The candidate values of each randomized setting. Every run chooses one value, through the
+/// decision `settings/<name>`.
 using DrawnSettings = std::map<std::string, std::vector<std::string>>;
 
-/// What some nodes run instead of what `nodes` says: from the start, or after a restart.
+/// An alternative software version, which nodes run from the start or after a restart in place of
+/// the program in the `nodes` section.
 struct NodeVersion {
   std::string name;
-  std::optional<std::string> variant;  ///< not given: the scenario's
-  protocols::Settings settings;        ///< only those in which it differs
-  std::vector<std::string> nodes;      ///< that run it from the start
+  std::optional<std::string> variant;  ///< if unset, the scenario's variant
+  protocols::Settings settings;  ///< only the settings that differ
+  std::vector<std::string> nodes;  ///< nodes that start with this version
 };
 
+/// A complete description of a simulation: cluster, environment, workload, faults and checks.
 struct Scenario {
   std::string name;
   std::string about;
-  SourcePlace place;  ///< of the file
+  SourcePlace place;  ///< location of the file
   std::string protocol;
   std::string variant;
-  protocols::Settings settings;  ///< all of them; the first value of those that are drawn
+  protocols::Settings settings;  ///< all settings; a randomized one has its first value
   DrawnSettings drawn_settings;
   std::vector<NodeVersion> versions;
-  std::vector<std::string> nodes;  ///< names
+  std::vector<std::string> nodes;  ///< node names
   Clients clients;
   sim::NetworkOptions network;
   sim::DiskOptions disk;
@@ -110,26 +117,27 @@ struct Scenario {
   };
   std::vector<ClockSetting> clocks;
   Workload workload = Workload::standard("register");
-  sim::Duration run_time = std::chrono::seconds(30);  ///< faults and new operations end here
+  /// faults and new operations stop at this time
+  sim::Duration run_time = std::chrono::seconds(30);
   sim::Duration recovery_time =
-      std::chrono::seconds(10);  ///< everything healed; pending ones finish
+      std::chrono::seconds(10);  ///< after `run_time`: faults are healed, pending operations end
   std::vector<sim::PlannedFault> faults;
   std::vector<sim::RandomFaults> random_faults;
-  std::optional<sim::EachFault> each_fault;  ///< the seed is the number of a combination of it
+  std::optional<sim::EachFault> each_fault;  ///< the seed selects one of its combinations
   std::vector<Step> steps;
   std::vector<Check> checks;
   Expectation expect;
-  std::optional<Guards> guards;  ///< of a regression
+  std::optional<Guards> guards;  ///< set for regressions
   SeedRange seeds;
   sim::Luck luck = sim::Luck::drawn;
   sim::Overrides overrides;
   sim::Limits limits;
   std::size_t stack_size = sim::StackPool::kDefaultSize;
-  std::uint64_t hash = 0;  ///< of the resolved text: two scenarios with one hash are the same
-  std::string resolved;    ///< YAML with defaults and --set applied: runnable as is
+  std::uint64_t hash = 0;  ///< hash of `resolved`; identifies the scenario
+  std::string resolved;  ///< runnable YAML with defaults and --set options applied
 };
 
-/// The ids of the faults that are written down, those of steps last.
+/// Returns the ids of the explicitly listed faults, followed by those of fault steps.
 std::vector<std::string> fault_ids(const Scenario& scenario);
 
 }  // namespace ordeal::tools

@@ -1,4 +1,5 @@
-// A protocol's own settings: given, or drawn from a list for each run.
+// Parses protocol-specific settings. Each is a fixed value or a list from which every run chooses
+// one.
 #include "tools/scenario/settings.hpp"
 
 #include <algorithm>
@@ -11,7 +12,7 @@ namespace ordeal::tools {
 namespace {
 
 constexpr std::size_t kCombinationsMax =
-    100'000;  // of drawn settings that a protocol may object to
+    100'000;  // limit on combinations of randomized settings to validate
 
 std::optional<std::string> read_setting(Document& document, const Value& value,
                                         const protocols::SettingRow& row) {

@@ -1,12 +1,13 @@
 #pragma once
-// Settings may differ from run to run and from node to node.
+// Combines protocol settings that vary between runs or between nodes.
 
 #include "tools/scenario/scenario.hpp"
 
 namespace ordeal::tools {
 
-/// The scenario's settings, with a value that is not the standard one wherever one may be drawn or
-/// a version has one. They say which rare messages and marks can come (Room::rare).
+/// Returns the scenario's settings, using a non-default value wherever a random choice or a
+/// software version can supply one. The result determines which rare messages and failpoints can
+/// occur (`Room::rare`).
 protocols::Settings fullest_settings(const Scenario& scenario, const protocols::Room& room);
 
 }  // namespace ordeal::tools

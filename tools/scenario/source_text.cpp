@@ -10,7 +10,7 @@ std::vector<std::string> characters_of(std::string_view text) {
   std::vector<std::string> characters;
   while (!text.empty()) {
     const std::size_t length = checkers::code_point_size(text);
-    // A broken byte is shown as '?', else it would break the terminal's line as well.
+    // Show an invalid byte as '?' so that it cannot corrupt the terminal output.
     characters.push_back(length == 0 ? "?" : std::string(text.substr(0, length)));
     text.remove_prefix(length == 0 ? 1 : length);
   }

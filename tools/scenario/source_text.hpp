@@ -1,6 +1,6 @@
 #pragma once
-// The text of a file by lines and characters. Columns count characters of UTF-8, from 1, so that
-// they are what an editor shows.
+// Provides access to a file's text by line and column. Columns are 1-based and count UTF-8
+// characters, matching what an editor shows.
 
 #include <cstddef>
 #include <optional>
@@ -11,25 +11,25 @@
 
 namespace ordeal::tools {
 
-/// The characters of UTF-8 text, one string each; a byte that begins no character stands alone.
+/// Splits UTF-8 text into one string per character. Each invalid byte becomes "?".
 std::vector<std::string> characters_of(std::string_view text);
 
-/// Where UTF-8 breaks off, or a NUL stands, as an offset; empty for good text.
+/// Returns the offset of the first invalid UTF-8 sequence or NUL byte, or nullopt if there is none.
 std::optional<std::size_t> first_bad_byte(std::string_view text);
 
 class SourceText {
  public:
-  /// `name` is what people see: the path as they gave it. A byte order mark is taken off.
+  /// `name` is the path as the user gave it, for messages. A leading byte order mark is removed.
   SourceText(std::string name, std::string text);
 
   const std::string& name() const { return name_; }
   const std::string& text() const { return text_; }
-  /// Without its line break; empty beyond the end.
+  /// Returns the 1-based line `number` without its line break, or an empty string if out of range.
   const std::string& line(int number) const;
   int line_count() const { return static_cast<int>(lines_.size()); }
-  /// The column, from 1, of the byte at `offset`, from 0, of the line.
+  /// Returns the 1-based column of the byte at the 0-based `offset` in line `number`.
   int column(int number, std::size_t offset) const;
-  /// Line and column of the byte at `offset` of the whole text.
+  /// Returns the line and column of the byte at `offset` in the entire text.
   std::pair<int, int> place_of(std::size_t offset) const;
 
  private:

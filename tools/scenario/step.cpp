@@ -118,7 +118,7 @@ std::string command_text(const Step& step) {
   return text + ", await: " + (step.is_awaited ? "true" : "false");
 }
 
-// Of a command, which is to be obeyed unless the script says otherwise.
+// Formats a command's expected result. Returns an empty string for the default, ok.
 std::string refusal_text(const Step& step) {
   const std::string text = result_text(step.result);
   return text == "ok" ? "" : ", result: " + text;
@@ -155,7 +155,7 @@ std::string seen_text(const Operation& operation, const Outcome& outcome) {
     return text + "]";
   }
   if (outcome.values.size() > 1) return list_text(outcome.values);
-  // A script's `[3]` is read as `3`.
+  // The parser normalizes a script's `[3]` to `3`, so do the same here.
   if (!outcome.value && !outcome.values.empty()) return number_text(outcome.values.front());
   return outcome.value ? number_text(*outcome.value) : "nil";
 }

@@ -1,6 +1,6 @@
 #pragma once
-// One step of a scenario's script, as data. Steps happen one after the other, each as soon as the
-// one before it is done; what a step does and when it is done is said in step.cpp, row by row.
+// Defines the steps of a scenario's script. Steps run in order, each as soon as the previous one
+// completes. The table in step.cpp describes what each kind of step does and when it completes.
 
 #include <cstdint>
 #include <optional>
@@ -15,85 +15,88 @@
 
 namespace ordeal::tools {
 
-/// A place in a file, 1-based; line 0 for "nowhere".
+/// A 1-based location in a file. Line 0 means no location.
 struct SourcePlace {
   std::string file;
   int line = 0;
   int column = 0;
 };
 
-/// How an operation has to end, if the script is to go on.
+/// The result that an operation must have for the script to continue.
 struct StatedResult {
   bool is_any = false;
   protocols::Ending ending = protocols::Ending::ok;
-  std::optional<std::string> seen;   ///< of an ok one: "2", "nil", "[1, 2]"; empty: whatever
-  std::optional<std::string> error;  ///< of another; empty: whatever
+  std::optional<std::string> seen;  ///< for ok: "2", "nil", "[1, 2]"; unset matches any
+  std::optional<std::string> error;  ///< for fail or info; unset matches any
 };
 
-/// Messages as a script names them.
+/// A message pattern in a script.
 struct MessageWords {
-  std::string type;  ///< "Keep", or "all"
-  std::string from;  ///< empty: anybody
+  std::string type;  ///< a message type such as "Keep", or "all"
+  std::string from;  ///< empty matches any node
   std::string to;
 };
 
 enum class StepKind : std::uint8_t {
-  perform,  ///< an operation, to its end
-  begin,    ///< an operation
-  await,    ///< the end of what was begun
-  deliver,  ///< a message that waits
-  until,    ///< something happens
-  wait,     ///< a span
-  end,      ///< a fault's
-  operate,  ///< an operator's command
-  fault,    ///< any of the fault table
+  perform,  ///< starts an operation and waits for its result
+  begin,  ///< starts an operation without waiting
+  await,  ///< waits for an operation or command started earlier
+  deliver,  ///< releases a held message
+  until,  ///< waits for an event
+  wait,  ///< waits for a duration
+  end,  ///< heals a fault
+  operate,  ///< runs an operator command
+  fault,  ///< injects a fault of any registered kind
 };
 
+/// The event that an `until` step waits for.
 enum class UntilKind : std::uint8_t { sent, held, delivered, mark, role };
 
+/// One script step. `kind` determines which fields are used.
 struct Step {
   StepKind kind = StepKind::wait;
   SourcePlace place;
-  std::optional<sim::Time> at;  ///< of perform and begin: not asked for before
-  std::string client;           ///< of perform, begin and await; "operator" may be awaited too
+  std::optional<sim::Time> at;  ///< `perform`, `begin`: earliest start time
+  std::string client;  ///< `perform`, `begin`, `await`; `await` also accepts "operator"
   protocols::Operation operation;
   StatedResult result;
   UntilKind until = UntilKind::held;
-  MessageWords message;     ///< of deliver, and of until with messages
-  std::string name;         ///< of a mark, a role or a fault
-  std::string node;         ///< of a mark or role; empty: any
-  std::uint64_t nth = 1;    ///< 0 for all
-  sim::Duration span{};     ///< of wait
-  sim::PlannedFault fault;  ///< without a time
+  MessageWords message;  ///< `deliver`, and `until` on messages
+  std::string name;  ///< a failpoint, role or fault id
+  std::string node;  ///< for a failpoint or role; empty for any node
+  std::uint64_t nth = 1;  ///< 1-based occurrence; 0 for all
+  sim::Duration span{};  ///< `wait` only
+  sim::PlannedFault fault;  ///< has no start time
   protocols::Command command;
-  bool is_awaited = true;  ///< of a command
+  bool is_awaited = true;  ///< commands only
 };
 
-/// "c1": who performs where nobody is named. "operator": whose machine gives commands.
+/// The default client of a step, and the name of the node that runs operator commands.
 inline constexpr std::string_view kFirstClient = "c1";
 inline constexpr std::string_view kOperator = "operator";
 
+/// The documentation of one kind of step: keyword, description and example.
 struct StepRow {
   std::string_view word;
   std::string_view about;
   std::string_view example;
 };
 
-/// The words of steps, apart from those of the fault table.
+/// Returns all step keywords except the fault kinds.
 std::span<const StepRow> step_table();
 
-/// The step as a scenario spells it, with everything said: "{begin: write x = 2, client: c1}". Read
-/// back, it gives an equal step.
+/// Formats `step` as YAML with all defaults explicit, e.g. "{begin: write x = 2, client: c1}".
+/// Parsing the text yields an equal step.
 std::string step_text(const Step& step);
 
-/// What an operation that ended ok saw, as results are stated: "2", "nil", "[1, 2]".
+/// Formats the result of a successful operation in script syntax: "2", "nil", "[1, 2]".
 std::string seen_text(const protocols::Operation& operation, const protocols::Outcome& outcome);
 
-/// Is it what was stated?
+/// Returns true if `outcome` matches the expected result `stated`.
 bool is_as_stated(const StatedResult& stated, const protocols::Operation& operation,
                   const protocols::Outcome& outcome);
 
-/// "ok", "1", "{fail: no majority}"
+/// Formats an expected result: "ok", "1", "{fail: no majority}".
 std::string result_text(const StatedResult& result);
 
 }  // namespace ordeal::tools

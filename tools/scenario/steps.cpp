@@ -32,10 +32,12 @@ class StepReader {
   }
 
  private:
-  // The one word that says what the step is; empty after telling that there is none, or two.
+  // Returns the keyword that gives the step's kind, or an empty string after reporting that there
+  // is none or several.
   std::string word_of(const Value& item) {
     const Words words = words_of_steps();
-    // What an operator is told has the room's own words, and may well be called like a step.
+    // Check for `operator` first: a command's protocol-specific arguments may have the same names
+    // as step keywords.
     if (item.find("operator") != nullptr) return "operator";
     const std::vector<const Key*> found = item.keys_among(words);
     if (found.size() == 1) return found[0]->text;
@@ -75,7 +77,7 @@ class StepReader {
     return step.fault.fault != nullptr;
   }
 
-  // --- operations --------------------------------------------------------------------------------
+  // Operations
   bool read_asking(const std::string& word, const Value& item, Step& step) {
     Words known = {word, "at", "client", "through"};
     if (word == "perform") known.push_back("result");
@@ -116,7 +118,7 @@ class StepReader {
     return false;
   }
 
-  // Tells of an operation that no workload of the room asks for.
+  // Returns true if a workload of the protocol supports `operation`. Otherwise reports an error.
   bool is_served(const Value& value, const protocols::Operation& operation) {
     if (reading_.room == nullptr || !reading_.nodes_are_known) return true;
     const bool is_transaction = operation.function == protocols::Function::transaction;
@@ -185,7 +187,7 @@ class StepReader {
     return read_stated(fields, is_transaction, step);
   }
 
-  // --- messages and marks ------------------------------------------------------------------------
+  // Messages and failpoints
   std::optional<std::string> read_end_of_link(const Fields& fields, const char* side) {
     const Value* value = fields.find(side);
     if (value == nullptr) return "";
@@ -260,7 +262,7 @@ class StepReader {
     return read_nth(fields, false, step) && is_good;
   }
 
-  // --- the rest ----------------------------------------------------------------------------------
+  // Other steps
   bool read_wait(const Value& item, Step& step) {
     const Fields fields(document_, item, "the step wait", {"wait"});
     step.kind = StepKind::wait;
@@ -295,12 +297,14 @@ class StepReader {
 
   Reading& reading_;
   Document& document_;
-  std::map<std::string, bool> begun_;  // by client: what may be awaited; is it a transaction?
-  Words fault_ids_;                    // of steps so far
-  sim::Duration waited_{};             // by them
+  // clients with an operation to await; true if it is a transaction
+  std::map<std::string, bool> begun_;
+  Words fault_ids_;  // ids of the fault steps so far
+  sim::Duration waited_{};  // sum of the `wait` steps so far
 };
 
-// Clients of a script do what it says, and nothing by themselves unless the workload says how much.
+// Disables generated operations in a scripted scenario, unless the workload specifies `rate`,
+// `operations` or `mix`.
 void leave_the_asking_to_steps(Reading& reading) {
   const Value* workload = reading.document.root().find("workload");
   const auto is_given = [&](const char* key) {

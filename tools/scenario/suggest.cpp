@@ -7,11 +7,11 @@ namespace ordeal::tools {
 namespace {
 
 struct Synonym {
-  std::string_view other;  // what people write, knowing another tool
+  std::string_view other;  // the term used by another tool
   std::string_view ours;
 };
 
-// A word may stand for several of ours; the first that is possible in the place is meant.
+// A term may map to several keywords. The first one that is valid in the context is suggested.
 constexpr Synonym kSynonyms[] = {{"nemesis", "faults"},
                                  {"nemeses", "faults"},
                                  {"chaos", "faults"},
@@ -153,7 +153,7 @@ std::string lower(std::string_view text) {
 }  // namespace
 
 std::size_t edit_distance(std::string_view a, std::string_view b) {
-  // Three rows of the table of Wagner and Fischer: swaps look two rows back.
+  // Wagner-Fischer algorithm. Three rows are kept because a transposition looks two rows back.
   std::vector<std::size_t> before(b.size() + 1);
   std::vector<std::size_t> last(b.size() + 1);
   std::vector<std::size_t> row(b.size() + 1);
@@ -180,7 +180,7 @@ std::string suggestion_for(std::string_view word, const std::vector<std::string>
     const auto found = std::find(candidates.begin(), candidates.end(), synonym.ours);
     if (found != candidates.end()) return *found;
   }
-  // Of two letters any word is near to another.
+  // Allow fewer edits for short words: all two-letter words are within distance 2 of each other.
   const std::size_t most =
       meant.size() < 3 ? meant.size() / 2 : std::min<std::size_t>(2, meant.size() / 2);
   std::string nearest;

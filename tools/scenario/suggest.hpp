@@ -1,5 +1,5 @@
 #pragma once
-// Did you mean: the known word that was probably meant by an unknown one.
+// Computes "did you mean" suggestions for unknown words.
 
 #include <cstddef>
 #include <string>
@@ -8,14 +8,16 @@
 
 namespace ordeal::tools {
 
-/// How many characters must be inserted, removed, replaced or swapped with their neighbour.
+/// Returns the number of insertions, deletions, substitutions and adjacent transpositions needed to
+/// turn `a` into `b`.
 std::size_t edit_distance(std::string_view a, std::string_view b);
 
-/// The candidate nearest to `word`, at distance 2 at most and half of the word's length at most; or
-/// the one that other tools call so ("nemesis" for "faults"); else empty. Case does not matter.
+/// Returns the candidate for which `word` is another tool's term ("nemesis" for "faults"), or else
+/// the nearest candidate whose edit distance is at most 2 and at most half the length of `word`.
+/// Ignores case. Returns an empty string if nothing matches.
 std::string suggestion_for(std::string_view word, const std::vector<std::string>& candidates);
 
-/// "; did you mean "faults"?", the end of an error's line; empty for nothing.
+/// Returns the message suffix `; did you mean "faults"?`, or an empty string if `meant` is empty.
 std::string did_you_mean(const std::string& meant);
 
 }  // namespace ordeal::tools

@@ -10,7 +10,7 @@ namespace {
 
 constexpr std::uint64_t kClientsMax = 1'000;
 
-// Reads the value of a key, if it is there, into `out`.
+// If `key` is present, parses its value with `read` and stores the result in `out`.
 template <class Out, class Read>
 void take(const Fields& fields, std::string_view key, Out& out, const Read& read) {
   const Value* value = fields.find(key);

@@ -78,7 +78,7 @@ class TreeBuilder final : public YAML::EventHandler {
   struct Open {
     Value value;
     bool awaits_key;
-    bool is_key_bad = false;  // its value is left out, and told no more
+    bool is_key_bad = false;  // if so, the value is dropped without a further error
   };
 
   Value make(Value::Kind kind, const YAML::Mark& mark, const std::string& tag,
@@ -101,7 +101,8 @@ class TreeBuilder final : public YAML::EventHandler {
     has_unsupported_syntax_ = true;
   }
 
-  // "null" or "~" if that is what stands there; else the value is missing.
+  // Returns the null literal ("null", "~", ...) at `at`, or an empty string if the value was
+  // omitted.
   std::string word_for_nothing(const Place& at) const {
     const std::vector<std::string> line = characters_of(source_.line(at.line));
     std::string word;
@@ -114,7 +115,8 @@ class TreeBuilder final : public YAML::EventHandler {
     return word == "~" || word == "null" || word == "Null" || word == "NULL" ? word : "";
   }
 
-  // yaml-cpp takes the end of the file for the end of a quoted text.
+  // Returns true if the quoted string at `begin` has a closing quote. yaml-cpp accepts the end of
+  // the file in its place.
   bool is_closed(const Place& begin) const {
     std::string quote;
     for (int line = begin.line; line <= source_.line_count(); ++line) {
@@ -124,21 +126,22 @@ class TreeBuilder final : public YAML::EventHandler {
         at = static_cast<std::size_t>(begin.column - 1);
         if (at >= text.size()) return true;
         quote = text[at++];
-        if (quote != "'" && quote != "\"") return true;  // a block, literal or folded
+        if (quote != "'" && quote != "\"") return true;  // literal or folded block
       }
       for (; at < text.size(); ++at) {
         if (text[at] == "\\" && quote == "\"") {
           ++at;
         } else if (text[at] == quote) {
           if (quote != "'" || at + 1 >= text.size() || text[at + 1] != "'") return true;
-          ++at;  // two of them stand for one
+          ++at;  // '' is an escaped quote
         }
       }
     }
     return false;
   }
 
-  // Of a plain scalar what it says; of a quoted one what the source shows, if it ends in its line.
+  // Returns the number of characters to underline: the text of a plain scalar, or the source span
+  // of a quoted one, limited to its first line.
   int scalar_length(const Value& value) const {
     const std::vector<std::string> text = characters_of(value.text);
     const int length = std::max(1, static_cast<int>(text.size()));
@@ -181,8 +184,8 @@ class TreeBuilder final : public YAML::EventHandler {
     } else {
       parent.awaits_key = true;
       if (parent.is_key_bad) return;
-      // Of a value that is missing yaml-cpp knows where the next thing stands; people look at the
-      // key.
+      // yaml-cpp locates an omitted value at the next token. Use the key's location, which is where
+      // users look.
       const bool is_missing = value.kind == Value::Kind::null && value.text.empty();
       if (is_missing) value.place = parent.value.keys.back().place;
       parent.value.items.push_back(std::move(value));

@@ -1,5 +1,5 @@
 #pragma once
-// From yaml-cpp's events to our tree.
+// Builds a `Value` tree from yaml-cpp's parser events.
 
 #include <string>
 

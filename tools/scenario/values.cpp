@@ -17,7 +17,8 @@ using sim::Duration;
 bool is_letter(char c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z'); }
 bool is_digit(char c) { return c >= '0' && c <= '9'; }
 
-// A decimal number in units of 10^-places; false when it is none, or finer than that.
+// Parses a decimal number into units of 10^-places. Returns false if `text` is not a number or has
+// more than `places` decimals.
 bool parse_decimal(std::string_view text, std::size_t places, std::uint64_t& units) {
   const std::size_t point = std::min(text.find('.'), text.size());
   std::string digits(text.substr(0, point));
@@ -38,7 +39,7 @@ bool looks_like_number(const std::string& text) {
   return parse_decimal(std::string_view(text).substr(is_negative ? 1 : 0), 9, ignored);
 }
 
-// Tells what is wrong with a text that is no duration.
+// Reports why `text` is not a valid duration.
 void report_duration(Document& document, const Place& place, const std::string& text) {
   if (looks_like_number(text)) {
     document.error(codes::kNoUnit, place, "a duration needs a unit",

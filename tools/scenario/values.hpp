@@ -1,6 +1,7 @@
 #pragma once
-// Single values, read and told when wrong. Every reader answers nothing after it has told; a value
-// that was reported before it answers nothing and says nothing.
+// Parses individual values. On invalid input, each parser reports an error to the document and
+// returns nullopt. For a value that was already reported, it returns nullopt without a second
+// error.
 
 #include <cstdint>
 #include <optional>
@@ -16,7 +17,7 @@ namespace ordeal::tools {
 /// The longest name of a scenario, node or version, in characters.
 inline constexpr std::size_t kNameLengthMax = 100;
 
-/// Longer times than this are mistakes: about eleven years.
+/// The longest accepted duration, about eleven years. Anything longer is assumed to be a mistake.
 inline constexpr sim::Duration kLongest = std::chrono::hours(100'000);
 
 struct DurationRange {
@@ -29,56 +30,57 @@ struct CountRange {
   std::uint64_t greatest = 0;
 };
 
-/// Any text. `what` is for people: "the name".
+/// Parses any non-empty scalar. `what` describes the value in error messages, e.g. "the name".
 std::optional<std::string> read_text(Document& document, const Value& value,
                                      const std::string& what);
-/// A name: letters, digits, '_', '-', '.', beginning with a letter; no word that YAML takes for a
-/// boolean.
+/// Parses a name: letters, digits, '_', '-' and '.', starting with a letter or '_'. Rejects words
+/// that YAML treats as booleans or null.
 std::optional<std::string> read_name(Document& document, const Value& value,
                                      const std::string& what);
-/// One of `choices`.
+/// Parses one of `choices`.
 std::optional<std::string> read_choice(Document& document, const Value& value,
                                        const std::string& what,
                                        const std::vector<std::string>& choices);
 std::optional<bool> read_flag(Document& document, const Value& value, const std::string& what);
-/// A whole number within the bounds, inclusive.
+/// Parses an integer in [least, greatest].
 std::optional<std::uint64_t> read_count(Document& document, const Value& value,
                                         const std::string& what, std::uint64_t least,
                                         std::uint64_t greatest);
-/// "1..200", or "7" for 7..7.
+/// Parses a range such as "1..200". "7" means 7..7.
 std::optional<CountRange> read_count_range(Document& document, const Value& value,
                                            const std::string& what);
-/// "1", "2", ... which of several; or, where so told, "all", which is 0.
+/// Parses a 1-based position. If `or_all` is true, also accepts "all" and returns 0 for it.
 std::optional<std::uint64_t> read_position(Document& document, const Value& value, bool or_all);
-/// "150ms", within the bounds, inclusive.
+/// Parses a duration such as "150ms" in [least, greatest].
 std::optional<sim::Duration> read_duration(Document& document, const Value& value,
                                            sim::Duration least = {},
                                            sim::Duration greatest = kLongest);
-/// "1ms..5ms", or "5ms" for 5ms..5ms.
+/// Parses a range such as "1ms..5ms". "5ms" means 5ms..5ms.
 std::optional<DurationRange> read_duration_range(Document& document, const Value& value,
                                                  sim::Duration least = {});
-/// "5ms", "1ms..5ms" or {kind: ...}.
+/// Parses a distribution: "5ms" (constant), "1ms..5ms" (uniform) or {kind: ...}.
 std::optional<sim::Distribution> read_distribution(Document& document, const Value& value);
-/// "5%" or "0.05", in parts of a million.
+/// Parses a fraction, "5%" or "0.05", and returns it in parts per million.
 std::optional<std::uint32_t> read_share(Document& document, const Value& value);
-/// A share of whole percents.
+/// Parses a fraction that must be an integer percentage, and returns it in percent.
 std::optional<int> read_percent(Document& document, const Value& value);
-/// "20/s", "300/min" or "unlimited", in operations a minute; 0 for unlimited.
+/// Parses "20/s", "300/min" or "unlimited". Returns operations per minute, or 0 for unlimited.
 std::optional<std::int64_t> read_rate(Document& document, const Value& value);
-/// "64KiB", in bytes.
+/// Parses a size such as "64KiB" and returns it in bytes.
 std::optional<std::uint64_t> read_size(Document& document, const Value& value, std::uint64_t least,
                                        std::uint64_t greatest);
-/// "20kB/s", in bytes a second.
+/// Parses a bandwidth such as "20kB/s" and returns it in bytes per second.
 std::optional<std::uint64_t> read_bandwidth(Document& document, const Value& value);
-/// "100ppm", "-50ppm"
+/// Parses a clock drift such as "100ppm" or "-50ppm" and returns it in parts per million.
 std::optional<std::int64_t> read_drift(Document& document, const Value& value);
 
-/// Tells when the value is no single word or number; else true. Begins every reader.
+/// Returns true if `value` is a non-empty scalar. Otherwise reports an error and returns false.
+/// Every scalar parser calls this first.
 bool is_word(Document& document, const Value& value, const std::string& what);
-/// Would a YAML reader take this word for a boolean or null?
+/// Returns true if a YAML parser could interpret `word` as a boolean or null.
 bool is_implicit_boolean(const std::string& word);
 
-/// Can a decision of a run be called so: faults/2/happens?
+/// Returns true if `name` has the form of a decision name, such as `faults/2/happens`.
 bool is_decision_name(const std::string& name);
 
 }  // namespace ordeal::tools

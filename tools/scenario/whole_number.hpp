@@ -1,15 +1,16 @@
 #pragma once
-// Whole numbers as users write them, the same in every locale: digits and nothing else around them.
+// Parses decimal integers independently of the locale. No surrounding characters are allowed.
 
 #include <cstdint>
 #include <string_view>
 
 namespace ordeal::tools {
 
-/// Digits, below 2^64. False, and `number` untouched, for anything else.
+/// Parses an unsigned integer below 2^64. Returns false and leaves `number` unchanged on any other
+/// input.
 bool parse_whole(std::string_view text, std::uint64_t& number);
 
-/// The same with a minus before it, if it is one.
+/// Like parse_whole(), but for a signed integer with an optional leading minus sign.
 bool parse_integer(std::string_view text, std::int64_t& number);
 
 }  // namespace ordeal::tools

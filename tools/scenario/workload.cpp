@@ -17,7 +17,8 @@ bool is_unserved(const Reading& reading, const std::string& part) {
   return std::find(unserved.begin(), unserved.end(), part) != unserved.end();
 }
 
-// With its defaults; what the room's clients cannot do gives its share to the part before it.
+// Returns the workload with its defaults. If the protocol does not support an operation, its share
+// of the mix goes to the preceding operation.
 Workload standard_workload(const Reading& reading, const WorkloadRow& row) {
   Workload workload = Workload::standard(row.name);
   std::string before;
@@ -67,15 +68,15 @@ void read_final_reads(Reading& reading, const Value& value) {
                                                            : FinalReads::all;
 }
 
-// The keys depend on the kind, and the kind is one of them: a first look at it, which tells
-// nothing.
+// Looks up the workload kind without reporting errors. The kind is needed first because it
+// determines which other keys are valid.
 const WorkloadRow& row_of(const Reading& reading, const Value& value) {
   const Value* kind = value.is_map() ? value.find("kind") : nullptr;
   const WorkloadRow* named = kind != nullptr ? find_workload(kind->text) : nullptr;
   return named != nullptr ? *named : *find_workload(reading.scenario.workload.kind);
 }
 
-// Tells of a kind that there is not, or that the room does not serve.
+// Reports an error if the workload kind is unknown or the protocol does not support it.
 void check_kind(Reading& reading, const Fields& fields, const WorkloadRow& row) {
   const Value* kind = fields.find("kind");
   Words known;

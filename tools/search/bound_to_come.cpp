@@ -7,19 +7,19 @@
 namespace ordeal::tools {
 namespace {
 
-constexpr int kInstantsFirst = 16;  // beside the beginning
-constexpr int kParts = 4;           // of a gap that is looked into
+constexpr int kInstantsFirst = 16;  // initial samples after time zero
+constexpr int kParts = 4;  // subdivisions per refined interval
 constexpr sim::Duration kGapMax = std::chrono::milliseconds(1);
 
 bool fails_always(const FailingShare& share) { return share.failed == share.continued; }
 bool is_open(const FailingShare& share) { return share.failed * 4 <= share.continued * 3; }
 
-// The instants that part the time between two others.
+// Appends the instants that divide the interval from `begin` to `end` into `parts` equal parts.
 void part(sim::Time begin, sim::Time end, int parts, std::vector<sim::Time>& instants) {
   for (int i = 1; i < parts; ++i) instants.push_back(begin + (end - begin) * i / parts);
 }
 
-// Where the two instants that are looked for lie among the shares.
+// The indices of the `open` and `bound` samples (see BoundToCome).
 struct Borders {
   explicit Borders(const std::vector<FailingShare>& shares) : bound(shares.size()) {
     while (bound > 0 && fails_always(shares[bound - 1])) --bound;
@@ -31,7 +31,8 @@ struct Borders {
   std::size_t bound;
 };
 
-// What to look at next: nothing, once the gaps behind `open` and before `bound` are small.
+// Returns the instants to sample next. Empty once the intervals after `open` and before `bound` are
+// small enough.
 std::vector<sim::Time> instants_between(const std::vector<FailingShare>& shares) {
   const Borders borders(shares);
   std::vector<sim::Time> instants;
@@ -67,7 +68,7 @@ std::optional<BoundToCome> find_bound_to_come(const Scenario& scenario, const pr
   }
   const Borders borders(shares);
   const FailingShare open = shares[borders.open];
-  // One lucky escape later on is no news where all fail from the beginning.
+  // If all continuations fail from the start, ignore an occasional pass at a later instant.
   const FailingShare bound = fails_always(open) ? open : shares[borders.bound];
   return BoundToCome{std::move(shares), open, bound};
 }

@@ -1,5 +1,6 @@
 #pragma once
-// The moment after which a failure was bound to come, and the curve that leads there.
+// Finds the point in a run after which its failure was inevitable, and the failure rate over time
+// leading up to that point.
 
 #include <optional>
 #include <vector>
@@ -8,15 +9,18 @@
 
 namespace ordeal::tools {
 
+/// The failure rate as a function of the time at which the run is reseeded, and its two key points.
 struct BoundToCome {
-  std::vector<FailingShare> shares;  ///< all that were looked at, in order; the last fails for sure
-  FailingShare open;   ///< the last from which a quarter still passes; if there is none, the first
-  FailingShare bound;  ///< the first from which on all fail
+  std::vector<FailingShare> shares;  ///< all samples in time order; the last always fails
+  /// the last sample at which at least 25% pass; if there is none, the first sample
+  FailingShare open;
+  FailingShare bound;  ///< the first sample from which all continuations fail
 };
 
-/// Looks at instants up to `broken_at`, by which the run had broken the claim: some all over it,
-/// and more where the shares tell it apart, down to a millisecond. The curve may well fall in
-/// between. Empty if the claim was not broken by then, or somebody ended the search.
+/// Samples the failure rate at instants up to `broken_at`, by which the run had violated `claim`.
+/// Samples are evenly spaced at first, then refined around the key points down to one millisecond.
+/// The rate need not be monotonic. Returns nullopt if the failure was not certain by `broken_at` or
+/// the search was cut short.
 std::optional<BoundToCome> find_bound_to_come(const Scenario& scenario, const protocols::Room& room,
                                               const RunOptions& options, const Expectation& claim,
                                               sim::Time broken_at, const Continuing& continuing);

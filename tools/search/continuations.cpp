@@ -26,7 +26,8 @@
 namespace ordeal::tools {
 namespace {
 
-// What became of a continuation. Whoever is still at it when its process ends has broken it.
+// The state of a continuation. If it is still `under_way` when its process exits, it counts as
+// broken.
 enum class Fate : std::uint8_t { untried, under_way, passed, failed };
 
 struct Task {
@@ -36,11 +37,11 @@ struct Task {
   const Expectation& claim;
   const std::vector<sim::Time>& instants;
   const Continuing& continuing;
-  std::span<Fate> fates;  // of each instant and try, in memory that the processes share
+  std::span<Fate> fates;  // per instant and try; in shared memory
 };
 
-// Forks a process that does `work` and ends, and that ends with this one. Negative if there is
-// none.
+// Forks a child that runs `work` and exits; it is killed if the parent dies. Returns the child's
+// pid, or a negative value on failure.
 template <class Work>
 pid_t begin_process(const Work& work) {
   const pid_t process = ::fork();
@@ -48,13 +49,13 @@ pid_t begin_process(const Work& work) {
   ::prctl(PR_SET_PDEATHSIG, SIGKILL);
   try {
     work();
-  } catch (...) {  // the fates tell how far it came
+  } catch (...) {  // `fates` records the progress
   }
   ::_exit(0);
 }
 
-// Waits for it. Returns the signal by which somebody ended it, or its time did: then it is useless
-// to go on. 0 for every other end.
+// Waits for `process`. Returns the signal number if it was interrupted, killed or timed out, in
+// which case the search should stop. Otherwise returns 0.
 int end_of(pid_t process) {
   int status = 0;
   while (::waitpid(process, &status, 0) < 0 && errno == EINTR) continue;
@@ -63,11 +64,13 @@ int end_of(pid_t process) {
   return std::ranges::count(useless, WTERMSIG(status)) > 0 ? WTERMSIG(status) : 0;
 }
 
-// Makes the run, and continues it from each instant as often as is its part of the tries.
+// Executes the run in a worker process, and performs that worker's share of the continuations from
+// each instant.
 class Continuer {
  public:
   Continuer(const Task& task, int part) : task_(task), part_(part) {
-    // Nothing that runs here is to speak for the process it was forked from.
+    // Reset the inherited handlers and discard output, so that this child cannot be mistaken for
+    // its parent.
     for (const int signal : {SIGINT, SIGTERM}) ::signal(signal, SIG_DFL);
     std::atexit([] { ::_exit(0); });
     constexpr rlimit kNone{};
@@ -110,11 +113,12 @@ class Continuer {
         continue;
       }
       go_on();
-      if (!memory_.put_back()) ::_exit(0);  // another process does the rest
+      if (!memory_.put_back()) ::_exit(0);  // a new process takes over
     }
   }
 
-  // More than the run has needed so far: what is mapped in a continuation cannot be put back.
+  // Preallocates spare fiber stacks, because memory mapped during a continuation prevents restoring
+  // the snapshot.
   void keep_stacks_ready() {
     std::array<sim::Stack, 64> stacks;
     for (sim::Stack& stack : stacks) stack = stacks_->take();
@@ -134,7 +138,9 @@ class Continuer {
     fate = fails ? Fate::failed : Fate::passed;
   }
 
-  // Most that fail do so soon. A script has a say to the end: what goes otherwise is no violation.
+  // Advances in short slices and returns true as soon as the property is violated; most failures
+  // occur early. Scripted runs must finish instead, because a later deviation from the script
+  // cancels the violation.
   bool is_broken_on_the_way(sim::Time instant) {
     const sim::Time end = sim::Time{} + task_.scenario.run_time + task_.scenario.recovery_time;
     while (task_.scenario.steps.empty() && instant < end) {
@@ -148,12 +154,13 @@ class Continuer {
   const int part_;
   RunOptions options_;
   SavedMemory memory_;
-  // What the run changes lies on the heap, where it can be put back.
+  // State that the run modifies must be on the heap, which the snapshot restores.
   std::unique_ptr<sim::StackPool> stacks_;
   std::unique_ptr<OngoingRun> run_;
 };
 
-// All processes, until each has ended. False if more of them would fare no better.
+// Starts all worker processes and waits for them. Returns false if starting more would be
+// pointless, i.e. after a timeout or an interrupt.
 bool work_together(const Task& task) {
   std::vector<pid_t> processes;
   for (int part = 0; part < task.continuing.processes; ++part) {
@@ -179,7 +186,7 @@ std::vector<FailingShare> failing_shares(const Scenario& scenario, const protoco
       boost::interprocess::anonymous_shared_memory(instants.size() * tries);
   const std::span fates(static_cast<Fate*>(memory.get_address()), memory.get_size());
   const Task task{scenario, room, options, claim, instants, continuing, fates};
-  // A process that dies of a continuation leaves the others to the next.
+  // If a continuation crashes its process, new processes take over the untried ones.
   std::ptrdiff_t left = std::ranges::count(fates, Fate::untried);
   while (left > 0 && work_together(task)) {
     const std::ptrdiff_t before = std::exchange(left, std::ranges::count(fates, Fate::untried));

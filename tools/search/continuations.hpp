@@ -1,11 +1,11 @@
 #pragma once
-// Was it bound to come? A run is stopped at an instant and continued from there again and again,
-// each time with fresh luck: the share of continuations that still fail with the same claim broken
-// says how much was settled by then.
+// Estimates how far a failure was already determined at a given instant. The run is stopped at that
+// instant and resumed many times with new seeds, and the continuations that still violate the same
+// property are counted.
 //
-// Fresh is every decision that is made from that instant on: delays, losses, the order of events,
-// timeouts, what clients ask for, and the random faults that have not begun. Faults and steps that
-// the scenario names stay, and so does what an override gives.
+// The new seed affects every later decision: delays, losses, event order, timeouts, client
+// requests, and random faults that have not begun. The scenario's explicit faults, steps and
+// overrides are unchanged.
 
 #include <vector>
 
@@ -16,26 +16,28 @@
 
 namespace ordeal::tools {
 
+/// The results of the continuations from the instant `from`.
 struct FailingShare {
   sim::Time from{};
   int continued =
-      0;           ///< as many as were asked for, unless one would not end or somebody ended them
-  int failed = 0;  ///< of those: broke the claim
-  int broken = 0;  ///< of those: took their process with them or would not end
+      0;  ///< continuations started; fewer than requested after a timeout or an interrupt
+  int failed = 0;  ///< continuations that violated the property
+  int broken = 0;  ///< continuations that crashed or timed out
 };
 
+/// Options for failing_shares().
 struct Continuing {
-  int tries = 100;    ///< from each instant
-  int processes = 1;  ///< that share them; their number changes nothing
-  /// The processor time that one continuation may take. One that needs more counts as broken, and
-  /// none is begun after it: the others would take as long.
+  int tries = 100;  ///< continuations per instant
+  int processes = 1;  ///< parallelism; does not affect the result
+  /// CPU time limit per continuation. A continuation that exceeds it counts as broken, and no
+  /// further ones are started, because they would take as long.
   int seconds_max = 10;
 };
 
-/// A share for each of `instants`, which come in order. `claim` is a violation that the scenario
-/// checks for. Depends on nothing but its arguments. All work is done in processes of its own,
-/// which say nothing: what the code under test writes is lost. Throws std::system_error when there
-/// can be none.
+/// Returns the continuation results for each of `instants`. The result depends only on the
+/// arguments. All work is done in child processes, whose output (including that of the code under
+/// test) is discarded. Throws std::system_error if no process can be created.
+/// REQUIRES: `instants` is sorted, and `claim` is a violation that the scenario checks for.
 std::vector<FailingShare> failing_shares(const Scenario& scenario, const protocols::Room& room,
                                          const RunOptions& options, const Expectation& claim,
                                          const std::vector<sim::Time>& instants,

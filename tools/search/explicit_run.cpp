@@ -9,8 +9,8 @@ bool is_of_a_plan(const std::string& decision) {
   return decision.starts_with("faults/") && decision.ends_with("/happens");
 }
 
-// What befell somebody, in the order of its beginning. Faults that lasted to the end are mended
-// when the run would have mended them.
+// Returns the faults that affected a target, ordered by start time. A fault that lasted until the
+// end of the fault phase gets a duration that heals it at that time.
 std::vector<sim::PlannedFault> faults_of(const Scenario& scenario, const RunResult& result) {
   std::vector<sim::PlannedFault> faults;
   for (const sim::FaultRecord& record : result.faults) {

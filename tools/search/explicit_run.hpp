@@ -1,16 +1,19 @@
 #pragma once
-// A run as a scenario without luck: what was drawn is written down.
+// Converts a run into a scenario without randomness by writing out all its random choices.
 
 #include "tools/run/run.hpp"
 
 namespace ordeal::tools {
 
+/// How explicit_run() represents the recovery phase: by extending the run and turning its
+/// operations into script steps (`as_steps`), or by keeping it unchanged (`as_it_was`).
 enum class Recovery : std::uint8_t { as_steps, as_it_was };
 
-/// The scenario of that run with the faults that befell somebody, the operations that clients asked
-/// for as steps with their times, and every other decision as an override. A scripted one keeps its
-/// script and its workload. Requires a result of the scenario with its decisions listed. It need
-/// not end as the run did: an operation that a step asks for wakes other fibers than a workload's.
+/// Returns a scenario that spells out the run: the faults that affected a target, the client
+/// operations as timed steps, and every other decision as an override. A scripted scenario keeps
+/// its script and workload. The new scenario may behave differently from the run, because an
+/// operation issued by a step wakes different fibers than one issued by the workload.
+/// REQUIRES: `result` is a run of `scenario` with `list_decisions` set.
 Scenario explicit_run(const Scenario& scenario, const RunResult& result, Recovery recovery);
 
 }  // namespace ordeal::tools

@@ -13,7 +13,8 @@
 namespace ordeal::tools {
 namespace {
 
-// One draw to an expression: compilers differ in what they evaluate first.
+// Makes the random choices for one scenario. Use at most one draw per expression, because
+// evaluation order differs between compilers.
 class Draw {
  public:
   Draw(const Scenario& world, const protocols::Room& room, const FaultPool& pool,
@@ -69,7 +70,8 @@ class Draw {
   bool keeps_majority_up() const {
     return std::ranges::any_of(world_.random_faults, &sim::RandomFaults::minority_down);
   }
-  // One after the other: of three nodes, two are a majority.
+  // Prevents faults from overlapping: two simultaneous faults could take down a majority of three
+  // nodes.
   static void part(std::vector<sim::PlannedFault>& faults) {
     if (std::ranges::any_of(faults, [](const auto& fault) { return !fault.at; })) faults.resize(1);
     std::ranges::sort(faults, {}, &sim::PlannedFault::at);
@@ -84,7 +86,8 @@ class Draw {
   sim::Duration span(std::uint64_t least, std::uint64_t most) {
     return std::chrono::milliseconds(least + below(most - least + 1));
   }
-  // Not before the first leader is there, in most protocols.
+  // Returns a random time after the first eighth of the run, by when most protocols have elected a
+  // leader.
   sim::Time instant() {
     const auto most = static_cast<std::uint64_t>(world_.run_time / std::chrono::milliseconds(1));
     return sim::Time{} + span(most / 8, most - 1);
@@ -112,7 +115,8 @@ class Draw {
     return aim;
   }
 
-  // What disturbs messages by luck is aimed at one type of them instead.
+  // Returns a fault of the given kind. Probabilistic loss, delay and reordering are replaced by a
+  // `drop` or `hold` of one message type.
   std::shared_ptr<const sim::Fault> draw(const std::string& kind) {
     if (kind == "crash") return std::make_shared<sim::Crash>(target(), sim::UnsyncedWrites::lose);
     if (kind == "pause") return std::make_shared<sim::Pause>(target());

@@ -1,27 +1,30 @@
 #pragma once
-// Scenarios in which little happens, drawn by number: a few operations, a few faults, each aimed at
-// something. Most bugs show in such a one (the small scope hypothesis of D. Jackson, Software
-// Abstractions, 2006), and one that is found so is small already.
+// Generates small random scenarios with a few operations and a few targeted faults. Most bugs can
+// be reproduced in such a scenario (the small scope hypothesis; D. Jackson, Software Abstractions,
+// 2006), and a counterexample found this way is already small.
 
 #include "protocols/common/room.hpp"
 #include "tools/scenario/scenario.hpp"
 
 namespace ordeal::tools {
 
-/// A world for them: two seconds in which messages and disks take always the same time, and nothing
-/// is lost but by a fault.
+/// Returns the base scenario for few_things(): at most two seconds long, with constant network and
+/// disk latency, and no message loss, duplication or reordering except through faults.
 Scenario little_world(const Scenario& scenario);
 
-/// What befalls the scenario.
+/// The faults from which few_things() chooses.
 struct FaultPool {
   std::vector<std::shared_ptr<const sim::Fault>> scripted;
-  std::vector<std::string> kinds;  ///< that luck draws: `hold` and `drop` where it is late or lossy
+  /// random kinds, plus `hold` if latency varies and `drop` if the network loses messages
+  std::vector<std::string> kinds;
 };
+/// Collects the explicit faults and the random fault kinds of `scenario`.
 FaultPool faults_of(const Scenario& scenario);
 
-/// Up to ten of these operations at times of their own, up to three faults, some aimed at a role, a
-/// message or a mark; the number is the seed, too. `world` says everything else. Requires
-/// operations that name its clients.
+/// Returns a copy of `world` with up to ten of `operations` at random times and up to three faults
+/// from `pool`, some of them tied to a role, a message or a failpoint. `number` determines these
+/// choices and is also the scenario's seed.
+/// REQUIRES: `operations` refer only to clients of `world`.
 Scenario few_things(const Scenario& world, const protocols::Room& room, const FaultPool& pool,
                     const std::vector<Step>& operations, std::uint64_t number);
 

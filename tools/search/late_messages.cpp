@@ -24,7 +24,7 @@ std::string message_of(const std::string& decision) {
 
 namespace {
 
-// Looks at one run of the scenario.
+// Observes the trace of one run and collects the late and lost messages.
 class Look {
  public:
   explicit Look(const Scenario& scenario) : usual_(scenario.network.latency.middle()) {
@@ -79,9 +79,9 @@ class Look {
   }
 
   const sim::Duration usual_;
-  std::map<std::string, Names> named_;           // overrides by message
-  std::map<std::string, std::uint64_t> sent_;    // by link and type
-  std::map<std::uint64_t, Message> on_the_way_;  // by the event that sent it
+  std::map<std::string, Names> named_;  // override names, by message
+  std::map<std::string, std::uint64_t> sent_;  // count per link and type
+  std::map<std::uint64_t, Message> on_the_way_;  // by index of the send event
   std::vector<LateMessage> found_;
 };
 

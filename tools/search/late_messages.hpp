@@ -1,7 +1,8 @@
 #pragma once
-// Luck of single messages, said as faults. An override names the k-th message of a link, and is
-// another message's as soon as an operation less is asked for; a fault aimed at the next message of
-// a type, at a time, is not.
+// Converts overrides that delay or lose a single message into equivalent faults. An override
+// identifies the k-th message on a link, so it hits a different message once the shrinker removes
+// an operation. A fault that targets the next message of a type after a given time does not have
+// this problem.
 
 #include <string>
 #include <vector>
@@ -11,17 +12,18 @@
 
 namespace ordeal::tools {
 
-/// "net/c1>n2/Update/17" of "net/c1>n2/Update/17/f1/held"; empty for a decision about anything
-/// else.
+/// Returns the prefix of a decision name that identifies a message: "net/c1>n2/Update/17" for
+/// "net/c1>n2/Update/17/f1/held". Empty if the decision is not about a message.
 std::string message_of(const std::string& decision);
 
-/// What makes one message late, or loses it, both ways.
+/// The delay or loss of one message, expressed both as overrides and as an equivalent fault.
 struct LateMessage {
-  std::vector<std::string> overrides;  ///< their names
+  std::vector<std::string> overrides;  ///< override names
   sim::PlannedFault fault;
 };
 
-/// All of a scenario without luck, in the order of the messages. Runs it once.
+/// Runs `scenario` once and returns the messages that its overrides delay or lose, in trace order.
+/// REQUIRES: `scenario` has `luck: none`.
 std::vector<LateMessage> late_messages(const Scenario& scenario, const protocols::Room& room);
 
 }  // namespace ordeal::tools

@@ -15,8 +15,8 @@
 namespace ordeal::tools {
 namespace {
 
-constexpr std::size_t kSeedsPerWorker = 2;   // under way: one that runs, one that waits for it
-constexpr std::uint64_t kSeedsAhead = 1024;  // of the one that is next to be handed over
+constexpr std::size_t kSeedsPerWorker = 2;  // one running, one queued
+constexpr std::uint64_t kSeedsAhead = 1024;  // maximum lead over the next seed to deliver
 constexpr int kTickMilliseconds = 100;
 
 // Returns the number of workers whose pipes fit in the limit on open files; at least 1.
@@ -29,7 +29,7 @@ std::uint64_t workers_max() {
   return (limit.rlim_cur - kReserved) / kDescriptorsPerWorker;
 }
 
-// The workers, what they are at, and what came back too early.
+// The worker pool. Assigns seeds to workers and buffers the records that arrive out of order.
 class Crew {
  public:
   explicit Crew(const ManySeeds& seeds)
@@ -130,7 +130,7 @@ class Crew {
 
   const ManySeeds& seeds_;
   std::vector<Worker> workers_;
-  std::vector<std::uint64_t> again_;  // given to a worker that died before their turn came
+  std::vector<std::uint64_t> again_;  // seeds to reassign after their worker died
   std::map<std::uint64_t, RunRecord> early_;
   std::uint64_t next_given_;
   std::uint64_t next_taken_;

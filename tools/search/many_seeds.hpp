@@ -1,7 +1,7 @@
 #pragma once
-// Runs a range of seeds, in this process or in several that share nothing, and hands the records
-// over in the order of seeds: what comes out is the same for any number of processes. A process
-// that dies takes one seed with it, which is broken then; the others go on.
+// Runs a range of seeds in independent worker processes and delivers the records in seed order, so
+// the output is the same for any number of processes. If a worker dies, only its current seed is
+// reported as broken; the other seeds still run.
 
 #include <chrono>
 #include <cstdint>
@@ -13,35 +13,38 @@
 
 namespace ordeal::tools {
 
+/// The seed range and callbacks of a sweep.
 struct ManySeeds {
   std::uint64_t first = 1;
-  std::uint64_t last = 1;  ///< at least `first`
-  int processes = 1;       ///< 1: this one; more: workers, which are forked
-  /// No seed but the first is begun later; those under way are finished.
+  std::uint64_t last = 1;  ///< inclusive; at least `first`
+  int processes = 1;  ///< number of worker processes to fork
+  /// After this deadline no seed is started, except the first. Seeds in progress are finished.
   std::optional<std::chrono::steady_clock::time_point> until = {};
 
-  /// Runs one seed. Must depend on the seed alone.
+  /// Runs one seed. The result must depend only on the seed.
   std::function<RunRecord(std::uint64_t seed)> run;
-  /// Called once in every worker before its first run. What it writes to `report_fd` with
-  /// write_sudden_end() is the record of the seed that runs.
+  /// Called once in each worker before its first run. A record written to `report_fd` with
+  /// write_sudden_end() becomes the result of the current seed.
   std::function<void(int report_fd)> enter_worker;
-  /// The record of a seed whose process died.
+  /// Returns the record for a seed whose worker died. `message` describes the cause.
   std::function<RunRecord(std::uint64_t seed, const std::string& message)> died;
-  /// The next record in the order of seeds. False: no more are wanted.
+  /// Receives the records in seed order. Returns false to stop the sweep.
   std::function<bool(const RunRecord& record)> take;
-  /// Called now and then, at least ten times a second while workers run and after every seed
-  /// otherwise. False: stop, the user wants the end.
+  /// Called at least ten times per second with the number of finished seeds. Returns false to stop
+  /// because the user interrupted.
   std::function<bool(std::uint64_t finished)> tick;
 };
 
-/// All: that there are, or that there was time for.
+/// Why a sweep ended: every seed ran or the deadline passed (`all`), `take` returned false
+/// (`enough`), or `tick` returned false (`interrupted`).
 enum class SeedsEnd : std::uint8_t { all, enough, interrupted };
 
-/// Requires every function of it (enter_worker only for several processes). Throws
-/// std::system_error when processes cannot be made. No worker is left when it returns.
+/// Runs the sweep. All workers have exited when it returns. Throws std::system_error if a process
+/// cannot be created.
+/// REQUIRES: all callbacks are set; only `enter_worker` is optional.
 SeedsEnd run_many_seeds(const ManySeeds& seeds);
 
-/// For a worker that its run is about to take with it: hands over the record of that run.
+/// Sends the record of the current run from a worker that is about to die because of that run.
 void write_sudden_end(int report_fd, const RunRecord& record);
 
 }  // namespace ordeal::tools

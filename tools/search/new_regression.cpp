@@ -12,14 +12,15 @@ namespace ordeal::tools {
 namespace {
 
 constexpr std::uint64_t kNeighboursMax = 300;
-constexpr std::uint64_t kEventsMax = 10'000'000;  // of all neighbours
-constexpr std::size_t kFaultsMax = 4;             // a run with more can do without any one of them
-// Were the failure still there as it was, so many runs would have failed. After an edit it may be
-// left in a tenth of them: the chance to miss it is 1 in 7 then, and below 1 in 100 for a quarter.
+constexpr std::uint64_t kEventsMax = 10'000'000;  // total over all variations
+constexpr std::size_t kFaultsMax = 4;  // with more faults, no single one is essential
+// The number of required runs is chosen so that this many would fail if the bug were unchanged. If
+// an edit reduces the failure rate to a tenth, the chance of missing the bug is 1 in 7; at a
+// quarter, it is below 1 in 100.
 constexpr std::uint64_t kFailuresDue = 20;
 
-// The roles that nodes take in turns, the rarest first: that there was a leader says more than that
-// there was a follower, and of roles for life nothing is to be said.
+// Returns the run's roles, rarest first: the presence of a leader is more informative than that of
+// a follower. Returns an empty list if no node ever changed its role.
 std::vector<std::string> roles_of(const RunResult& result) {
   std::map<std::string, std::set<std::string>> of_node;
   for (const RoleChange& change : result.roles) of_node[change.node].insert(change.role);
@@ -28,15 +29,15 @@ std::vector<std::string> roles_of(const RunResult& result) {
   return rarest_roles_first(result.roles);
 }
 
-// What was so of each fault: that somebody, or that node, had a role when it began, and that it
-// befell anybody at all.
+// Returns the candidate trigger conditions that held in `result`. For each fault, these are that
+// any node or a specific node had a given role when it began, and that it affected a target.
 std::vector<Circumstance> circumstances_of(const Scenario& scenario, const RunResult& result) {
   std::vector<Circumstance> all;
   const auto add = [&](Circumstance one) {
     if (missing(one, result).empty()) all.push_back(std::move(one));
   };
   std::vector<std::string> nodes = scenario.nodes;
-  nodes.insert(nodes.begin(), "");  // anybody
+  nodes.insert(nodes.begin(), "");  // any node
   for (const std::string& fault : fault_ids(scenario)) {
     for (const std::string& node : nodes) {
       for (const std::string& role : roles_of(result)) {
@@ -48,7 +49,7 @@ std::vector<Circumstance> circumstances_of(const Scenario& scenario, const RunRe
   return all;
 }
 
-// Runs near the one that is to be kept: which of the circumstances each of them had.
+// For each failing and each passing variation of the run, the indices of the conditions that held.
 struct Neighbours {
   std::vector<std::set<std::size_t>> failed;
   std::vector<std::set<std::size_t>> passed;
@@ -77,8 +78,8 @@ std::size_t count_with(std::size_t circumstance, const std::vector<std::set<std:
       runs, [&](const std::set<std::size_t>& had) { return had.contains(circumstance); }));
 }
 
-// The circumstance that every run that fails has, and the fewest of those that pass, fewer than
-// `fewest`.
+// Returns the condition that held in all failing runs and in the fewest passing runs. Returns
+// nullopt if none held in fewer than `fewest` passing runs.
 std::optional<std::size_t> most_telling(const Neighbours& neighbours, std::size_t count,
                                         std::size_t fewest) {
   std::optional<std::size_t> best;
@@ -91,8 +92,9 @@ std::optional<std::size_t> most_telling(const Neighbours& neighbours, std::size_
   return best;
 }
 
-// Chooses circumstances, and leaves in `neighbours` the runs that had all of them: first those that
-// tell most runs that pass from runs that fail; then, of a run with few faults, one for each.
+// Selects the trigger conditions and removes from `neighbours` the passing runs that do not meet
+// them. It first takes the conditions that best separate passing from failing runs, then, if the
+// run has few faults, one condition for each remaining fault.
 std::vector<Circumstance> choose(const std::vector<Circumstance>& all, Neighbours& neighbours) {
   std::vector<Circumstance> reached;
   const auto take = [&](std::size_t chosen) {
@@ -114,7 +116,8 @@ std::vector<Circumstance> choose(const std::vector<Circumstance>& all, Neighbour
   return reached;
 }
 
-// "raft_stale_read": the protocol, and the first words of what went wrong with it.
+// Builds a name such as "raft_stale_read" from the protocol and the failure description up to its
+// first colon.
 std::string name_of(const std::string& protocol, const std::string& what) {
   std::string name = protocol;
   bool is_word = false;
@@ -127,7 +130,8 @@ std::string name_of(const std::string& protocol, const std::string& what) {
   return name;
 }
 
-// What it broke becomes its only check. What its script says of results was true of the failure.
+// Returns `run` as a regression whose only check is the violated one. Expected results are removed
+// from the script, because they describe the faulty behavior.
 Scenario guard_against(const RunResult& failure, const Scenario& run) {
   Scenario out = run;
   out.expect = {};

@@ -1,7 +1,8 @@
 #pragma once
-// A failure becomes a regression: what broke, what the failure hangs on, and how often that has to
-// be reached without failing until the failure counts as mended. All of it is found out by runs
-// near the one that failed: the same with other luck.
+// Turns a failing run into a regression scenario. It records the failed check, the conditions that
+// the failure depends on, and how many runs must meet those conditions and pass before the bug
+// counts as fixed. The conditions and the count are estimated from variations of the failing run
+// with other seeds.
 
 #include <optional>
 
@@ -9,7 +10,7 @@
 
 namespace ordeal::tools {
 
-/// The first seed of `run` as a regression; empty if it does not fail.
+/// Returns a regression for the first seed of `run`, or nullopt if that run does not fail.
 std::optional<Scenario> new_regression(const Scenario& run, const RunFirst& run_first);
 
 }  // namespace ordeal::tools

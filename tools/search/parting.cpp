@@ -11,7 +11,7 @@ namespace {
 constexpr std::uint64_t kEventsBefore = 3;
 constexpr std::uint64_t kEventsAfter = 3;
 
-// A run, looked at around one of its events.
+// Repeats a run and captures the events and node states around one event.
 class Excerpt {
  public:
   Excerpt(const ChainedRun& run, std::uint64_t event) : event_(event), standings_(run.room) {
@@ -43,7 +43,8 @@ class Excerpt {
     standings_.add(happened, names);
   }
 
-  // Told at once, while events are looked at a little later.
+  // State changes are reported immediately, whereas events are observed later in batches. The
+  // trace's own event count therefore decides which changes to include.
   void listen(const protocols::Room& room, sim::World& world) {
     room.watch_states(world, [this, &world](const sim::Node& node, const auto& rows) {
       if (world.trace().count() < event_) standings_.set_state(node.id(), rows);

@@ -1,6 +1,6 @@
 #pragma once
-// Where two runs part: the first event that is not the same in both, what happened around it, and
-// how the nodes stood.
+// Finds where the traces of two runs diverge: the first differing event, the events around it, and
+// the state of the nodes at that point.
 
 #include <array>
 #include <cstdint>
@@ -14,18 +14,20 @@
 
 namespace ordeal::tools {
 
-/// The digest after each event of a run: 8 bytes an event.
+/// The running digest after each event of a run (8 bytes per event).
 using DigestChain = std::vector<std::uint64_t>;
 
+/// The point at which two traces diverge.
 struct Parting {
-  std::uint64_t event = 0;                        ///< the first that differs, from 1
-  std::vector<std::string> before;                ///< the last events that both have, in words
-  std::array<std::vector<std::string>, 2> after;  ///< from that one on; empty: the run was over
-  /// Before that event, the same in both: "n1  leader of term 1   log 1 1 1".
+  std::uint64_t event = 0;  ///< 1-based index of the first differing event
+  std::vector<std::string> before;  ///< the last common events, as text
+  /// each run's events from `event` on; empty if the run had ended
+  std::array<std::vector<std::string>, 2> after;
+  /// The node states before `event`, common to both runs: "n1  leader of term 1   log 1 1 1".
   std::vector<std::string> nodes;
 };
 
-/// A run that can be made again. Borrows.
+/// The inputs needed to repeat a run, and its digest chain. Does not own its references.
 struct ChainedRun {
   const Scenario& scenario;
   const protocols::Room& room;
@@ -33,7 +35,8 @@ struct ChainedRun {
   const DigestChain& chain;
 };
 
-/// Makes both again, to look at them there. Empty when they are the same.
+/// Finds the first difference in the digest chains and repeats both runs to collect the details.
+/// Returns nullopt if the chains are equal.
 std::optional<Parting> find_parting(const ChainedRun& a, const ChainedRun& b);
 
 }  // namespace ordeal::tools

@@ -10,7 +10,8 @@ namespace {
 
 using Names = std::vector<std::string>;
 
-// Is a name among the words of such a text: "[[n1, n2], [n3]]", "n1>n3", "{role: leader}"?
+// Returns true if one of `names` is a token of `text`, which looks like "[[n1, n2], [n3]]", "n1>n3"
+// or "{role: leader}".
 bool names_one_of(const std::string& text, const Names& names) {
   constexpr const char* kEnds = "[]{}, >:";
   std::size_t begin = text.find_first_not_of(kEnds);
@@ -35,7 +36,7 @@ bool names_one_of(const Step& step, const Names& names) {
   return names_one_of(step_text(step), names);
 }
 
-// Written values as 1, 2, 3, in the order in which they are written; amounts stay.
+// Renumbers written values as 1, 2, 3 in order of appearance. The amounts of adds are unchanged.
 void count_values(std::vector<Step>& steps) {
   std::map<std::int64_t, std::int64_t> renamed;
   const auto rename = [&](std::int64_t& value) {
@@ -56,7 +57,7 @@ void count_values(std::vector<Step>& steps) {
   }
 }
 
-// The first who asks is c1.
+// Renames the clients c1, c2, ... in order of first use.
 void count_clients(std::vector<Step>& steps) {
   std::map<std::string, std::string> renamed;
   for (Step& step : steps) {
@@ -98,7 +99,7 @@ class Plainer {
   }
 
  private:
-  // Adds the scenario as `change` leaves it, unless that is what it was.
+  // Adds a copy of the scenario modified by `change`, unless `change` returns false.
   template <class Change>
   void add(const Change& change) {
     Scenario& changed = found_.emplace_back(scenario_);
@@ -147,7 +148,7 @@ class Plainer {
     add([](Scenario& changed) { return !std::exchange(changed.clocks, {}).empty(); });
   }
 
-  // Where steps ask for everything, little of it counts.
+  // If all operations come from the script, most workload parameters are irrelevant.
   void make_workload_usual() {
     if (!scenario_.workload.is_only_steps()) return;
     Workload usual = Workload::standard(scenario_.workload.kind);

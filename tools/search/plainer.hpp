@@ -1,5 +1,6 @@
 #pragma once
-// What a scenario says beside its faults, steps and overrides, said more plainly.
+// Simplifies the parts of a scenario other than the number of faults, steps and overrides. Used by
+// the shrinker.
 
 #include <vector>
 
@@ -8,16 +9,21 @@
 
 namespace ordeal::tools {
 
-/// The scenario with one thing plainer each: without recovery or last reads, in half of the time,
-/// with a node or a client less, with a fault that is never mended, with a setting at its default,
-/// with links and disks as by default, with values 1, 2, 3. Empty when nothing is left to make
-/// plainer.
+/// Returns copies of `scenario` that each have one simplification, or an empty list if none
+/// applies:
+/// - no recovery phase, no final reads, or half the run time;
+/// - one node or one client fewer;
+/// - a fault that is never healed;
+/// - a setting, the network, the disk, the clocks or the workload reset to the default;
+/// - values renumbered 1, 2, 3, or clients renumbered in order of use.
 std::vector<Scenario> plainer(const Scenario& scenario, const protocols::Room& room);
 
-/// Leaves the first `count` nodes, and no fault, step or clock that names another.
+/// Keeps only the first `count` nodes, and removes the faults, steps and clock settings that name a
+/// removed node.
 void leave_nodes(Scenario& scenario, std::size_t count);
 
-/// Can the protocol run on so many nodes, with the settings of the scenario and of its versions?
+/// Returns true if the protocol accepts `count` nodes with the settings of the scenario and of each
+/// of its versions.
 bool may_have_nodes(const Scenario& scenario, const protocols::Room& room, std::size_t count);
 
 }  // namespace ordeal::tools

@@ -14,12 +14,13 @@ bool has_failed(const RunResult& result) {
 
 namespace {
 
-// A no of the protocol's own is an answer, too.
+// Returns true if any client was served. A rejection by the replicated object counts as a response.
 bool has_answered(const RunResult& result) {
   return std::ranges::any_of(result.waits, &Waiting::is_served);
 }
 
-// All that is planned, `times / parts` as late and as long. The run is never shorter than it was.
+// Scales the start times and durations of faults and steps by `times / parts`. The run time is
+// never reduced.
 Scenario at_pace(Scenario scenario, int times, int parts) {
   const auto change = [&](sim::Duration& span) { span = span * times / parts; };
   const auto change_time = [&](std::optional<sim::Time>& time) {
@@ -37,7 +38,8 @@ Scenario at_pace(Scenario scenario, int times, int parts) {
   return scenario;
 }
 
-// "c1" becomes "c2", or "c3", with so many before it: other servers are the first that it asks.
+// Adds clients before and after the existing ones. With `before` = 1, "c1" becomes "c2" and
+// therefore contacts a different server first.
 Scenario with_more_clients(Scenario scenario, int before, int after) {
   scenario.clients.count += before + after;
   for (Step& step : scenario.steps) {

@@ -1,8 +1,8 @@
 #pragma once
-// A failure that was kept, run again after something was changed. One run says little: an edit that
-// has nothing to do with the failure moves messages and elections, and the run passes it by. So a
-// kept run that passes is followed by runs near it, until one of them fails, or until so many have
-// reached the trigger and passed that the failure is mended.
+// Replays a regression scenario after the code has changed. A single passing run proves little,
+// because an unrelated edit can shift messages and elections so that the run misses the bug. A pass
+// is therefore followed by variations of the run, until one fails or enough of them have reached
+// the trigger and passed for the bug to count as fixed.
 
 #include <cstdint>
 #include <functional>
@@ -14,28 +14,30 @@
 
 namespace ordeal::tools {
 
-/// Runs the first seed of a scenario.
+/// A callback that runs the first seed of a scenario.
 using RunFirst = std::function<RunResult(const Scenario&)>;
 
-/// What became of a regression.
+/// The result of replaying a regression.
 struct Replay {
   Standing standing = Standing::stale;
-  Scenario scenario;          ///< of the run that shows it: that which failed, else the kept one
-  bool is_near = false;       ///< it is not the kept one
-  std::uint64_t runs = 0;     ///< that were made
-  std::uint64_t reached = 0;  ///< of those, how many reached the trigger and passed
-  std::string missing;        ///< what the kept run did not reach, in words
+  Scenario scenario;  ///< the run that failed, or else the stored scenario
+  bool is_near = false;  ///< true if `scenario` is a variation
+  std::uint64_t runs = 0;  ///< runs executed
+  std::uint64_t reached = 0;  ///< runs that reached the trigger and passed
+  std::string missing;  ///< why the trigger was not reached, as text
 };
 
-/// Replays a regression. Requires Scenario::guards.
+/// Runs `kept` and its variations, and classifies the regression as failing, fixed or stale.
+/// REQUIRES: `kept.guards` is set.
 Replay replay_regression(const Scenario& kept, const RunFirst& run);
 
-/// Does it say that something is wrong with the protocol? A script that goes otherwise does not.
+/// Returns true if the result indicates a bug in the protocol. A deviation from the script does not
+/// count.
 bool has_failed(const RunResult& result);
 
-/// The k-th run near a kept one, which is the 0th: the same with other luck, at half the pace or
-/// twice as fast, and with a few clients more, before and behind those that ask for things. An
-/// edit changes how patient servers are, or who asks whom.
+/// Returns the k-th variation of `kept`; k = 0 is `kept` itself. A variation has another seed, may
+/// run at half or double speed, and may have extra clients before and after the active ones. This
+/// compensates for edits that change server timeouts or which server a client contacts.
 Scenario near_run(const Scenario& kept, std::uint64_t k);
 
 }  // namespace ordeal::tools

@@ -7,10 +7,10 @@ namespace {
 
 using Span = sim::Duration;
 
-// How far a span may go.
+// The directions in which a value may be rounded.
 enum class Way : std::uint8_t { both, down, down_a_little };
 
-// Calls `look` with every span; what it changes is changed.
+// Calls `look` with each time value of the scenario. `look` may modify the value.
 template <class Look>
 void each_span(Scenario& scenario, const Look& look) {
   const auto look_at = [&](sim::Time& time) {
@@ -35,7 +35,8 @@ void each_span(Scenario& scenario, const Look& look) {
   }
 }
 
-// A tenth, a fifth, a half of the next power of ten, and so on down, until the span is a multiple.
+// Returns `span` rounded to ever finer units (10 s, 5 s, 1 s, 500 ms, ...), stopping at the first
+// unit that divides it exactly.
 std::vector<Span> rounder_than(Span span, Way way) {
   std::vector<Span> values;
   const Span coarsest = way == Way::down_a_little ? Span(std::chrono::milliseconds(10))

@@ -1,5 +1,5 @@
 #pragma once
-// Spans and instants of a scenario, said with fewer digits.
+// Rounds the durations and times in a scenario, to make a counterexample easier to read.
 
 #include <cstddef>
 #include <vector>
@@ -8,15 +8,17 @@
 
 namespace ordeal::tools {
 
-/// Do the steps stand in the order of their times, and do they and the faults begin before the run
-/// ends? Else the scenario cannot be loaded.
+/// Returns true if the steps are sorted by time and all steps and faults begin before the run ends.
+/// Otherwise the scenario would not load.
 bool is_in_order(const Scenario& scenario);
 
-/// How many there are: of times, faults, steps and overrides.
+/// Returns the number of time values that can be rounded: those of the run phases, faults, steps
+/// and overrides.
 std::size_t span_count(const Scenario& scenario);
 
-/// The scenario with span `which` at rounder values near it, the roundest first. The run is only
-/// ever shortened; steps keep their order, and an override does not leave its range.
+/// Returns copies of `scenario` in which the time value with index `which` is replaced by nearby
+/// rounder values, roundest first. The run is never lengthened, steps keep their order, and
+/// overrides stay within their range.
 std::vector<Scenario> rounded(const Scenario& scenario, std::size_t which);
 
 }  // namespace ordeal::tools

@@ -15,10 +15,10 @@
 namespace ordeal::tools {
 namespace {
 
-// What the handlers need. Written by the program before and after a run, read by its handlers.
+// State shared with the signal handlers. The main program writes it before and after each run.
 sim::World* volatile live_world = nullptr;
-volatile std::sig_atomic_t end_asked = 0;  // by which signal
-volatile std::int64_t end_asked_at = 0;    // seconds; 0: nobody ever did
+volatile std::sig_atomic_t end_asked = 0;  // signal number, or 0
+volatile std::int64_t end_asked_at = 0;  // monotonic seconds; 0 if never
 volatile std::sig_atomic_t is_watching = 0;
 volatile std::sig_atomic_t exit_called = 0;
 volatile std::sig_atomic_t end_reported = 0;
@@ -28,8 +28,8 @@ std::uint64_t seen_count = 0;
 int seconds_without_event = 0;
 int stall_limit = 0;
 
-// Ends the process. Not safe in a handler if the code at fault holds the allocator; the next alarm
-// sees to that.
+// Reports the failure and exits. This is not async-signal-safe and hangs if the faulty code holds
+// the allocator's lock; the next alarm then terminates the process.
 void report(const sim::Kernel& kernel, sim::FailureKind kind, const std::string& message) {
   end_reported = 1;
   end_hook(kernel.place(kind, message));
@@ -65,17 +65,18 @@ void on_last_words(const sim::Kernel& kernel, sim::FailureKind kind, const char*
   report(kernel, kind, message);
 }
 
-// What would have killed the process without a word; LastWords comes first and passes on what is
-// no overflow.
+// Handles signals that would otherwise kill the process silently. sim::LastWords runs first and
+// forwards everything except stack overflows.
 void on_fatal(int signal) {
-  ::signal(signal, SIG_DFL);  // should the report run into it again
+  ::signal(signal, SIG_DFL);  // in case reporting raises it again
   sim::World* world = live_world;
-  if (world == nullptr) return;  // it comes again, and then nobody is in the way
+  if (world == nullptr) return;  // the signal recurs with the default action
   report(world->kernel(), sim::FailureKind::signal,
          std::to_string(signal) + " (" + ::strsignal(signal) + ")");
 }
 
-// exit() runs this where it was called, on the small stack of a fiber; an alarm has a larger one.
+// exit() runs this on the caller's stack, which is a small fiber stack. Raising SIGALRM moves the
+// reporting to the larger signal stack.
 void on_exit() {
   if (is_watching == 0 || end_reported != 0) return;
   exit_called = 1;
@@ -85,7 +86,7 @@ void on_exit() {
   ::_exit(RunWatch::kExitBroken);
 }
 
-// Whoever read our output has left, as `| head` does.
+// Handles SIGPIPE: the reader of our output has exited, as with `| head`.
 void on_reader_left(int signal) {
   if (end_asked == 0) end_asked = signal;
   sim::World* world = live_world;
@@ -107,8 +108,8 @@ void on_interrupt(int signal) {
   if (world != nullptr) world->kernel().stop();
 }
 
-// Handlers must not run on a fiber's small stack, and the report of a stall needs more than the
-// stack that sim::LastWords brings.
+// Installs an alternate signal stack. Handlers must not run on a fiber's small stack, and reporting
+// a stall needs more space than sim::LastWords provides.
 void provide_signal_stack() {
   static std::array<char, 256 * 1024> stack;
   stack_t ours{};
@@ -152,13 +153,13 @@ RunWatch::RunWatch(OnEnd on_end, OnSecond on_second, int stall_seconds) {
   take_over(SIGALRM, &on_alarm, SA_NODEFER);
   take_over(SIGINT, &on_interrupt, 0);
   take_over(SIGTERM, &on_interrupt, 0);
-  if (!is_ignored(SIGHUP)) take_over(SIGHUP, &on_interrupt, 0);  // it is under nohup
+  if (!is_ignored(SIGHUP)) take_over(SIGHUP, &on_interrupt, 0);  // nohup ignores it
   take_over(SIGPIPE, &on_reader_left, 0);
-  take_over(SIGXFSZ, SIG_IGN, 0);  // a file that may not grow is a disk that is full
+  take_over(SIGXFSZ, SIG_IGN, 0);  // treat the file size limit like a full disk
   for (const int signal : kFatal) {
     struct sigaction now {};
     ::sigaction(signal, nullptr, &now);
-    // A sanitizer says more than we could.
+    // Keep an existing handler: a sanitizer gives a better report.
     if (now.sa_handler == SIG_DFL) take_over(signal, &on_fatal, SA_NODEFER);
   }
   [[maybe_unused]] static const int registered =
@@ -171,7 +172,7 @@ RunWatch::~RunWatch() {
   set_alarm(0);
   is_watching = 0;
   for (const OldAction& old : old_) {
-    // A second Ctrl-C that comes when all is told must not spoil the exit code.
+    // Ignore a second Ctrl-C that arrives after the report, so that it cannot change the exit code.
     const bool asks_for_end = old.signal == SIGINT || old.signal == SIGTERM;
     if (asks_for_end && end_asked_at != 0) {
       ::signal(old.signal, SIG_IGN);

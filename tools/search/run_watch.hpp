@@ -1,8 +1,11 @@
 #pragma once
-// Watches the runs of this process from outside, by signals: Ctrl-C, SIGTERM and a terminal that is
-// gone end a run at its next event, code under test that spins without ever waiting is found out by
-// wall-clock time, and code that would take the process with it is reported before it does. The
-// simulation itself knows no such time; what is watched is whether its trace grows.
+// Provides a signal-based watchdog for the runs of this process:
+// - SIGINT, SIGTERM and SIGHUP stop a run at its next event.
+// - Code under test that spins without blocking is detected with a wall-clock timer.
+// - Code under test that would kill the process is reported before the process ends.
+//
+// The simulation itself has no access to wall-clock time; the watchdog only checks whether the
+// trace grows.
 
 #include <csignal>
 #include <functional>
@@ -13,15 +16,16 @@
 
 namespace ordeal::tools {
 
-/// One at a time per process: signal handlers belong to all of it.
+/// Installs the watchdog for the lifetime of the object. At most one may exist at a time, because
+/// signal handlers are process-wide.
 class RunWatch {
  public:
-  /// Called within a signal handler, on a stack of its own, when the trace has not grown for
-  /// `stall_seconds`, and when the code under test does what kills a process: overflows its stack,
-  /// throws out of noexcept, calls exit(), gets SIGSEGV or its like. Must end the process. Should
-  /// it hang, the next second ends the process.
+  /// Called from a signal handler, on a separate stack, when the trace has not grown for
+  /// `stall_seconds` or the code under test does something fatal: stack overflow, an exception
+  /// leaving a noexcept function, exit(), or a signal such as SIGSEGV. It must terminate the
+  /// process. If it hangs, the next one-second alarm terminates the process.
   using OnEnd = void (*)(const sim::Failure& place);
-  /// Called within a signal handler about once a second while a world runs: for progress.
+  /// Called from a signal handler about once per second during a run, to report progress.
   using OnSecond = void (*)(const sim::World& world);
 
   static constexpr int kStallSeconds = 10;
@@ -30,17 +34,17 @@ class RunWatch {
   explicit RunWatch(OnEnd on_end, OnSecond on_second = nullptr, int stall_seconds = kStallSeconds);
   RunWatch(const RunWatch&) = delete;
   RunWatch& operator=(const RunWatch&) = delete;
-  /// Puts the old handlers back. Whether there was an interrupt stays known.
+  /// Restores the previous signal handlers. interrupted() keeps its value.
   ~RunWatch();
 
-  /// For RunOptions::on_world: the world that is watched.
+  /// Returns a callback for `RunOptions::on_world` that registers the world to watch.
   static std::function<void(sim::World*)> hook();
 
-  /// The signal by which somebody asked for the end; 0 for none. What comes within two seconds of
-  /// the first is the same wish: a terminal may send it twice, and so does an impatient hand. Later
-  /// the process is killed at once if the first is still not answered.
+  /// Returns the signal that requested termination, or 0 if there was none. Signals within two
+  /// seconds of the first count as the same request, because a terminal or an impatient user may
+  /// send it twice. A later signal kills the process immediately if the first has not been handled.
   static int interrupted();
-  /// The wish was answered.
+  /// Marks the interrupt as handled, so that interrupted() returns 0.
   static void forget_interrupt();
 
  private:

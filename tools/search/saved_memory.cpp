@@ -21,18 +21,19 @@
 namespace ordeal::tools {
 namespace {
 
-// Of an entry in /proc/self/pagemap.
+// Bits of an entry in /proc/self/pagemap.
 constexpr std::uint64_t kPresent = std::uint64_t{1} << 63;
 constexpr std::uint64_t kSwapped = std::uint64_t{1} << 62;
 constexpr std::uint64_t kExclusive = std::uint64_t{1} << 56;
-constexpr std::uint64_t kWritten = kExclusive | kSwapped;  // since the fork, if only perhaps
+constexpr std::uint64_t kWritten = kExclusive | kSwapped;  // possibly written since the fork
 
 std::size_t page_size() {
   static const auto size = static_cast<std::size_t>(::sysconf(_SC_PAGESIZE));
   return size;
 }
 
-// Each first write to a page that was shared is one, and each first use of a new page.
+// Returns the page fault count. The first write to a shared page and the first use of a new page
+// each cause a fault.
 long page_faults() {
   rusage usage{};
   ::getrusage(RUSAGE_SELF, &usage);
@@ -46,7 +47,7 @@ void SavedMemory::prepare() {
   ::mallopt(M_MMAP_MAX, 0);
   ::mallopt(M_TRIM_THRESHOLD, -1);
   ::mallopt(M_TOP_PAD, kHeapGrowth);
-  // Nor does the stack have to grow, which would count as memory that somebody maps.
+  // Grow the stack now, because later growth would look like newly mapped memory.
   std::array<volatile char, 1 << 20> stack;
   stack.front() = 0;
 }
@@ -62,8 +63,8 @@ SavedMemory::~SavedMemory() {
   }
 }
 
-// What is private and may be written, but for the stack that this runs on. False if that is not the
-// main thread's: then it would hold more than a stack.
+// Collects the private writable mappings, except the current stack. Returns false if that stack is
+// not the main thread's, because its mapping would then contain other data too.
 bool SavedMemory::find_ranges() {
   const auto here = reinterpret_cast<std::uintptr_t>(__builtin_frame_address(0));
   bool is_on_main_stack = false;
@@ -75,7 +76,7 @@ bool SavedMemory::find_ranges() {
     std::uintptr_t end = 0;
     char dash = 0;
     std::string permissions;
-    bool was_guard = false;  // of a stack: a page that is never there
+    bool was_guard = false;  // a stack's guard page is never resident
     std::string rest;
     while (maps >> std::hex >> begin >> dash >> end >> permissions && std::getline(maps, rest)) {
       const bool goes_on =
@@ -94,7 +95,7 @@ bool SavedMemory::find_ranges() {
   return is_on_main_stack;
 }
 
-// Room for all of it.
+// Allocates snapshot space for all ranges.
 bool SavedMemory::map() {
   if (saved_ != nullptr) ::munmap(saved_, saved_size_);
   saved_ = nullptr;
@@ -147,7 +148,7 @@ void SavedMemory::find_written() {
   });
 }
 
-// In pages.
+// Returns the size of the address space in pages.
 std::size_t SavedMemory::address_space() const {
   std::array<char, 32> text{};
   std::size_t pages = 0;
@@ -173,7 +174,7 @@ bool SavedMemory::save() {
   for (std::size_t i = 0; i < written_count_; ++i) {
     std::memcpy(written_[i].saved, written_[i].place, page_size());
   }
-  return written_count_ > 0;  // by find_ranges(), for one
+  return written_count_ > 0;  // find_ranges() alone writes some pages
 }
 
 bool SavedMemory::put_back() {

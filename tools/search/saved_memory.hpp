@@ -1,14 +1,15 @@
 #pragma once
-// The memory of this process, put back as it was: what fork() does for whoever tries many things
-// from one state, at a hundredth of its price. Which pages were written since the process was
-// forked the kernel knows, for it no longer shares them; only they are copied.
+// Takes and restores snapshots of this process's memory. This serves the same purpose as calling
+// fork() for each attempt from one state, at about a hundredth of the cost. Only pages written
+// since the process was forked are copied; the kernel can identify them because copy-on-write has
+// made them private.
 //
-// Code that only computes, as a simulated run does, cannot tell that it was put back. What is the
-// kernel's stays as it is (files, timers), and so does the stack of the main thread, on which
-// whoever puts back has to run: what the tried code changes must not lie there.
+// Purely computational code, such as a simulated run, cannot detect a restore. Kernel state (files,
+// timers) is not restored, and neither is the main thread's stack. The caller must run on that
+// stack, and state that needs restoring must not be stored there.
 //
-// Trap: to the compiler put_back() is a function like others. A value on the heap of which no other
-// function was told it may keep in a register, as it was before.
+// Pitfall: the compiler treats put_back() as an ordinary function. It may keep a heap value whose
+// address never escaped in a register, where the restore does not affect it.
 
 #include <cstddef>
 #include <cstdint>
@@ -18,21 +19,23 @@ namespace ordeal::tools {
 
 class SavedMemory {
  public:
-  /// For a process that was just forked: from now on its allocator unmaps nothing.
+  /// Configures the allocator never to unmap memory. Call this right after fork().
   static void prepare();
 
-  /// Requires a forked process without other threads, and to lie on its stack.
+  /// REQUIRES: the process was forked and has a single thread, and this object is on its stack.
   SavedMemory();
   SavedMemory(const SavedMemory&) = delete;
   SavedMemory& operator=(const SavedMemory&) = delete;
   ~SavedMemory();
 
-  /// Saves what there is now, the first time every page, and later those that were written. False
-  /// where that cannot be done: with AddressSanitizer, which keeps books of its own, in a process
-  /// forked from another than the main thread, and where the kernel does not tell what was written.
+  /// Takes a snapshot. The first call copies every page; later calls copy only written pages.
+  /// Returns false if snapshots are unavailable: under AddressSanitizer, which keeps its own
+  /// metadata; in a process forked from a thread other than the main thread; or if the kernel does
+  /// not report written pages.
   [[nodiscard]] bool save();
-  /// Puts back what was saved, as often as one likes. False if others than the allocator have
-  /// mapped memory since: then nothing is as it should be, and the process has to end.
+  /// Restores the snapshot; may be called repeatedly. Returns false if anything other than the
+  /// allocator has mapped memory since save(). The process state is then inconsistent, and the
+  /// process must exit.
   [[nodiscard]] bool put_back();
 
  private:
@@ -58,12 +61,12 @@ class SavedMemory {
   int sizes_;
   void* heap_end_ = nullptr;
   std::size_t address_space_ = 0;
-  std::vector<Range> ranges_;   // put back, too: it may change in save() alone
-  std::byte* saved_ = nullptr;  // all ranges, and behind them room for written_
+  std::vector<Range> ranges_;  // is itself restored, so only save() may change it
+  std::byte* saved_ = nullptr;  // copies of all ranges, followed by space for written_
   std::size_t saved_size_ = 0;
   Page* written_ = nullptr;
   std::size_t written_count_ = 0;
-  long faults_ = -1;  // when written_ was found
+  long faults_ = -1;  // page fault count when written_ was computed
 };
 
 }  // namespace ordeal::tools

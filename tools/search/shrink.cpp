@@ -14,23 +14,24 @@ namespace {
 
 constexpr std::uint64_t kFewTried = 5'000;
 constexpr std::uint64_t kSeedsTried = 3'000;
-constexpr std::size_t kFailures = 6;  // of a sweep, before the smallest of them are shrunk
-constexpr std::size_t kBegins = 3;    // so many of them
-constexpr int kRounds = 4;            // of that, while nothing small is found
+constexpr std::size_t kFailures = 6;  // failures collected per round of a sweep
+constexpr std::size_t kBegins = 3;  // how many of the smallest are shrunk
+constexpr int kRounds = 4;  // maximum rounds per sweep
 
 Scenario with_seed(Scenario scenario, std::uint64_t seed) {
   scenario.seeds = {seed, seed};
   return scenario;
 }
 
-// With three nodes, if the protocol can do with them.
+// Returns `run` reduced to three nodes, if the protocol allows that.
 Scenario with_few_nodes(Scenario run, const protocols::Room& room) {
   constexpr std::size_t kNodes = 3;
   if (may_have_nodes(run, room, kNodes)) leave_nodes(run, kNodes);
   return run;
 }
 
-// The same protocol and luck in a world that is cheap: three nodes, two clients, a few seconds.
+// Returns a cheaper version of `run` with the same protocol and random faults: three nodes, two
+// clients and a few seconds.
 Scenario small_world(const Scenario& run, const protocols::Room& room) {
   Scenario small = with_few_nodes(run, room);
   small.clients.count = std::min(small.clients.count, 2);
@@ -46,7 +47,7 @@ class Search {
   Search(Trials& trials, const Scenario& run, const ShrinkOptions& options)
       : trials_(trials), run_(run), options_(options) {}
 
-  // From the cheapest world to the run itself, until what was found is small.
+  // Tries scenarios from the cheapest up to the original run, until the counterexample is small.
   void go() {
     if (options_.known) shrink_explicit({*options_.known});
     if (is_small()) return;
@@ -116,7 +117,7 @@ class Search {
     shrink_explicit(written);
   }
 
-  // The first of them that breaks the claim.
+  // Shrinks the first scenario in `written` that reproduces the violation.
   void shrink_explicit(const std::vector<Scenario>& written) {
     const auto broken = trials_.first(written.size(), [&](auto number) { return written[number]; });
     if (!broken) return;
@@ -139,9 +140,9 @@ class Search {
 std::optional<Shrunk> shrink(const Scenario& run, const protocols::Room& room,
                              const RunRecord& failure, const ShrinkOptions& options) {
   const BrokenClaim claim = BrokenClaim::of(failure);
-  Scenario expecting = run;  // what the small run breaks: the whole one may break more
+  Scenario expecting = run;  // expects only the shrunk violation; the original run may have more
   sim::Decisions decisions(run.seeds.first, run.overrides, run.luck);
-  expecting.settings = draw_settings(run, decisions);  // other seeds are tried, with these
+  expecting.settings = draw_settings(run, decisions);  // fixed across all seeds tried
   expecting.drawn_settings.clear();
   std::string& what = expecting.expect.what;
   if (!what.empty() && what != claim.code) what = claim.check;

@@ -1,31 +1,34 @@
 #pragma once
-// From a run that breaks a claim to the smallest one that breaks it in the same way.
+// Shrinks a run that violates a property to a minimal counterexample with the same violation.
 
 #include "tools/search/trials.hpp"
 
 namespace ordeal::tools {
 
+/// A counterexample found by shrink(), and the cost of the search.
 struct Shrunk {
-  Scenario scenario;  ///< explicit: no seed changes it
-  RunRecord record;   ///< of its run
-  /// Removing any one of its faults, steps and overrides makes the claim hold: each was tried.
+  Scenario scenario;  ///< has no randomness; independent of the seed
+  RunRecord record;  ///< the result of running `scenario`
+  /// True if removing any single fault, step or override was tried and eliminates the violation.
   bool is_minimal = false;
-  std::uint64_t runs = 0;  ///< that it took to find it
+  std::uint64_t runs = 0;  ///< runs needed to find it
   std::uint64_t events = 0;
 };
 
 struct ShrinkOptions {
   Trials::Limits limits;
-  /// What was found earlier for the same failure: nothing greater is found now.
+  /// An earlier counterexample for the same failure. The result is no larger than this.
   std::optional<Scenario> known;
-  /// Called with each that is the smallest so far, so that it is kept whatever comes.
+  /// Called with each new smallest counterexample, so that it can be saved even if the search is
+  /// interrupted.
   std::function<void(const Shrunk&)> on_smaller;
 };
 
-/// Searches small worlds for the failure, writes the smallest down without luck, takes away what is
-/// not needed and makes the rest round. Empty if nothing explicit broke the claim within the
-/// limits, and for a broken promise to serve. Requires `failure` to be the record of that run, a
-/// violation.
+/// Searches small scenarios for the same failure, converts the smallest to a scenario without
+/// randomness, removes unnecessary parts and rounds the remaining times. Returns nullopt if no such
+/// scenario reproduced the violation within the limits. An availability violation counts only if it
+/// depends on faults (see Trials::first()).
+/// REQUIRES: `failure` is the record of `run`, and its verdict is a violation.
 std::optional<Shrunk> shrink(const Scenario& run, const protocols::Room& room,
                              const RunRecord& failure, const ShrinkOptions& options);
 

@@ -9,7 +9,8 @@
 namespace ordeal::tools {
 namespace {
 
-constexpr sim::Duration kGrain = std::chrono::milliseconds(20);  // of times that are tried
+// granularity of random fault times
+constexpr sim::Duration kGrain = std::chrono::milliseconds(20);
 constexpr Part kAllParts[] = {Part::faults, Part::steps, Part::overrides};
 
 template <class List>
@@ -19,7 +20,8 @@ void erase_range(List& list, std::size_t first, std::size_t count) {
   list.erase(begin, std::next(begin, static_cast<std::ptrdiff_t>(most)));
 }
 
-// The messages that overrides name, each one earlier on its link: an operation before is gone.
+// Decrements the message number in each message override, to compensate for the removal of an
+// earlier operation.
 void count_down(sim::Overrides& overrides) {
   sim::Overrides renamed;
   for (const auto& [name, value] : overrides) {
@@ -75,7 +77,8 @@ bool SmallerRun::shrink() {
   return false;
 }
 
-// The first of `count` candidates that breaks the claim takes the scenario's place.
+// Replaces the scenario with the first of `count` candidates that reproduces the violation. Returns
+// false if none does.
 bool SmallerRun::accept(std::uint64_t count, const Trials::Make& make, std::uint64_t* which) {
   const auto found = trials_.first(count, make);
   if (!found) return false;
@@ -90,7 +93,8 @@ bool SmallerRun::accept(const std::vector<Scenario>& scenarios) {
   return accept(scenarios.size(), [&](std::uint64_t number) { return scenarios[number]; });
 }
 
-// All of it, then what orders events of one instant, loses messages, delays them.
+// Tries to remove all overrides, then all those for same-instant event order, for message loss and
+// for message delay.
 void SmallerRun::drop_kinds_of_luck() {
   for (const std::string kind : {"", "/order", "/lost", "/delay"}) {
     Scenario changed = scenario_;
@@ -109,7 +113,8 @@ void SmallerRun::aim_at_messages() {
   }
 }
 
-// In chunks that get smaller, down to each alone.
+// Tries to remove items in chunks of halving size, down to single items. Returns true if any were
+// removed.
 bool SmallerRun::take_away(Part part) {
   bool is_smaller = false;
   for (std::size_t chunk = size_of(scenario_, part); chunk > 0; chunk /= 2) {
@@ -131,7 +136,8 @@ bool SmallerRun::take_away(Part part) {
   return is_smaller;
 }
 
-// One that lasts from the beginning of the one to the end of the other, or of the run.
+// Tries to replace two faults by one that lasts from the earlier start to the end of the removed
+// fault, or to the end of the run.
 bool SmallerRun::join_faults() {
   std::vector<Scenario> joined;
   const std::vector<sim::PlannedFault>& faults = scenario_.faults;
@@ -152,7 +158,8 @@ bool SmallerRun::join_faults() {
   return accept(joined);
 }
 
-// Out of a dead end: two things less at once, and some of the others at other times.
+// Tries to escape a local minimum by removing two faults at once and randomly retiming some of the
+// others.
 bool SmallerRun::leap() {
   constexpr std::size_t kFaultsFew = 3;
   constexpr std::uint64_t kTries = 500;

@@ -1,5 +1,6 @@
 #pragma once
-// One explicit run, made smaller step by step: whatever can go while the claim still breaks, goes.
+// Shrinks a scenario without randomness step by step, removing everything that the violation does
+// not need.
 
 #include <vector>
 
@@ -7,22 +8,23 @@
 
 namespace ordeal::tools {
 
-/// What a run without luck consists of.
+/// The removable components of a scenario without randomness.
 enum class Part : std::uint8_t { faults, steps, overrides };
 
-/// How many of them a scenario has.
+/// Returns the number of items of that component in `scenario`.
 std::size_t size_of(const Scenario& scenario, Part part);
-/// All three: what shrinking makes small.
+/// Returns the total number of faults, steps and overrides, which shrinking minimizes.
 std::size_t size_of(const Scenario& scenario);
 
 class SmallerRun {
  public:
-  /// Requires that the run of `begin`, whose record that is, breaks the claim that is tried for.
+  /// REQUIRES: `record` is the result of running `begin`, and shows the violation that `trials`
+  /// looks for.
   SmallerRun(Trials& trials, Scenario begin, RunRecord record)
       : trials_(trials), scenario_(std::move(begin)), record_(std::move(record)) {}
 
-  /// Until nothing can go, or the trials are over. True: none of its faults, steps and overrides
-  /// can go, for each was tried.
+  /// Shrinks until nothing can be removed or `trials` is over. Returns true if the result is
+  /// minimal: removing any single fault, step or override was tried and eliminates the violation.
   bool shrink();
 
   const Scenario& scenario() const { return scenario_; }

@@ -49,7 +49,8 @@ bool Trials::is_over() const {
   return events_ >= limits_.events_max || RunWatch::interrupted() != 0;
 }
 
-// With time to spare, or a fault that has little to do with it would count.
+// Returns true if the scenario passes without its faults. The time bounds are halved, so that a
+// fault that merely tips a marginal outage over the limit does not count as its cause.
 bool Trials::is_served_without_faults(Scenario scenario, const RunOptions& options) const {
   for (Check& check : scenario.checks) {
     if (check.outage_at_most) *check.outage_at_most /= 2;

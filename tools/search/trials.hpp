@@ -1,7 +1,7 @@
 #pragma once
-// Many scenarios, each run once to see whether it breaks a claim as another run did. They run in
-// processes of their own, so one that takes its process with it is only a candidate less; what
-// comes out depends on the scenarios alone, not on who was faster.
+// Runs candidate scenarios once each to test whether they reproduce a given violation. Candidates
+// run in worker processes, so a crash loses only that candidate. The result depends only on the
+// scenarios, not on which worker finishes first.
 
 #include <cstdint>
 #include <functional>
@@ -30,17 +30,18 @@ struct BrokenClaim {
   static BrokenClaim of(const RunRecord& record);
   /// Returns true if the run fails, and its report would lead with this failure.
   bool is_broken_by(const RunRecord& record) const;
-  /// Is it that somebody was not served?
+  /// Returns true if this is an availability or liveness violation.
   bool is_of_outage() const { return code == kOutageCode || code == kPromiseCode; }
 };
 
+/// Tests candidates against one violation, within a budget shared by all calls.
 class Trials {
  public:
   struct Limits {
     int processes = 1;
-    std::uint64_t events_max = 0;  ///< simulated in all; beyond that, nothing more is tried
+    std::uint64_t events_max = 0;  ///< total budget of simulated events
   };
-  /// The candidate of that number, from 0 on; its first seed is run.
+  /// Returns the candidate with the given 0-based number. Its first seed is run.
   using Make = std::function<Scenario(std::uint64_t)>;
   struct Failure {
     std::uint64_t number = 0;
@@ -50,15 +51,16 @@ class Trials {
   Trials(const protocols::Room& room, BrokenClaim claim, Limits limits)
       : room_(room), claim_(std::move(claim)), limits_(limits) {}
 
-  /// The first of `count` candidates that breaks the claim. An outage has to come of faults:
-  /// without luck two servers may stand for election at once, again and again, whatever befalls
-  /// them.
+  /// Returns the first of `count` candidates that reproduces the violation, or nullopt. An outage
+  /// counts only if it is caused by faults: without randomness, two servers may split the vote in
+  /// every election regardless of any fault.
   std::optional<Failure> first(std::uint64_t count, const Make& make);
-  /// Tells each that breaks it, in their order, until `take` wants no more.
+  /// Calls `take` for each candidate that reproduces the violation, in order, until `take` returns
+  /// false.
   void each(std::uint64_t count, const Make& make, const std::function<bool(const Failure&)>& take);
 
   const protocols::Room& room() const { return room_; }
-  /// Somebody wants the end, or the events are used up.
+  /// Returns true if the user interrupted or the event budget is exhausted.
   bool is_over() const;
   std::uint64_t runs() const { return runs_; }
   std::uint64_t events() const { return events_; }

@@ -55,7 +55,7 @@ bool write_frame(int descriptor, char letter, const RunRecord& record) {
 
 [[noreturn]] void work(const ManySeeds& seeds, int input, int output) {
   if (seeds.enter_worker) seeds.enter_worker(output);
-  // The parent decides when it is over, and a terminal tells both of them.
+  // The terminal signals both parent and worker, but only the parent decides when to stop.
   for (const int signal : {SIGINT, SIGTERM, SIGHUP}) ::signal(signal, SIG_IGN);
   RunWatch::forget_interrupt();
   std::uint64_t seed = 0;
@@ -129,7 +129,7 @@ void Worker::dismiss() {
 
 void Worker::give(std::uint64_t seed) {
   under_way_.push_back(seed);
-  // A worker that is dead by now is found out by its closed pipe.
+  // Ignore SIGPIPE: a dead worker is detected later through its closed pipe.
   struct sigaction ignore {};
   struct sigaction old {};
   ignore.sa_handler = SIG_IGN;

@@ -1,6 +1,7 @@
 #pragma once
-// One process that runs seeds for its parent. They talk over two pipes: eight bytes for a seed one
-// way; a letter, a length and a record in JSON the other. A worker that loses its parent ends.
+// Manages a child process that runs seeds for its parent. They communicate over two pipes: the
+// parent sends 8-byte seeds, and the worker replies with frames consisting of a type letter, a
+// length and a JSON record. A worker exits when its parent is gone.
 
 #include <sys/types.h>
 
@@ -13,29 +14,32 @@
 
 namespace ordeal::tools {
 
-/// The parent's end. Made idle; start() forks.
+/// The parent's handle to a worker. No process exists until start() is called.
 class Worker {
  public:
-  /// `foreign`: descriptors of other workers, which the new process must not keep open. Throws
-  /// std::system_error.
+  /// Forks the worker. `foreign` lists the file descriptors of other workers, which the child must
+  /// close. Throws std::system_error on failure.
   void start(const ManySeeds& seeds, const std::vector<int>& foreign);
-  /// Ends the process, if there is one, and closes the pipes.
+  /// Kills the process, if any, and closes the pipes.
   void dismiss();
 
+  /// Sends `seed` to the worker to be run.
   void give(std::uint64_t seed);
-  /// The next record that has arrived, if any. Never waits.
+  /// Returns the next record received, if any. Never blocks.
   std::optional<RunRecord> receive();
 
-  /// The seeds given and not answered, the one that runs first.
+  /// Returns the seeds sent but not yet answered, starting with the one that is running.
   const std::vector<std::uint64_t>& under_way() const { return under_way_; }
-  /// The process has closed its pipe: it is dead or dying.
+  /// Returns true if the worker has closed its pipe, i.e. it has exited or is exiting.
   bool has_ended() const { return ended_; }
-  /// It died of a spinning run, and had handed over the record of it.
+  /// Returns true if the worker sent the record of its fatal run (e.g. a livelock) before dying.
   bool explained_itself() const { return explained_; }
-  /// Requires has_ended(). Waits for the process; "was killed by signal 11 (Segmentation fault)",
-  /// and the last line it wrote to stderr, if it wrote any.
+  /// Waits for the process and describes its end, e.g. "was killed by signal 11 (Segmentation
+  /// fault)", followed by its last line on stderr, if any.
+  /// REQUIRES: has_ended().
   std::string cause_of_death();
 
+  /// The descriptors to poll for the worker's records and for its stderr, respectively.
   int output() const { return from_worker_; }
   int complaints() const { return worker_errors_; }
   void add_descriptors(std::vector<int>& list) const;
@@ -48,7 +52,7 @@ class Worker {
   int to_worker_ = -1;
   int from_worker_ = -1;
   int worker_errors_ = -1;
-  std::string last_words_;  // the end of what it wrote to stderr, which is passed on to ours
+  std::string last_words_;  // tail of the worker's stderr, which is also forwarded
   std::vector<std::uint64_t> under_way_;
   std::string received_;
   bool ended_ = false;

@@ -11,7 +11,7 @@
 namespace ordeal::tools {
 namespace {
 
-constexpr std::size_t kRowsPerCommit = 1000;  // what a killed process loses at most
+constexpr std::size_t kRowsPerCommit = 1000;  // the most that a killed process can lose
 
 constexpr const char* kSchema =
     "CREATE TABLE IF NOT EXISTS runs("
@@ -46,14 +46,14 @@ struct Campaign::Database {
 
 Campaign::Campaign(const std::filesystem::path& file) : database_(std::make_unique<Database>()) {
   log_info("opening the campaign database ", file.string());
-  std::error_code ignored;  // opening says it better
+  std::error_code ignored;  // sqlite3_open() gives a better error
   std::filesystem::create_directories(file.parent_path(), ignored);
   if (sqlite3_open(file.c_str(), &database_->handle) != SQLITE_OK) {
     fail("cannot open " + file.string());
     return;
   }
   sqlite3_busy_timeout(database_->handle, 10'000);
-  // Another process may be making it write-ahead at this moment: then it is, without us.
+  // Ignore failure: another process may be enabling WAL mode concurrently, with the same effect.
   sqlite3_exec(database_->handle, "PRAGMA journal_mode=WAL", nullptr, nullptr, nullptr);
   sqlite3_exec(database_->handle, "PRAGMA synchronous=NORMAL", nullptr, nullptr, nullptr);
   if (!execute(kSchema)) return;

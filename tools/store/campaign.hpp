@@ -1,7 +1,7 @@
 #pragma once
-// runs/campaign.sqlite: one row per (scenario, its hash, seed, overrides), the newest. For
-// questions over many seeds that nobody foresaw; nothing of ours reads it back. Several processes
-// may write at once (WAL).
+// Records run results in runs/campaign.sqlite, for ad hoc queries over many seeds; Ordeal itself
+// never reads it. There is one row per (scenario, scenario hash, seed, overrides), holding the
+// latest result. Several processes may write concurrently (WAL mode).
 
 #include <filesystem>
 #include <memory>
@@ -14,20 +14,21 @@ namespace ordeal::tools {
 
 class Campaign {
  public:
-  /// Opens or makes it. What fails, now or later, is in error() and stops the writing; never
-  /// throws.
+  /// Opens or creates the database. Any failure, now or later, is stored in error() and disables
+  /// further writes; no exception is thrown.
   explicit Campaign(const std::filesystem::path& file);
   Campaign(const Campaign&) = delete;
   Campaign& operator=(const Campaign&) = delete;
-  /// Commits.
+  /// Commits the buffered rows.
   ~Campaign();
 
-  /// Adds the record's row, to be written by the next commit(), which a thousand rows cause by
-  /// themselves. `overrides`: those of the command line, "a=1 b=2", part of the key.
+  /// Buffers a row for `record` until the next commit(), which happens automatically every 1,000
+  /// rows. `overrides` holds the command-line overrides ("a=1 b=2") and is part of the primary key.
   void add(const Scenario& scenario, const RunRecord& record, const std::string& overrides);
-  /// Makes all rows so far durable.
+  /// Writes all buffered rows in one transaction.
   void commit();
 
+  /// Returns the first error message, or an empty string if nothing has failed.
   const std::string& error() const { return error_; }
 
  private:
@@ -43,7 +44,7 @@ class Campaign {
   void fail(const std::string& what);
 
   std::unique_ptr<Database> database_;
-  std::vector<Row> rows_;  // not written yet: no other process waits for us between two commits
+  std::vector<Row> rows_;  // buffered, so that no database lock is held between commits
   std::string error_;
 };
 

@@ -1,6 +1,6 @@
 #pragma once
-// Files copied into the draft of a folder, with other words in their texts and names: a project
-// from an example, a protocol under another name.
+// Copies files into a FolderDraft while substituting text in their contents and names. Used to
+// create a project from an example or to copy a protocol under a new name.
 
 #include <filesystem>
 #include <string>
@@ -11,13 +11,14 @@
 
 namespace ordeal::tools {
 
-/// What a text has in other words in the copy, each wherever it stands.
+/// Pairs of (old text, new text). Every occurrence is replaced.
 using Renames = std::vector<std::pair<std::string, std::string>>;
 
-/// Writes a file of the draft, whose folders are made.
+/// Writes `file` in the draft, creating its parent directories.
 void write_into(FolderDraft& draft, const std::string& file, const std::string& text);
 
-/// Copies every file below `from`, or that one file, to the same place below `to`.
+/// Copies `from`, a file or a directory tree, to `to` within the draft, applying `renames` to paths
+/// and contents.
 void copy_into(FolderDraft& draft, const std::filesystem::path& from,
                const std::filesystem::path& to, const Renames& renames);
 

@@ -30,7 +30,7 @@ void EventsWriter::finish(std::uint64_t digest) {
 }
 
 EventsComparison::EventsComparison(std::istream& stored) : stored_(stored) {
-  std::getline(stored_, stored_line_);  // the header
+  std::getline(stored_, stored_line_);  // skip the header
 }
 
 void EventsComparison::add(std::uint64_t index, const sim::TraceEvent& event,
@@ -41,7 +41,8 @@ void EventsComparison::add(std::uint64_t index, const sim::TraceEvent& event,
   add_event_line(line_, index, event, names);
   const bool has_stored = static_cast<bool>(std::getline(stored_, stored_line_));
   if (has_stored && stored_line_ == line_) return;
-  // What a failure says may name the file that the scenario was read from; its digest does not.
+  // Do not compare failure messages: they may contain the scenario file's path, which is not part
+  // of the digest.
   const bool is_failure = event.kind == sim::EventKind::failure;
   if (is_failure && stored_line_.find("\"kind\":\"failure\"") != std::string::npos) return;
   difference_ = {index, has_stored ? event_text(stored_line_) : "", event_text(line_)};

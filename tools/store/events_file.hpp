@@ -1,7 +1,7 @@
 #pragma once
-// events.jsonl: the trace of a run, one event a line (tools/report/event_line.hpp), in its order.
-// The first line is a header. Equal runs give equal bytes. It is written, and compared, while the
-// run goes on: memory is that of one line.
+// Writes and compares events.jsonl, the trace of a run: a header line followed by one event per
+// line (tools/report/event_line.hpp). Identical runs produce identical bytes. Both operations
+// stream during the run and hold only the current line in memory.
 
 #include <cstdint>
 #include <istream>
@@ -13,13 +13,15 @@
 
 namespace ordeal::tools {
 
+/// Writes the events of a run as they occur.
 class EventsWriter {
  public:
-  /// `output` must be one that can be written anew in its first line: not a pipe.
+  /// Writes the header line.
+  /// REQUIRES: `output` is seekable (not a pipe), because finish() rewrites the header.
   EventsWriter(std::ostream& output, const std::string& scenario, std::uint64_t seed);
 
   void add(std::uint64_t index, const sim::TraceEvent& event, sim::NodeNames names);
-  /// The run has ended: its digest goes into the header.
+  /// Writes the run's final digest into the header. Call after the last event.
   void finish(std::uint64_t digest);
 
  private:
@@ -28,20 +30,20 @@ class EventsWriter {
   std::string line_;
 };
 
-/// The first place where a run is not the stored one.
+/// The first event at which a run differs from the stored trace.
 struct EventDifference {
   std::uint64_t index = 0;
-  std::string stored;  ///< in words; empty: the stored trace had ended
-  std::string now;     ///< in words; empty: this run had ended
+  std::string stored;  ///< as text; empty if the stored trace had ended
+  std::string now;  ///< as text; empty if the current run had ended
 };
 
-/// Compares a run with what EventsWriter wrote of another.
+/// Compares a run, event by event, with a trace written by EventsWriter.
 class EventsComparison {
  public:
   explicit EventsComparison(std::istream& stored);
 
   void add(std::uint64_t index, const sim::TraceEvent& event, sim::NodeNames names);
-  /// The run has ended. Empty when every event was the same.
+  /// Returns the first difference, or nullopt if all events matched. Call after the last event.
   std::optional<EventDifference> finish();
 
  private:
@@ -52,7 +54,7 @@ class EventsComparison {
   std::optional<EventDifference> difference_;
 };
 
-/// An event's line in words for people: "13.000 s  n1 > n3  send RequestVote{...}".
+/// Formats a line of events.jsonl for display: "13.000 s  n1 > n3  send RequestVote{...}".
 std::string event_text(const std::string& line);
 
 }  // namespace ordeal::tools

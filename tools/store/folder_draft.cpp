@@ -16,7 +16,8 @@ namespace {
 
 namespace fs = std::filesystem;
 
-// No two drafts share it: processes in different containers may have one number.
+// Returns a unique suffix. It includes the time because processes in different containers may have
+// the same pid.
 std::string draft_suffix() {
   const auto now = std::chrono::system_clock::now().time_since_epoch().count();
   return ".draft-" + std::to_string(::getpid()) + '-' + std::to_string(now);
@@ -62,7 +63,7 @@ std::vector<std::pair<std::string, std::uintmax_t>> FolderDraft::files() const {
 bool FolderDraft::publish() {
   if (!error_.empty()) return false;
   std::error_code error;
-  fs::rename(draft_, place_, error);  // never onto a folder that holds files
+  fs::rename(draft_, place_, error);  // fails if the destination is not empty
   std::error_code ignored;
   if (error && !fs::exists(place_, ignored)) {
     fail("cannot put " + place_.string() + " in its place: " + error.message());

@@ -1,7 +1,7 @@
 #pragma once
-// A folder that appears whole or not at all: written beside its place under another name, and
-// renamed when it is complete. What a killed process leaves behind is only such a draft, never half
-// a run.
+// Creates a directory atomically. Files are written to a temporary sibling directory (the draft),
+// which is renamed when complete. A killed process leaves at most a draft behind, never a partial
+// result.
 
 #include <cstdint>
 #include <filesystem>
@@ -13,30 +13,34 @@ namespace ordeal::tools {
 
 class FolderDraft {
  public:
-  /// Begins the draft of `place`, whose parents are made. See error().
+  /// Creates the draft for the destination `place`, including parent directories. Check error() for
+  /// failure.
   explicit FolderDraft(std::filesystem::path place);
   FolderDraft(const FolderDraft&) = delete;
   FolderDraft& operator=(const FolderDraft&) = delete;
   /// Removes the draft, unless it was published.
   ~FolderDraft();
 
-  /// Where a file of the draft is written for now.
+  /// Returns the temporary path of the file `name` in the draft.
   std::filesystem::path file(const std::string& name) const { return draft_ / name; }
   void write(const std::string& name, const std::string& contents);
-  /// Names and sizes of the files so far, in the order of names.
+  /// Returns the names and sizes in bytes of the files written so far, sorted by name.
   std::vector<std::pair<std::string, std::uintmax_t>> files() const;
 
   const std::filesystem::path& place() const { return place_; }
-  /// Puts the folder in its place. False if something stands there, or when anything failed.
+  /// Renames the draft to its destination. Returns false if the destination is occupied or any
+  /// operation has failed.
   bool publish();
-  /// The same for a place that is taken: what stood there is gone then. In one step, where the file
-  /// system can do that, so that there is always one of the two.
+  /// Like publish(), but replaces an existing destination. The exchange is atomic if the file
+  /// system supports it, so that either the old or the new directory always exists.
   bool replace();
-  /// Requires a place beside the first.
+  /// Changes the destination.
+  /// REQUIRES: `place` has the same parent directory as the original destination.
   void move_to(std::filesystem::path place) { place_ = std::move(place); }
 
-  /// The first thing that failed, in words; empty while all is well.
+  /// Returns the first error message, or an empty string if nothing has failed.
   const std::string& error() const { return error_; }
+  /// Records `what` as the error, unless there already is one.
   void fail(const std::string& what);
 
  private:
@@ -46,7 +50,8 @@ class FolderDraft {
   bool published_ = false;
 };
 
-/// Points the symbolic link `link` at `target` (as written), in one step. Empty, or what failed.
+/// Atomically points the symbolic link `link` at `target`, which is stored verbatim. Returns an
+/// error message, or an empty string on success.
 std::string point_link(const std::filesystem::path& link, const std::filesystem::path& target);
 
 }  // namespace ordeal::tools

@@ -45,7 +45,7 @@ std::string MadeRuns::add_file(const fs::path& file) {
   std::uint64_t begin = 0;
   std::uint64_t number = 1;
   for (std::string text; std::getline(in, text); begin += text.size() + 1, ++number) {
-    if (in.eof()) break;  // whoever wrote it was killed
+    if (in.eof()) break;  // truncated line: the writer was killed
     try {
       const Json line = Json::parse(text);
       runs_[origin_of(line)].try_emplace(line.at("seed"), Place{files_.size() - 1, begin});
@@ -70,7 +70,7 @@ std::optional<RunRecord> MadeRuns::find(const RunOrigin& origin, std::uint64_t s
   try {
     const Json line = Json::parse(text);
     if (line.at("seed") == seed && origin_of(line) == origin) return record_from_json(line);
-  } catch (const Json::exception&) {  // said below
+  } catch (const Json::exception&) {  // reported below
   }
   throw std::runtime_error(file.string() + " has changed while it was read");
 }

@@ -1,6 +1,6 @@
 #pragma once
-// Runs that other machines have made, as `sim run --shard` printed them. They stay in their files;
-// in memory is where each of them stands.
+// Indexes the run records that other machines produced with `sim run --shard`. The records stay in
+// their files; only their offsets are kept in memory.
 
 #include <cstdint>
 #include <filesystem>
@@ -13,32 +13,33 @@
 
 namespace ordeal::tools {
 
-/// What a run is a run of, beside its seed: two with equal parts are the same run.
+/// The inputs of a run other than its seed. Runs with the same origin and seed are identical.
 struct RunOrigin {
   std::string scenario_hash;
-  std::string overrides;  ///< of the command line, "a=1 b=2"
-  std::string version;    ///< of sim
+  std::string overrides;  ///< from the command line: "a=1 b=2"
+  std::string version;  ///< version of `sim`
 
   auto operator<=>(const RunOrigin&) const = default;
 };
 
-/// Adds it to the run's line, which then stands for itself.
+/// Adds `origin` to a run's JSON line, making the line self-contained.
 void add_origin(const RunOrigin& origin, Json& line);
 
 class MadeRuns {
  public:
-  /// Looks through a file of such lines, or through all *.jsonl below a folder. A last line that
-  /// was cut off is no run. Empty, or what is wrong, in words.
+  /// Indexes a file of run records, or all *.jsonl files under a directory. A truncated last line
+  /// is ignored. Returns an error message, or an empty string on success.
   std::string add(const std::filesystem::path& place);
 
-  /// Are there any of these?
+  /// Returns true if any indexed run has this origin.
   bool has(const RunOrigin& origin) const { return runs_.contains(origin); }
-  /// That run; empty if it was not made. Throws std::runtime_error if its file has changed since.
+  /// Returns the record of that run, or nullopt if it is not indexed. Throws std::runtime_error if
+  /// its file has changed since it was indexed.
   std::optional<RunRecord> find(const RunOrigin& origin, std::uint64_t seed) const;
 
  private:
   struct Place {
-    std::size_t file = 0;  // of files_
+    std::size_t file = 0;  // index into files_
     std::uint64_t begin = 0;
   };
 

@@ -30,7 +30,8 @@ std::vector<std::string> names_in(const fs::path& folder) {
   return names;
 }
 
-// Of a folder with a folder for each seed: the smallest seed with a run; empty for none.
+// Returns the smallest seed with a stored run in a scenario's directory, or an empty string if
+// there is none.
 std::string first_seed_in(const fs::path& folder) {
   std::vector<std::string> seeds = names_in(folder);
   std::erase_if(seeds, [&](const std::string& name) { return !is_run(folder / name); });
@@ -40,7 +41,8 @@ std::string first_seed_in(const fs::path& folder) {
   return first == seeds.end() ? "" : *first;
 }
 
-// Runs beside each other differ in their arguments: 17, 17-5be0c1d2.
+// Counts the stored runs that have the same seed but possibly different arguments, such as 17 and
+// 17-5be0c1d2.
 std::size_t namesakes_of(const fs::path& folder) {
   const std::string begin = folder.filename().string() + '-';
   const std::vector<std::string> names = names_in(folder.parent_path());
@@ -49,7 +51,8 @@ std::size_t namesakes_of(const fs::path& folder) {
   return 1 + static_cast<std::size_t>(others);
 }
 
-// What was meant by a word that is neither a run nor a file: "quiet_cluster", "runs/quiet_cluster".
+// Returns the error message for a reference that is neither a run nor a file, with a suggestion for
+// input such as "quiet_cluster" or "runs/quiet_cluster".
 std::string no_reference(const std::string& text, const fs::path& runs) {
   std::string meant;
   if (const std::string seed = first_seed_in(text); !seed.empty()) {
@@ -111,7 +114,8 @@ std::optional<RunReference> find_reference(const std::string& text, const fs::pa
     problem = text + " names no scenario; a run is named SCENARIO@SEED, or @last";
     return std::nullopt;
   }
-  // The folder's name, and that is the seed unless several runs have it: raft@17-5be0c1d2.
+  // The part after '@' is the directory name: the seed, plus a hash if several runs share that seed
+  // (raft@17-5be0c1d2).
   const std::string tail = text.substr(at + 1);
   std::uint64_t seed = 0;
   const bool is_seed = parse_whole(tail, seed);

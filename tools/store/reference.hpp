@@ -1,6 +1,6 @@
 #pragma once
-// How a person names a run that was made before: "raft-partition@17", a run's folder, "@last", or a
-// scenario file, with a seed or without.
+// Resolves a user's reference to a run: "raft-partition@17", a run directory, "@last", or a
+// scenario file with or without a seed.
 
 #include <cstdint>
 #include <filesystem>
@@ -10,11 +10,12 @@
 
 namespace ordeal::tools {
 
+/// A resolved reference: either a stored run or a scenario file to run.
 struct RunReference {
-  std::filesystem::path folder;       ///< of the stored run; empty: there is none, but
-  std::string scenario_file;          ///< this scenario could be run
-  std::optional<std::uint64_t> seed;  ///< empty: the first that it is run with
-  std::size_t namesakes = 0;          ///< stored runs of that scenario and seed, this one too
+  std::filesystem::path folder;  ///< the stored run; empty if there is none
+  std::string scenario_file;  ///< set if `folder` is empty
+  std::optional<std::uint64_t> seed;  ///< if unset, the scenario's first seed
+  std::size_t namesakes = 0;  ///< stored runs with this scenario and seed, including this one
 };
 
 /// Resolves `text` to a run stored below `runs` or, failing that, to a scenario under any name

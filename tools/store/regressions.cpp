@@ -16,7 +16,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
-// What makes it that run, whatever it is called and whatever is said about it.
+// Returns text that identifies the run, ignoring its name, description and trigger conditions.
 std::string run_alone(Scenario scenario) {
   scenario.name = "run";
   scenario.about.clear();
@@ -25,7 +25,7 @@ std::string run_alone(Scenario scenario) {
   return resolved_text(scenario);
 }
 
-// The file that keeps the same run; empty for none.
+// Returns the file that already stores the same run, or an empty path.
 fs::path same_run_in(const fs::path& folder, const Scenario& regression,
                      const protocols::Room& room) {
   const std::string wanted = run_alone(regression);
@@ -37,7 +37,7 @@ fs::path same_run_in(const fs::path& folder, const Scenario& regression,
   return {};
 }
 
-// "raft_stale_read", and the second of them "raft_stale_read_2".
+// Returns an unused name: "raft_stale_read", then "raft_stale_read_2", and so on.
 std::string free_name(const fs::path& folder, const std::string& name) {
   std::error_code ignored;
   for (int number = 1;; ++number) {

@@ -1,6 +1,7 @@
 #pragma once
-// Failures that are kept: a folder of ordinary scenario files, which is committed with the code.
-// Each is called after what it guards against, and none ever takes the place of another.
+// Stores regressions as ordinary scenario files in a directory that is committed with the code.
+// Each file is named after the failure that it guards against, and existing files are never
+// overwritten.
 
 #include <filesystem>
 #include <string>
@@ -10,16 +11,17 @@
 
 namespace ordeal::tools {
 
+/// The result of keep_regression().
 struct KeptRegression {
   std::filesystem::path file;
-  bool was_there = false;  ///< that file keeps the same run already
-  std::string error;       ///< what failed, in words; empty while all is well
+  bool was_there = false;  ///< `file` already contained the same run
+  std::string error;  ///< empty on success
 };
 
-/// Writes a regression below `folder`, which it makes if it has to, under its name or, if that is
-/// taken, with a number behind it. `since`: when and where the
-/// failure was seen, for people. Requires
-/// Scenario::guards, and one of this room.
+/// Writes `regression` to `folder`, creating the directory if necessary. The file is named after
+/// the scenario, with a numeric suffix if that name is taken. Nothing is written if the same run is
+/// already stored. `since` says when and where the failure was seen, and is written as a comment.
+/// REQUIRES: `regression.guards` is set, and the scenario uses the protocol `room`.
 KeptRegression keep_regression(const std::filesystem::path& folder, Scenario regression,
                                const std::string& since, const protocols::Room& room);
 

@@ -140,7 +140,8 @@ void RunFolder::keep(const KeptRun& run, bool is_newest) {
   if (run_folder(runs_, scenario_) == place()) preserve_added_files(draft_);
   draft_.write("run.json", pretty(manifest_of(scenario_, run, draft_)));
   while (error().empty() && !draft_.publish()) {
-    // Something stands there: this very run, or what another process has put there since we looked.
+    // The destination is occupied, either by this same run or by one that another process has
+    // stored since the name was chosen.
     const fs::path free = run_folder(runs_, scenario_);
     if (free != place()) {
       draft_.move_to(free);

@@ -1,16 +1,19 @@
 #pragma once
-// What a run leaves on disk, so that it can be run again, read and sent: runs/<scenario>/<seed>/
-//   scenario.yaml   the run alone: every default, --set, override and the seed are in it
-//   run.json        the manifest: what was run and what came of it
-//   report.txt      exactly what the terminal showed
-//   history.jsonl   what the clients did; `sim check` reads it
-//   report.html     of a run that did not pass: the same as a picture, for a browser
-//   small.yaml      of a violation: the smallest run found that breaks the same claim
-//   events.jsonl    of a run that did not pass, everything that happened, see events_file.hpp;
-//                   that of any other is made again by whoever asks: a run is its arguments
-// and runs/latest, a link to the newest. Folders appear whole or not at all. A run never takes the
-// place of another: where one with other arguments stands already, it is runs/<scenario>/<seed>-
-// and the beginning of a hash of its own arguments.
+// Stores a run on disk so that it can be replayed, inspected and shared. The directory
+// runs/<scenario>/<seed>/ contains:
+//
+//   scenario.yaml   the self-contained scenario: all defaults, --set, overrides and seed
+//   run.json        the manifest: the run's inputs and its result
+//   report.txt      the exact terminal output
+//   history.jsonl   the client history, readable by `sim check`
+//   report.html     the report with diagrams, if the run did not pass
+//   small.yaml      for a violation, the smallest counterexample found
+//   events.jsonl    the trace (see events_file.hpp), if the run did not pass; otherwise it
+//                   is regenerated on demand, since the arguments determine the run
+//
+// runs/latest is a symbolic link to the newest run. Directories are created atomically. A run never
+// overwrites a run with different arguments; it is stored as runs/<scenario>/<seed>-<hash prefix>
+// instead.
 
 #include <filesystem>
 #include <fstream>
@@ -32,39 +35,41 @@ inline constexpr const char* kPictureFile = "report.html";
 inline constexpr const char* kLatestLink = "latest";
 inline constexpr const char* kCampaignFile = "campaign.sqlite";
 
-/// One run as a scenario of its own: it has that seed, and these overrides beside its own. Its hash
-/// is the same for two runs exactly if the same was to be run, whatever file and flags said so.
+/// Returns a self-contained scenario for one run, with `seed` set and `overrides` merged in. Two
+/// runs have the same hash exactly when their inputs are the same, regardless of which file and
+/// flags specified them.
 Scenario alone(const Scenario& scenario, std::uint64_t seed, const sim::Overrides& overrides);
 
-/// What a finished run is kept as. Borrows.
+/// The data to store for a finished run. Does not own its references.
 struct KeptRun {
   const RunRecord& record;
-  /// Null: the run took its process with it, or its history is yet to come.
+  /// Null if the run crashed its process or the history is not available yet.
   const checkers::History* history;
-  const std::vector<std::string>& arguments;  ///< of the command line, for people
-  std::string scenario_file;                  ///< as the user wrote it
+  const std::vector<std::string>& arguments;  ///< the command line; informational
+  std::string scenario_file;  ///< the path as the user gave it
   std::string report;
 };
 
-/// A run's folder, while it is written.
+/// Writes the directory of one run.
 class RunFolder {
  public:
-  /// Begins one below `runs`. See error().
+  /// Starts a draft directory under `runs`. Check error() for failure.
   RunFolder(std::filesystem::path runs, const Scenario& scenario, std::uint64_t seed,
             const sim::Overrides& overrides);
 
-  /// Where it will stand: "runs/raft/17".
+  /// Returns the final location, e.g. "runs/raft/17".
   const std::filesystem::path& place() const { return draft_.place(); }
-  /// How commands name it: "raft@17".
+  /// Returns the name by which commands refer to the run, e.g. "raft@17".
   std::string reference() const;
 
-  /// Takes the events of the run, from the first to the last, and then its digest. If it was cut
-  /// short, or there is no room for them, the run is kept without, and the answer is false.
+  /// To store the trace, call begin_events(), add_event() for each event in order, and
+  /// finish_events(). If the run was cut short or writing failed (e.g. the disk is full),
+  /// finish_events() returns false and the run is stored without its trace.
   void begin_events();
   void add_event(std::uint64_t index, const sim::TraceEvent& event, sim::NodeNames names);
   bool finish_events(std::uint64_t digest, bool was_cut_short);
 
-  /// One file more, beside those that every run has.
+  /// Adds a file beyond the standard ones.
   void add_file(const std::string& name, const std::string& contents) {
     draft_.write(name, contents);
   }
@@ -74,49 +79,53 @@ class RunFolder {
   /// before, its small.yaml and any files that the user added are preserved.
   void keep(const KeptRun& run, bool is_newest);
 
-  /// What failed, in words; empty while all is well.
+  /// Returns the first error message, or an empty string if nothing has failed.
   const std::string& error() const { return draft_.error(); }
 
  private:
   const std::filesystem::path runs_;
-  const Scenario scenario_;  // alone
+  const Scenario scenario_;  // the result of alone()
   FolderDraft draft_;
   std::ofstream events_file_;
   std::optional<EventsWriter> events_;
 };
 
-/// The scenario's name as a folder's: letters, digits, '.', '-' and '_'. Requires that it has one.
+/// Converts a scenario name to a directory name of letters, digits, '.', '-' and '_'.
+/// REQUIRES: `scenario` is not empty.
 std::string folder_name(const std::string& scenario);
 
 /// Returns the folder below `runs` for all runs of a scenario. A name that the store uses itself
 /// gets a '+', which no scenario name contains: the scenario "latest" is kept in runs/latest+.
 std::filesystem::path scenario_folder(const std::filesystem::path& runs, const std::string& name);
 
-/// Where this run is kept, or would be. Requires a scenario from alone().
+/// Returns the directory in which `run` is or would be stored.
+/// REQUIRES: `run` was returned by alone().
 std::filesystem::path run_folder(const std::filesystem::path& runs, const Scenario& run);
 
-/// Points runs/latest at a run's folder, which is below `runs`. Empty, or what failed.
+/// Points runs/latest at `place`, a run directory under `runs`. Returns an error message, or an
+/// empty string on success.
 std::string point_latest(const std::filesystem::path& runs, const std::filesystem::path& place);
 
-/// A manifest, read back.
+/// The contents of a stored run's manifest.
 struct StoredRun {
   std::filesystem::path folder;
   std::string scenario;
   std::string scenario_file;
   std::uint64_t seed = 0;
   std::uint64_t digest = 0;
-  std::uint64_t scenario_hash = 0;  ///< of scenario.yaml: see alone()
+  std::uint64_t scenario_hash = 0;  ///< hash of scenario.yaml; see alone()
   std::uint64_t events = 0;
-  std::string sim;  ///< the version that made it
+  std::string sim;  ///< the version of `sim` that produced the run
   std::string verdict;
-  bool is_recorded = false;  ///< another run with its arguments would be another one
+  bool is_recorded = false;  ///< nondeterministic: the same arguments do not reproduce it
 
   std::filesystem::path scenario_yaml() const { return folder / "scenario.yaml"; }
   std::filesystem::path history_file() const { return folder / "history.jsonl"; }
   std::filesystem::path events_file() const { return folder / "events.jsonl"; }
 };
 
-/// Reads folder/run.json. Empty, and `problem` says why, when it is not there or not a manifest.
+/// Reads `folder`/run.json. If it is missing or invalid, returns nullopt and stores the reason in
+/// `problem`.
 std::optional<StoredRun> read_run(const std::filesystem::path& folder, std::string& problem);
 
 }  // namespace ordeal::tools

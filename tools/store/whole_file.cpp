@@ -16,7 +16,7 @@ namespace {
 namespace fs = std::filesystem;
 using Write = std::function<std::string(std::ostream&)>;
 
-// Empty, or what failed.
+// Writes `path` directly. Returns an error message, or an empty string on success.
 std::string write_contents(const fs::path& path, const std::string& lead, const Write& write) {
   errno = 0;
   std::ofstream out(path, std::ios::binary | std::ios::trunc);

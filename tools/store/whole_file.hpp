@@ -1,5 +1,5 @@
 #pragma once
-// A file that appears whole or not at all.
+// Writes files atomically and reads entire files.
 
 #include <filesystem>
 #include <functional>
@@ -8,17 +8,17 @@
 
 namespace ordeal::tools {
 
-/// Writes it beside its place under another name, and renames it when it is complete; what was
-/// there stays until then. Where a link leads is written, not over the link; a device or a pipe is
-/// written straight to. Empty, or what failed, in words.
+/// Writes `contents` to a temporary file next to `place` and renames it when complete; an existing
+/// file stays intact until then. Symbolic links are followed, and devices and pipes are written
+/// directly. Returns an error message, or an empty string on success.
 std::string write_whole_file(const std::filesystem::path& place, const std::string& contents);
 
-/// The same for what is too long to be held in memory. `write` returns what went wrong, in words:
-/// then there is no new file, and that is returned.
+/// Like the overload above, for contents too large to hold in memory. If `write` returns a
+/// non-empty error message, no new file is created and that message is returned.
 std::string write_whole_file(const std::filesystem::path& place,
                              const std::function<std::string(std::ostream&)>& write);
 
-/// All that is in it; empty where there is no such file.
+/// Returns the contents of the file, or an empty string if it cannot be read.
 std::string text_of_file(const std::filesystem::path& place);
 
 }  // namespace ordeal::tools

@@ -1,6 +1,7 @@
 #pragma once
-// Every process keeps one lock, and now and then needs two of the others' at once, which it takes
-// one after the other. Sooner or later some of them wait for each other in a circle, for ever.
+// Defines an example application for deadlock detection. Each process manages one lock and
+// repeatedly acquires two locks of other processes, one after the other. Eventually the wait-for
+// graph has a cycle, which is a stable property.
 
 #include <algorithm>
 
@@ -9,10 +10,10 @@
 namespace ordeal::protocols::chandy_lamport {
 
 struct Locker {
-  Place mine_is_with = 0;    ///< who has the lock that this process keeps; 0: nobody
-  std::vector<Place> queue;  ///< who waits for it
-  std::vector<Place> has;    ///< the locks that this process has, by their keepers
-  Place waits_for = 0;       ///< the keeper of the lock that it waits for
+  Place mine_is_with = 0;  ///< holder of the lock that this process manages; 0 if free
+  std::vector<Place> queue;  ///< processes waiting for that lock
+  std::vector<Place> has;  ///< locks held, identified by their managers
+  Place waits_for = 0;  ///< manager of the awaited lock; 0 if none
 };
 BOOST_DESCRIBE_STRUCT(Locker, (), (mine_is_with, queue, has, waits_for))
 
@@ -63,7 +64,8 @@ struct Locks {
     return message.ask == Ask::request ? 0 : 1;
   }
 
-  /// Who has the lock that `place` waits for, by the word of those who have it; 0 for nobody.
+  /// Returns the holder of the lock that `place` is waiting for, according to the holders' own
+  /// states, or 0 if there is none.
   static Place waits_for(const Global<Locks>& global, Place place) {
     const Place keeper = global.of(place).waits_for;
     for (Place other = 1; keeper != 0 && other <= global.count(); ++other) {

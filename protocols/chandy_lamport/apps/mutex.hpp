@@ -1,7 +1,8 @@
 #pragma once
-// Lamport's own use of his clock (CACM 1978): a critical section that is entered in the total order
-// of the requests, by time and, where the times are the same, by process. Nobody decides; whoever
-// has the first request in its queue, and has heard something later from everybody, may enter.
+// Implements Lamport's mutual exclusion algorithm (CACM 1978) as an example application. Processes
+// enter the critical section in the total order of their requests: by logical timestamp, then by
+// process number. There is no coordinator. A process enters when its request is first in its queue
+// and it has received a later message from every other process.
 
 #include <algorithm>
 
@@ -12,14 +13,14 @@ namespace ordeal::protocols::chandy_lamport {
 struct Request {
   std::uint64_t time = 0;
   Place by = 0;
-  auto operator<=>(const Request&) const = default;  // the total order
+  auto operator<=>(const Request&) const = default;  // the total order of requests
 };
 BOOST_DESCRIBE_STRUCT(Request, (), (time, by))
 
 struct Contender {
   std::uint64_t clock = 0;
-  std::vector<Request> queue;              ///< in their order
-  std::map<Place, std::uint64_t> heard{};  ///< the latest time heard from each
+  std::vector<Request> queue;  ///< pending requests, sorted
+  std::map<Place, std::uint64_t> heard{};  ///< latest timestamp from each process
   bool is_inside = false;
 };
 BOOST_DESCRIBE_STRUCT(Contender, (), (clock, queue, heard, is_inside))

@@ -1,6 +1,7 @@
 #pragma once
-// One token, sent round a ring of processes. With two of them it is the machine of Chandy and
-// Lamport's own example: a process is in state s1 while it has the token, else in s0.
+// Defines an example application that passes a single token around a ring. With two processes, it
+// is the single-token example in Chandy and Lamport's paper: a process is in state s1 while it
+// holds the token, and in s0 otherwise.
 
 #include "protocols/chandy_lamport/app.hpp"
 

@@ -1,6 +1,6 @@
 #pragma once
-// Money that processes send each other. None is made and none is lost, so the sum of all purses and
-// of all transfers under way is always the same: an audit that has to be right while money moves.
+// Defines an example application in which processes send each other money. The sum of all balances
+// and all transfers in flight is constant, so every consistent snapshot must show the same total.
 
 #include "protocols/chandy_lamport/app.hpp"
 

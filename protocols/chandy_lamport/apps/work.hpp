@@ -1,7 +1,9 @@
 #pragma once
-// A diffusing computation (Dijkstra, Scholten 1980): who has work does some of it and hands some of
-// it on; who has none waits, and may be given some again. It has terminated when nobody has any and
-// none is under way. That all are seen idle, one after another, does not say so.
+// Defines an example application for termination detection: a diffusing computation (Dijkstra,
+// Scholten 1980). An active process does some of its work and passes some on. An idle process
+// becomes active again when it receives work. The computation has terminated when all processes are
+// idle and all channels are empty. Observing each process idle at a different time does not prove
+// that.
 
 #include <algorithm>
 

@@ -1,4 +1,4 @@
-// ABD's registers: what two rounds to a majority give, and what each rule is there for.
+// Tests ABD registers: the guarantees of the two majority round trips, and the need for each rule.
 #include <doctest/doctest.h>
 
 #include "protocols/abd/replica.hpp"
@@ -45,7 +45,7 @@ TEST_CASE("a minority that is away is not missed, a majority is") {
   const auto refused = cluster.perform(1, read("x"));
   CHECK(refused.ending == Ending::fail);
   CHECK(refused.error == "no majority");
-  CHECK(cluster.perform(1, write("x", 2)).ending == Ending::fail);  // it had not chosen a tag
+  CHECK(cluster.perform(1, write("x", 2)).ending == Ending::fail);  // no tag was chosen yet
   CHECK(cluster.complaint() == "");
 }
 

@@ -1,5 +1,5 @@
-// Atomic commitment: four protocols that do without their coordinator, under the faults that each
-// of them tolerates.
+// Tests four atomic commit protocols that can finish without their coordinator, each under the
+// faults that it tolerates.
 #include <doctest/doctest.h>
 
 #include "protocols/atomic_commit/room.hpp"

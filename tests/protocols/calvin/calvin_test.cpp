@@ -1,4 +1,4 @@
-// Calvin: one order, and everybody follows it.
+// Tests Calvin, in which all nodes execute transactions in one agreed order.
 #include <doctest/doctest.h>
 
 #include "protocols/calvin/room.hpp"

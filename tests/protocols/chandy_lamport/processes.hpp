@@ -1,5 +1,6 @@
 #pragma once
-// Processes under snapshots: their world, their properties, and what became of each snapshot.
+// Provides a test fixture for Chandy-Lamport snapshots: the simulated processes, their properties
+// and the result of each snapshot.
 
 #include <map>
 #include <memory>
@@ -26,6 +27,7 @@ struct Setup {
   sim::Overrides overrides = {};
 };
 
+/// A simulated cluster that runs the snapshot protocol. Processes are numbered from 1.
 class Processes {
  public:
   explicit Processes(const Setup& setup);
@@ -36,24 +38,25 @@ class Processes {
   sim::NodeId id(std::size_t number) const {
     return sim::NodeId{static_cast<std::uint32_t>(number - 1)};
   }
-  /// Sends the order to process `number` so that it is there at that time, with links that take
-  /// `latency`.
+  /// Sends the command `order` to process `number` so that it arrives at time `there_at`, given a
+  /// link latency of `latency`.
   template <class Order>
   void tell(std::size_t number, sim::Duration there_at, sim::Duration latency, Order order) {
     world.kernel().at(sim::Time{there_at - latency},
                       [this, number, order] { desk_->send(id(number), order); });
   }
-  /// Runs under faults for `span`, mends everything, and runs on for `recovery`.
+  /// Runs with `faults` for `span`, heals all faults and then runs for `recovery`.
   void undergo(const sim::RandomFaults& faults, sim::Duration span, sim::Duration recovery);
 
-  /// Empty, or what is wrong: a broken run, or the first broken property.
+  /// Returns a description of the simulation failure or of the first violated property, or an empty
+  /// string if there is neither.
   std::string complaint();
   const protocols::Property& property(const std::string& name);
   bool breaks(const std::string& name) { return property(name).is_violated(); }
 
   std::vector<room::Assembled> assembled;
-  std::map<sim::NodeId, std::string> states;  // as recorded last
-  std::map<sim::NodeId, std::string> inputs;  // the channels to each, likewise
+  std::map<sim::NodeId, std::string> states;  // last recorded state of each node
+  std::map<sim::NodeId, std::string> inputs;  // last recorded incoming channels of each node
 
  private:
   protocols::Room room_ = room::room();
@@ -64,10 +67,11 @@ class Processes {
   bool finished_ = false;
 };
 
-/// Links that keep the order of sending, as the algorithm wants them, or do not.
+/// Returns network options with a latency between `least` and `greatest`. Links are FIFO, as the
+/// algorithm requires, unless `fifo` is false.
 sim::NetworkOptions links(sim::Duration least, sim::Duration greatest, bool fifo = true);
 
-/// The usual count of seeds, or the nightly one when ORDEAL_NIGHTLY is set.
+/// Returns the number of seeds to run: `nightly` if `ORDEAL_NIGHTLY` is set, otherwise `usual`.
 std::uint64_t seeds(std::uint64_t usual, std::uint64_t nightly);
 
 }  // namespace ordeal::tests::chandy_lamport

@@ -1,4 +1,5 @@
-// The snapshot algorithm, step by step as the paper and the book tell it, and at random.
+// Tests the Chandy-Lamport snapshot algorithm with random runs and with the step-by-step examples
+// of the paper and of "Distributed Systems for Practitioners". Figure numbers refer to that book.
 #include <doctest/doctest.h>
 
 #include "tests/protocols/chandy_lamport/processes.hpp"
@@ -6,7 +7,8 @@
 namespace ordeal::tests::chandy_lamport {
 namespace {
 
-// Two processes, p and q, and a token; nothing happens but what a test tells.
+// Returns a setup with two processes, p and q, and one token. The processes act only on the test's
+// commands.
 Setup two_processes(const std::string& variant = "") {
   Setup setup;
   setup.nodes = 2;
@@ -19,12 +21,13 @@ constexpr sim::Duration kLatency = 10ms;
 const std::string kS0 = "TokenState{state: s0}";
 const std::string kS1 = "TokenState{state: s1}";
 
-// p sends the token and then begins; q has the token, sends it back, and then meets the marker.
+// p sends the token and then starts a snapshot. q receives the token, sends it back and then
+// receives the marker.
 TEST_CASE("figure 48: the token is found in the channel back") {
   Processes processes(two_processes());
-  processes.tell(1, 10ms, kLatency, room::Move{});          // the token is at q at 20 ms
-  processes.tell(1, 15ms, kLatency, room::TakeSnapshot{});  // the marker is at q at 25 ms
-  processes.tell(2, 22ms, kLatency, room::Move{});          // the token is at p at 32 ms
+  processes.tell(1, 10ms, kLatency, room::Move{});  // token reaches q at 20 ms
+  processes.tell(1, 15ms, kLatency, room::TakeSnapshot{});  // marker reaches q at 25 ms
+  processes.tell(2, 22ms, kLatency, room::Move{});  // token reaches p at 32 ms
   processes.world.run_for(100ms);
   REQUIRE(processes.assembled.size() == 1);
   CHECK(processes.states[processes.id(1)] == kS0);
@@ -48,7 +51,7 @@ TEST_CASE("the footnote to it: q records before it sends the token on") {
   CHECK(processes.complaint() == "");
 }
 
-// Figures 46 and 47: states that never were and that no execution could have led to.
+// Figures 46 and 47: global states that never occurred and that no execution can reach.
 TEST_CASE("without its channels the snapshot has no token") {
   Processes processes(two_processes("channels_not_recorded"));
   processes.tell(1, 10ms, kLatency, room::Move{});
@@ -67,7 +70,7 @@ TEST_CASE("with a marker behind the token the snapshot has two") {
   Processes processes(two_processes("marker_after_message"));
   processes.tell(1, 10ms, kLatency, room::TakeSnapshot{});
   processes.tell(1, 15ms, kLatency, room::Move{});
-  processes.tell(2, 60ms, kLatency, room::Move{});  // so that q's marker leaves as well
+  processes.tell(2, 60ms, kLatency, room::Move{});  // makes q send its marker too
   processes.world.run_for(100ms);
   CHECK(processes.states[processes.id(1)] == kS1);
   CHECK(processes.states[processes.id(2)] == kS1);
@@ -81,8 +84,8 @@ TEST_CASE("where a marker overtakes the token the snapshot has none") {
   setup.network = links(10ms, 10ms, false);
   setup.overrides["net/n1>n2/Token/1/delay"] = "30ms";
   Processes processes(setup);
-  processes.tell(1, 10ms, kLatency, room::Move{});          // the token is at q at 40 ms
-  processes.tell(1, 15ms, kLatency, room::TakeSnapshot{});  // the marker at 25 ms
+  processes.tell(1, 10ms, kLatency, room::Move{});  // token reaches q at 40 ms
+  processes.tell(1, 15ms, kLatency, room::TakeSnapshot{});  // marker reaches q at 25 ms
   processes.world.run_for(100ms);
   REQUIRE(processes.assembled.size() == 1);
   CHECK(processes.assembled[0].amount == 0);
@@ -102,9 +105,9 @@ TEST_CASE("a lost marker leaves the snapshot unfinished for ever") {
 
 TEST_CASE("a process that crashes in a snapshot records twice, if it comes back in time") {
   Processes processes(two_processes());
-  processes.tell(1, 10ms, kLatency, room::TakeSnapshot{});  // its marker is at q at 20 ms
+  processes.tell(1, 10ms, kLatency, room::TakeSnapshot{});  // marker reaches q at 20 ms
   processes.world.run_for(15ms);
-  processes.world.crash(processes.id(1));  // q's comes back to somebody who knows of nothing
+  processes.world.crash(processes.id(1));  // p has forgotten the snapshot when q's marker arrives
   processes.world.start(processes.id(1));
   processes.world.run_for(3s);
   CHECK(processes.breaks("recorded-once"));
@@ -132,7 +135,8 @@ TEST_CASE("everybody comes to what it waits for, if everybody is heard") {
     CHECK(processes.complaint() == "");
     CHECK(processes.property("everybody-is-served").looks == 3);
   }
-  SUBCASE("not heard") {  // whose request is first waits for a word of n3, and all wait for it
+  // The first requester waits for a message from n3, and all others wait for that requester.
+  SUBCASE("not heard") {
     sim::LinkRule rule;
     rule.name = "test";
     rule.links = sim::LinkSet::one_way({processes.id(3)}, {processes.id(1), processes.id(2)});
@@ -144,7 +148,7 @@ TEST_CASE("everybody comes to what it waits for, if everybody is heard") {
   }
 }
 
-// --- at random -----------------------------------------------------------------------------------
+// Random runs
 
 Setup random_setup(std::uint64_t seed, const std::string& program) {
   Setup setup;
@@ -158,7 +162,7 @@ Setup random_setup(std::uint64_t seed, const std::string& program) {
   return setup;
 }
 
-// What channels that keep their order and lose nothing leave to go wrong.
+// Returns the faults that remain possible with reliable FIFO channels.
 sim::RandomFaults tolerated_faults() {
   sim::RandomFaults faults;
   faults.id = "1";
@@ -187,8 +191,8 @@ TEST_CASE("snapshots come through") {
   for (const auto& look : looks) CHECK_MESSAGE(look.second > 20, look.first);
 }
 
-// Of all runs there are: links that keep the order and links that do not, each rule kept or left
-// out. Both ways to ask must find the same cuts inconsistent.
+// Covers FIFO and non-FIFO links, and both the correct protocol and broken variants. The two
+// definitions must find the same cuts inconsistent.
 TEST_CASE("a cut is consistent by the messages exactly if it is by vector clocks") {
   const char* const programs[] = {"transfers", "token", "work", "locks", "mutex"};
   const char* const variants[] = {"", "", "marker_after_message", "snapshots_mixed_up",

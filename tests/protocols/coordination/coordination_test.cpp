@@ -1,5 +1,5 @@
-// The coordination service: what its order, its reads and its locks give under faults, and what
-// each rule is there for.
+// Tests the ZooKeeper-style coordination service: the guarantees of its ordering, reads and locks
+// under faults, and the need for each rule.
 #include <doctest/doctest.h>
 
 #include "protocols/coordination/room.hpp"
@@ -48,7 +48,7 @@ TEST_CASE("a lock goes to who has waited longest, and its number is the token") 
   const auto second = cluster.begin(1, acquire);
   cluster.world.run_for(100ms);
   const auto third = cluster.begin(2, acquire);
-  cluster.world.run_for(2s);  // pings keep the session of who has it
+  cluster.world.run_for(2s);  // pings keep the lock holder's session alive
   CHECK(second->value == std::nullopt);
   CHECK(cluster.perform(0, {Function::release, "x"}).ending == Ending::ok);
   cluster.world.run_for(1s);
@@ -92,7 +92,7 @@ TEST_CASE("Zab comes through") {
   CHECK(cut > 0);
 }
 
-// The others need a checker, or an order of events that their scenarios force.
+// The remaining variants need a history checker or an event order that their scenarios force.
 TEST_CASE("each rule is needed") {
   for (const Mistake& mistake : {Mistake{"acknowledge_without_sync", "acknowledged-is-kept", 50},
                                  {"keep_the_tail", "same-order-everywhere", 50}}) {

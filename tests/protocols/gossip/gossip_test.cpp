@@ -1,4 +1,4 @@
-// Data that merges, and members that are held dead and come back.
+// Tests CRDT merging and gossip membership, including members that are declared dead and return.
 #include <doctest/doctest.h>
 
 #include "protocols/gossip/peer.hpp"
@@ -20,7 +20,7 @@ Value merged(Value a, const Value& b) {
   return a;
 }
 
-// What somebody holds who has heard of some of 24 changes by three nodes.
+// Returns the state of a replica that has received a random subset of 24 updates from three nodes.
 Value some_value(std::uint64_t seed) {
   Value value;
   for (std::uint64_t i = 0; i < 24; ++i) {

@@ -1,5 +1,5 @@
-// The store by itself: each way to isolate under faults, and that rules, variants and scenarios
-// match.
+// Tests the single-node transactional store: each concurrency control method under faults, and that
+// its rules, variants and scenarios match.
 #include <doctest/doctest.h>
 
 #include "protocols/isolation/room.hpp"
@@ -44,7 +44,7 @@ TEST_CASE("what is committed is there after a crash, and nothing else is") {
   };
   REQUIRE(cluster.run_until(has_begun));
   cluster.world.crash(cluster.id(1), sim::UnsyncedWrites::lose);
-  cluster.world.run_for(2s);  // its client gives up
+  cluster.world.run_for(2s);  // the client times out
   cluster.start();
   CHECK(cluster.perform(0, transaction({reads("x"), reads("y")})).parts ==
         std::vector<Value>{{1}, {1}});
@@ -71,7 +71,7 @@ TEST_CASE("every way to isolate comes through") {
   std::uint64_t waited = 0;
   std::uint64_t found = 0;
   sim::RandomFaults faults = many_faults();
-  std::erase(faults.kinds, "partition");  // there is one node
+  std::erase(faults.kinds, "partition");  // a single node cannot be partitioned
   faults.minority_down = false;
   for (std::uint64_t seed = 1; seed <= seeds(200, 20'000); ++seed) {
     CAPTURE(seed);

@@ -1,4 +1,4 @@
-// Locks with leases: who gets them, when they end, and what a token is for.
+// Tests lease-based locks: acquisition, expiry and fencing tokens.
 #include <doctest/doctest.h>
 
 #include "protocols/lease_lock/room.hpp"
@@ -42,7 +42,7 @@ TEST_CASE("a lease ends by itself, and its holder knows") {
   cluster.start();
   CHECK(cluster.perform(0, acquire("x")).value == 1);
   CHECK(cluster.perform(0, write("x", 5)).ending == Ending::ok);
-  CHECK(cluster.perform(1, acquire("x")).value == 2);  // waits for the end of the lease
+  CHECK(cluster.perform(1, acquire("x")).value == 2);  // waits for the lease to expire
   CHECK(cluster.perform(0, write("x", 6)).error == "the lease has run out");
   CHECK(cluster.perform(0, release("x")).error == "the lease has run out");
   CHECK(cluster.complaint() == "");

@@ -1,4 +1,5 @@
-// The store comes through any faults; with one rule left out it does not.
+// Tests that the store survives random faults, and that each variant with one rule removed does
+// not.
 #include <doctest/doctest.h>
 
 #include "protocols/lww_quorum/room.hpp"
@@ -19,8 +20,8 @@ protocols::Operation read_write_or_add(sim::Node& machine, std::int64_t fresh) {
   return function == 0 ? read(key) : write(key, fresh);
 }
 
-// One of the many shapes the store may have, chosen by the seed. By wall clock it promises too
-// little to be here: see the scenarios.
+// Returns a store configuration chosen by the seed. Wall-clock ordering guarantees too little to be
+// tested here; see the scenarios.
 Setup setup_for(std::uint64_t seed) {
   const char* const orders[] = {"siblings", "lamport", "clients", "siblings"};
   const char* const repairs[] = {"after", "before", "none"};
@@ -53,8 +54,8 @@ TEST_CASE("the store comes through") {
   CHECK(met > 100);
 }
 
-// Somebody deletes keys all the while, and their tombstones are buried as soon as may be: the grace
-// is only a little longer than a message may take or a pause may last.
+// Keys are deleted continually, and tombstones are garbage-collected as early as possible: the
+// grace period only slightly exceeds the longest message delay or pause.
 TEST_CASE("what is deleted under any faults stays deleted") {
   std::uint64_t forgotten = 0;
   for (std::uint64_t seed = 1; seed <= seeds(100, 20'000); ++seed) {
@@ -99,7 +100,8 @@ void expect_caught(const std::string& variant, const std::string& property, std:
     setup.seed = seed;
     setup.nodes = 3;
     setup.variant = variant;
-    setup.disk.sync_latency = sim::Distribution::uniform(2ms, 20ms);  // time to crash in
+    // A slow sync leaves time for a crash.
+    setup.disk.sync_latency = sim::Distribution::uniform(2ms, 20ms);
     setup.settings = settings;
     Cluster cluster(kStore, setup);
     cluster.undergo(faults, read_write_or_add, 4s, 7s);

@@ -1,4 +1,4 @@
-// The ring and the Merkle tree, each by itself.
+// Unit tests for the consistent-hashing ring and the Merkle tree.
 #include <doctest/doctest.h>
 
 #include <map>

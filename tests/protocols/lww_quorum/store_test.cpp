@@ -1,4 +1,5 @@
-// The store as its clients meet it: quorums, siblings, repair, handoff, deletion.
+// Tests the store from its clients' perspective: quorums, siblings, repair, hinted handoff and
+// deletion.
 #include <doctest/doctest.h>
 
 #include "protocols/lww_quorum/facts.hpp"
@@ -61,7 +62,7 @@ TEST_CASE("a clock that is ahead makes later writes of others vanish for as long
   cluster.start();
   cluster.world.step_wall(cluster.id(2), 2s);
   REQUIRE(cluster.perform(0, write("x", 1, "n2")).ending == Ending::ok);
-  REQUIRE(cluster.perform(1, write("x", 2, "n1")).ending == Ending::ok);  // acknowledged, and gone
+  REQUIRE(cluster.perform(1, write("x", 2, "n1")).ending == Ending::ok);  // acknowledged but lost
   CHECK(cluster.perform(2, read("x", "n3")).value == 1);
   cluster.world.run_for(2s);
   REQUIRE(cluster.perform(1, write("x", 3, "n1")).ending == Ending::ok);
@@ -120,7 +121,7 @@ TEST_CASE("comparing sends only what differs (row P129)") {
   CHECK(peer(cluster, 2).store().at("k50").front().elements.front() == 1'000);
   CHECK(rounds == 1);
   CHECK(sent >= 1);
-  CHECK(sent <= 8);  // of 100 keys in 64 ranges
+  CHECK(sent <= 8);  // out of 100 keys in 64 ranges
 }
 
 TEST_CASE("a doubled message does not write twice, not even after a crash") {
@@ -149,14 +150,14 @@ TEST_CASE("keys stay with theirs: who is no replica of one is given none of it")
   CHECK(cluster.looks("keys-stay-with-theirs") == 3);
   std::size_t stranger = 1;
   while (version_count(cluster, stranger, "x") > 0) ++stranger;
-  // A coordinator that does not know the ring.
+  // Simulate a coordinator that does not know the ring.
   cluster.client_machine(0).send(cluster.id(stranger), Keep{"x", written, Cause::handoff});
   cluster.world.run_for(100ms);
   CHECK(cluster.complaint() == "keys-stay-with-theirs: n" + std::to_string(stranger) +
                                    " was given x, of which it is no replica");
 }
 
-// A hint may outlive the tombstone that it was taken for.
+// A hint may outlive the tombstone for which it was stored.
 TEST_CASE("to be told of nothing leaves nothing") {
   Cluster cluster(kRoom, {.nodes = 3, .settings = quiet()});
   cluster.start();

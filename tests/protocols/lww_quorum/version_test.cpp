@@ -1,4 +1,5 @@
-// Which version replaces which: the worked examples of dotted version vectors, and their laws.
+// Tests when one version supersedes another, using the worked examples and algebraic laws of dotted
+// version vectors.
 #include "protocols/lww_quorum/version.hpp"
 
 #include <doctest/doctest.h>
@@ -75,9 +76,10 @@ TEST_CASE("the later stamp wins, and between equal ones the writer's name decide
   CHECK_FALSE(by_stamp.replaces(a, a));
 }
 
-// Replaces exactly when the writer had seen it: the rules of dotted version vectors are those of
-// sets of writes (rows P110; the book's fourth rule has n = n where n = n' is meant). Every vector
-// of two servers up to 3, every dot on top of it.
+// A version supersedes another exactly if its writer had seen it, so the comparison rules of dotted
+// version vectors must match set inclusion on writes. Source: "Distributed Systems for
+// Practitioners", on version vectors and dotted version vectors; its fourth rule has n = n where n
+// = n' is meant. Covers every two-server vector with entries up to 3, and every dot on top of it.
 TEST_CASE("vectors replace as the sets of writes do that they stand for") {
   struct Case {
     Version made;
@@ -87,7 +89,7 @@ TEST_CASE("vectors replace as the sets of writes do that they stand for") {
   for (std::uint64_t a = 0; a <= 3; ++a) {
     for (std::uint64_t b = 0; b <= 3; ++b) {
       for (Actor actor = 1; actor <= 2; ++actor) {
-        const std::uint64_t first = (actor == 1 ? a : b) + 1;  // a dot is not seen by itself
+        const std::uint64_t first = (actor == 1 ? a : b) + 1;  // a dot is not in its own context
         for (std::uint64_t n = first; n <= 4; ++n) {
           Case made;
           made.made = version(cases.size(), {actor, n}, {{1, a}, {2, b}});
@@ -106,8 +108,9 @@ TEST_CASE("vectors replace as the sets of writes do that they stand for") {
   }
 }
 
-// Siblings are a join: in whatever order, however often and however grouped versions arrive, the
-// same ones stay. Seeds make histories of writes whose writers read some replica.
+// Merging siblings is a semilattice join: the result does not depend on the order, repetition or
+// grouping of the versions. Each seed generates a history in which every writer first reads some
+// replica.
 TEST_CASE("merging is idempotent and does not mind the order") {
   const auto luck = [](std::uint64_t& state, std::uint64_t count) {
     state = state * 6364136223846793005ULL + 1442695040888963407ULL;

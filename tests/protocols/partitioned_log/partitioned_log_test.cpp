@@ -1,4 +1,5 @@
-// A partitioned log: what it gives under faults, and who is in sync and who may lead.
+// Tests the Kafka-style partitioned log: its guarantees under faults, the in-sync replica set and
+// leader eligibility.
 #include <doctest/doctest.h>
 
 #include "protocols/partitioned_log/broker.hpp"
@@ -53,8 +54,9 @@ std::string names(const Cluster& cluster, const std::vector<sim::NodeId>& broker
   return text;
 }
 
-// In sync, leader, eligible: as Kafka 4.2 records them when the brokers of a partition are killed
-// one by one, min.insync.replicas=2, and come back without having been shut down.
+// Returns the in-sync replicas, the leader and the eligible leader replicas. The expected values
+// are those that Kafka 4.2 records with min.insync.replicas=2 when a partition's brokers are killed
+// one by one and restart after an unclean shutdown.
 std::string standing(const Cluster& cluster, const PartitionState& state) {
   const std::string leader = state.leader ? cluster.world.node(*state.leader).name() : "nobody";
   return names(cluster, state.in_sync) + " " + leader + " " + names(cluster, state.eligible);
@@ -84,7 +86,7 @@ TEST_CASE("who leaves when too few are in sync may lead, unless it restarts") {
   CHECK(standing(cluster, state) == " nobody n1n2");
   restart(2);
   CHECK(standing(cluster, state) == " nobody n1");
-  restart(1);  // nobody is left who surely lacks nothing: the last leader leads, uncleanly
+  restart(1);  // No replica is known to be complete, so the last leader wins an unclean election.
   CHECK(state.leader == cluster.id(1));
   CHECK(cluster.perform(1, poll("x")).parts == Messages{{0, 1}});
 }

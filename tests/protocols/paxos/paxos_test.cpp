@@ -1,4 +1,4 @@
-// Paxos: what its two phases give under faults, and what each rule is there for.
+// Tests Paxos: the guarantees of its two phases under faults, and the need for each rule.
 #include <doctest/doctest.h>
 
 #include "protocols/paxos/room.hpp"
@@ -73,7 +73,7 @@ TEST_CASE("Paxos comes through") {
   CHECK(taken_over > 0);
 }
 
-// The others need a checker, or an order of events that their scenarios force.
+// The remaining variants need a history checker or an event order that their scenarios force.
 TEST_CASE("each rule is needed") {
   for (const Mistake& mistake : {Mistake{"break_promises", "promises-are-kept", 20},
                                  {"vote_without_sync", "votes-are-remembered", 100},

@@ -68,7 +68,7 @@ std::uint32_t Cluster::cut(const sim::LinkSet& links) {
 std::shared_ptr<protocols::Outcome> Cluster::begin(int process,
                                                    const protocols::Operation& operation) {
   sim::Node& machine = client_machine(process);
-  // One client a process: what it has seen must go on from one operation to the next.
+  // Keep one client per process, because its session state must persist across operations.
   std::unique_ptr<protocols::Client>& client = clients_[process];
   if (!client) client = room_.client(cluster_, machine, process, client_options_);
   auto outcome = std::make_shared<protocols::Outcome>();
@@ -93,7 +93,7 @@ std::string Cluster::operate(const protocols::Command& command) {
 
 void Cluster::work(int process, const Next& next) {
   sim::Node& machine = client_machine(process);
-  int number = process;  // a process in doubt is followed by another, as in Jepsen
+  int number = process;  // as in Jepsen, a new process follows an `info` operation
   auto client = room_.client(cluster_, machine, number, client_options_);
   for (std::int64_t i = 1; working_; ++i) {
     const auto outcome = client->perform(next(machine, (process + 1) * 1'000'000 + i));
@@ -123,7 +123,7 @@ void Cluster::undergo(const sim::RandomFaults& faults, const Next& next, sim::Du
     world.start(node);
   }
   world.run_for(recovery);
-  complaint();  // settles what holds in the end, while the driver lives
+  complaint();  // evaluates the final properties while the fault driver still exists
   world.end();
 }
 

@@ -1,6 +1,6 @@
 #pragma once
-// A cluster of a quorum room under test: its nodes, its properties, processes that work at random,
-// and faults drawn from the seed. The same for all rooms whose nodes are equals.
+// Provides a test cluster for quorum protocols, with property checking, random client workloads and
+// seeded fault injection. It works for any protocol whose nodes are symmetric peers.
 
 #include <cstdint>
 #include <functional>
@@ -28,6 +28,7 @@ struct Setup {
   protocols::ClientOptions client = {1s, true};
 };
 
+/// A simulated cluster that runs the given protocol. Nodes are numbered from 1.
 class Cluster {
  public:
   Cluster(const protocols::Room& room, const Setup& setup);
@@ -42,33 +43,41 @@ class Cluster {
   }
   sim::Node& node(std::size_t number) { return world.node(id(number)); }
   sim::Node& client_machine(int process);
-  /// Steps until it holds; false if it does not within `span`.
+  /// Runs the simulation until `holds` returns true. Returns false if that does not happen within
+  /// `span`.
   bool run_until(const std::function<bool()>& holds, sim::Duration span = 10s);
 
-  /// Cuts every link of the node, or one way from one to another; lifted by heal().
+  /// isolate() cuts every link of a node, and cut() cuts the given directed links. Both return a
+  /// rule id to pass to heal().
   std::uint32_t isolate(std::size_t number) { return cut(sim::LinkSet::touching({id(number)})); }
   std::uint32_t cut(const sim::LinkSet& links);
   void heal(std::uint32_t rule) { world.network().lift_rule(rule); }
 
-  /// Performs one operation as process `process`, running the world until it ends.
+  /// Performs `operation` as client `process` and runs the simulation until it completes.
   protocols::Outcome perform(int process, const protocols::Operation& operation);
-  /// Begins one; its outcome appears there.
+  /// Starts `operation` without waiting. Its outcome is stored in the returned object on
+  /// completion.
   std::shared_ptr<protocols::Outcome> begin(int process, const protocols::Operation& operation);
-  /// Gives an operator's command, from a machine of its own.
+  /// Runs an operator command from a separate machine and waits for it. Returns an error message,
+  /// or an empty string on success.
   std::string operate(const protocols::Command& command);
-  /// What the room sees of this cluster.
+  /// Returns the cluster description that is passed to the protocol.
   const protocols::Cluster& inside() const { return cluster_; }
 
-  /// Lets processes work at random under faults drawn from the seed, mends everything after `span`
-  /// and runs on for `recovery`. `next` makes the operations.
+  /// Generates a client's next operation. `fresh` is a unique number.
   using Next = std::function<protocols::Operation(sim::Node& machine, std::int64_t fresh)>;
+  /// Runs clients with operations from `next` under seeded random faults for `span`, heals all
+  /// faults and then runs for `recovery`.
   void undergo(const sim::RandomFaults& faults, const Next& next, sim::Duration span,
                sim::Duration recovery);
-  std::size_t ok = 0;  ///< operations of undergo() that went well
+  std::size_t ok = 0;  ///< number of successful operations in undergo()
 
-  /// Empty, or what is wrong: a broken run, or the first broken property.
+  /// Returns a description of the simulation failure or of the first violated property, or an empty
+  /// string if there is neither.
   std::string complaint();
+  /// Returns how often `property` was evaluated, or 0 if there is no such property.
   std::uint64_t looks(const std::string& property) const;
+  /// Returns how often `property` was violated, or 0 if there is no such property.
   std::uint64_t broken(const std::string& property);
 
  private:
@@ -84,20 +93,22 @@ class Cluster {
   bool finished_ = false;
 };
 
-/// The usual count of seeds, or the nightly one when ORDEAL_NIGHTLY is set.
+/// Returns the number of seeds to run: `nightly` if `ORDEAL_NIGHTLY` is set, otherwise `usual`.
 std::uint64_t seeds(std::uint64_t usual, std::uint64_t nightly);
-/// Every kind of fault there is for nodes that are equals, often.
+/// Returns a configuration that frequently injects every kind of fault that applies to symmetric
+/// peers.
 sim::RandomFaults many_faults();
-/// Links that lose, double and reorder a few of a hundred messages.
+/// Returns options for a network that drops, duplicates and reorders a few percent of messages.
 sim::NetworkOptions bad_network();
 
-/// A variant, and a property that it breaks in one of the seeds from 1 to `within`.
+/// A broken variant and the property that it must violate for some seed from 1 to `within`.
 struct Mistake {
   std::string variant;
   std::string property;
   std::uint64_t within;
 };
-/// Fails the test case if it does not, under many_faults() for 5 s and `recovery` after them.
+/// Fails the test unless the variant violates the property for one of its seeds. Each run has 5 s
+/// of many_faults(), followed by `recovery`.
 void expect_caught(const protocols::Room& room, const Mistake& mistake,
                    Setup (*setup_for)(std::uint64_t seed), const Cluster::Next& next,
                    sim::Duration recovery = 3s);
@@ -112,7 +123,7 @@ inline protocols::Operation read(const std::string& key, const std::string& thro
 inline protocols::Operation cas(std::int64_t expected, std::int64_t value) {
   return {protocols::Function::cas, "x", value, expected};
 }
-/// One of these on the register x. `fresh` is a number that nobody else gets.
+/// Returns a random read, write or CAS of register x. `fresh` must be unique.
 inline protocols::Operation read_write_or_cas(sim::Node& machine, std::int64_t fresh) {
   const std::uint64_t function = machine.draw_below("function", 3);
   return function == 0 ? read("x") : function == 1 ? write("x", fresh) : cas(fresh - 1, fresh);

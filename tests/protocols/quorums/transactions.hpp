@@ -1,5 +1,5 @@
 #pragma once
-// Transactions for rooms that execute them.
+// Builds transactions for tests of transactional protocols.
 
 #include <string>
 #include <utility>
@@ -28,8 +28,8 @@ inline protocols::MicroOperation adds(const std::string& key, std::int64_t value
   return {protocols::MicroFunction::add, key, value};
 }
 
-/// Up to four parts over three keys; with accounts, money that moves between two of them. `fresh`
-/// is a number that nobody else gets.
+/// Returns a random transaction: either up to four reads and appends over three keys, or a transfer
+/// between two accounts. `fresh` must be unique.
 inline protocols::Operation random_transaction(sim::Node& machine, std::int64_t fresh) {
   const auto draw_key = [&] {
     return std::string(1, static_cast<char>('x' + machine.draw_below("key", 3)));

@@ -85,7 +85,7 @@ void Cluster::operate(const protocols::Command& command) {
 
 protocols::Outcome Cluster::perform(int process, const protocols::Operation& operation) {
   sim::Node& machine = client_machine(process);
-  // One client a process: its serial numbers must go on from one operation to the next.
+  // Keep one client per process, because its serial numbers must continue across operations.
   std::unique_ptr<protocols::Client>& client = clients_[process];
   if (!client) client = room_.client(cluster_, machine, process, client_options_);
   std::optional<protocols::Outcome> outcome;
@@ -149,7 +149,7 @@ std::uint64_t Cluster::looks(const std::string& name) const {
 
 namespace {
 
-// A value and when it surely was, and surely had been, the key's.
+// A value that the key certainly held at some point between `begin` and `end`.
 struct Observation {
   std::optional<std::int64_t> value;
   sim::Time begin;
@@ -180,7 +180,7 @@ std::string text_of(const std::optional<std::int64_t>& value) {
 
 std::string impossible_read(const std::vector<Seen>& history) {
   for (const std::string key : {"x", "y", "z"}) {
-    std::map<std::int64_t, sim::Time> written;  // by value: when its write began
+    std::map<std::int64_t, sim::Time> written;  // value -> invocation time of its write
     for (const Seen& seen : history) {
       if (seen.operation.key == key && seen.operation.function != protocols::Function::read &&
           seen.outcome.ending != protocols::Ending::fail) {
@@ -194,8 +194,8 @@ std::string impossible_read(const std::vector<Seen>& history) {
       if (later.value && (!written.contains(*later.value) || written[*later.value] > later.end)) {
         return key + " is " + text_of(later.value) + ", which nobody wrote";
       }
-      // Values are written once, so one that was there, then was another, never comes back.
-      std::optional<sim::Time> other_begin;  // the latest begin of another value, before `later`
+      // Values are unique, so an overwritten value can never reappear.
+      std::optional<sim::Time> other_begin;  // latest start of another value before `later`
       std::optional<std::int64_t> other;
       for (const Observation& earlier : all) {
         if (earlier.end >= later.begin || earlier.value == later.value) continue;

@@ -1,5 +1,5 @@
 #pragma once
-// A Raft cluster under test, with its properties watched and processes that record what they saw.
+// Provides a Raft test cluster with property checking and clients that record their history.
 
 #include <cstdint>
 #include <functional>
@@ -27,62 +27,67 @@ struct Setup {
   sim::NetworkOptions network = {};
   sim::DiskOptions disk = {};
   sim::Overrides overrides = {};
-  protocols::ClientOptions client = {5s, true};  ///< of perform()
+  protocols::ClientOptions client = {5s, true};  ///< used by perform()
 };
 
-/// One operation of a process, as it saw it.
+/// One operation as its client observed it.
 struct Seen {
   int process = 0;
   protocols::Operation operation;
   protocols::Outcome outcome;
   sim::Time invoked{};
-  sim::Time returned = sim::kEndOfTime;  ///< for one without end, or with end `info`
+  sim::Time returned = sim::kEndOfTime;  ///< `kEndOfTime` if pending or `info`
 };
 
+/// A simulated Raft cluster. Servers are numbered from 1.
 class Cluster {
  public:
   explicit Cluster(const Setup& setup);
 
   sim::World world;
 
-  /// Starts all servers. Before that a test may write their disks.
+  /// Starts all servers. A test may populate their disks before this call.
   void start();
   sim::NodeId id(std::size_t number) const {
     return sim::NodeId{static_cast<std::uint32_t>(number - 1)};
   }
   sim::Node& node(std::size_t number) { return world.node(id(number)); }
-  /// The program of server n<number>, or null while it is down.
+  /// Returns the Raft instance of server n<number>, or null while the server is down.
   const protocols::raft::Raft* raft(std::size_t number) {
     return node(number).program<protocols::raft::Raft>();
   }
   std::size_t size() const { return cluster_.nodes.size(); }
-  /// The number of the server that leads the latest term that has a leader up, or 0.
+  /// Returns the number of the running leader with the highest term, or 0 if there is none.
   std::size_t leader();
-  /// Steps until it holds; false if it does not within `span`.
+  /// Runs the simulation until `holds` returns true. Returns false if that does not happen within
+  /// `span`.
   bool run_until(const std::function<bool()>& holds, sim::Duration span = 10s);
   bool run_until_leader(sim::Duration span = 10s) {
     return run_until([this] { return leader() != 0; }, span);
   }
 
-  /// Cuts all links between the server and the others, clients included; lift with world.network().
+  /// Cuts all links between the server and other machines, including clients. Returns a rule id to
+  /// pass to heal().
   std::uint32_t isolate(std::size_t number);
   std::uint32_t cut(const sim::LinkSet& links);
   void heal(std::uint32_t cut) { world.network().lift_rule(cut); }
 
-  /// Performs one operation as process `process`, running the world until it ends.
+  /// Performs `operation` as client `process` and runs the simulation until it completes.
   protocols::Outcome perform(int process, const protocols::Operation& operation);
-  /// Gives the operator's command, {"add", {{"server", "n4"}}}, and does not wait for what comes of
-  /// it.
+  /// Issues an operator command, such as {"add", {{"server", "n4"}}}, without waiting for its
+  /// result.
   void operate(const protocols::Command& command);
-  /// Starts a process on a machine of its own that
-  /// reads, writes and does cas at random until `until`.
+  /// Starts a client on its own machine that issues random reads, writes and CAS operations until
+  /// `until`.
   void start_process(int process, sim::Time until, int keys = 2);
   std::vector<Seen> history;
 
-  /// Empty, or what is wrong: the first broken property, a broken run, or an impossible read.
+  /// Returns a description of the first violated property, a simulation failure or a
+  /// non-linearizable read. Empty if there is none.
   std::string complaint() const;
-  /// The names of all broken properties, and "history" if there is an impossible read.
+  /// Returns the names of all violated properties, plus "history" if a read is not linearizable.
   std::vector<std::string> violated() const;
+  /// Returns how often `property` was evaluated.
   std::uint64_t looks(const std::string& property) const;
   protocols::Properties& properties() { return *properties_; }
 
@@ -95,22 +100,25 @@ class Cluster {
   protocols::Room room_;
   protocols::ClientOptions client_options_;
   std::unique_ptr<protocols::Properties> properties_;
-  std::map<int, std::unique_ptr<protocols::Client>> clients_;  // by process
+  std::map<int, std::unique_ptr<protocols::Client>> clients_;  // keyed by process
 };
 
-/// Why the history of a key-value store whose writes are all distinct is not linearizable; empty if
-/// no reason was found. Sound, not complete: it compares only what real time orders.
+/// Returns the reason why a key-value history with unique writes is not linearizable, or an empty
+/// string if none was found. The check is sound but incomplete: it compares only operations that
+/// are ordered in real time.
 std::string impossible_read(const std::vector<Seen>& history);
 
-/// The usual count of seeds, or the nightly one when ORDEAL_NIGHTLY is set.
+/// Returns the number of seeds to run: `nightly` if `ORDEAL_NIGHTLY` is set, otherwise `usual`.
 std::uint64_t seeds(std::uint64_t usual, std::uint64_t nightly);
 
-/// Writes a server's disk before it starts: a log with entries of these terms, and the term it is
-/// in. `salt` makes the entries differ from those of another call.
+/// Populates a server's disk before it starts, with one log entry for each of `terms` and the
+/// current term `current`. Calls with different values of `salt` produce different entries.
 void preload(Cluster& cluster, std::size_t number, const std::vector<protocols::raft::Term>& terms,
              protocols::raft::Term current, std::int64_t salt = 0);
+/// Returns the term of each entry in `log`.
 std::vector<protocols::raft::Term> terms(const protocols::raft::Log& log);
 
+/// Returns `operation` addressed to `server`.
 inline protocols::Operation through(const std::string& server, protocols::Operation operation) {
   operation.through = server;
   return operation;

@@ -1,4 +1,4 @@
-// Snapshots: what a log forgets, and how a server that needs it gets it all the same.
+// Tests log compaction and the transfer of snapshots to servers that need discarded entries.
 #include <doctest/doctest.h>
 
 #include "tests/protocols/raft/cluster.hpp"
@@ -22,7 +22,7 @@ TEST_CASE("a log is no longer than two snapshots are apart, in memory and on dis
     CHECK(cluster.node(i).disk().size("log") + cluster.node(i).disk().size("log.2") < 12'000);
     CHECK(cluster.raft(i)->machine().read("x") == 3000);
   }
-  CHECK(cluster.looks("snapshot-installed") == 0);  // nobody was far behind
+  CHECK(cluster.looks("snapshot-installed") == 0);  // no server fell far behind
   CHECK(cluster.complaint() == "");
 }
 
@@ -44,7 +44,7 @@ TEST_CASE("who was away for long is sent the snapshot, in pieces, and the entrie
     CHECK(cluster.raft(away)->machine().read("x") == 44);
     CHECK(cluster.raft(away)->machine().read("y") == 45);
     CHECK(cluster.looks("snapshot-installed") == 1);
-    // It is there after a crash as well, before anybody has said a word.
+    // The snapshot survives a crash, without any help from other servers.
     cluster.world.crash(cluster.id(away), sim::UnsyncedWrites::lose);
     cluster.isolate(away);
     cluster.world.start(cluster.id(away));

@@ -1,4 +1,4 @@
-// Elections: who may lead, who must step down, and what a vote is worth after a crash.
+// Tests leader election: eligibility, stepping down and the durability of votes.
 #include <doctest/doctest.h>
 
 #include "tests/protocols/raft/cluster.hpp"
@@ -74,7 +74,7 @@ TEST_CASE("an isolated leader steps down when it hears of a later term") {
   const std::size_t old = cluster.leader();
   const std::uint32_t cut = cluster.isolate(old);
   REQUIRE(cluster.run_until([&] { return cluster.leader() != old && cluster.leader() != 0; }));
-  CHECK(cluster.raft(old)->role() == Role::leader);  // it cannot know
+  CHECK(cluster.raft(old)->role() == Role::leader);  // unaware of the new leader
   cluster.heal(cut);
   CHECK(cluster.run_until([&] { return cluster.raft(old)->role() == Role::follower; }, 1s));
   CHECK(cluster.complaint() == "");
@@ -95,7 +95,7 @@ TEST_CASE("a leader that pauses is replaced, and steps down when it wakes") {
 }
 
 TEST_CASE("a split vote ends without a leader, and the next term has one") {
-  // Four servers: n1 and n2 stand at the same time, n3 hears only n1, n4 hears only n2.
+  // Servers n1 and n2 become candidates simultaneously. n3 hears only n1, and n4 hears only n2.
   Cluster cluster({.servers = 4,
                    .settings = {{"election_timeout", "400ms..600ms"}},
                    .overrides = {{"n1/random/election_timeout/1", "150ms"},
@@ -135,8 +135,7 @@ TEST_CASE("a server without all committed entries is not elected (5.4.1)") {
 }
 
 TEST_CASE("a vote that was told survives a crash at any moment") {
-  // Every server that casts a vote crashes, before its
-  // sync or behind it, and is back within the term.
+  // Every server that votes crashes, before or after its sync, and restarts within the same term.
   for (const std::string mark : {"vote_cast_unsynced", "vote_granted"}) {
     for (std::uint64_t seed = 1; seed <= 40; ++seed) {
       CAPTURE(mark);
@@ -160,7 +159,7 @@ TEST_CASE("a vote that was told survives a crash at any moment") {
 }
 
 TEST_CASE("a server that has answered in a term never goes back before it") {
-  // Else it would take orders from the leader of an earlier term, against what it has promised.
+  // Otherwise it would accept entries from the leader of an earlier term, breaking its promise.
   Cluster cluster({.servers = 3});
   cluster.world.start(cluster.id(1));
   sim::Node& peer = cluster.world.add_node("peer");

@@ -1,5 +1,5 @@
-// What the dissertation adds to the paper, each on its own: steady leaders, reads through followers
-// and by lease, transfer, members.
+// Tests each extension from the Raft dissertation separately: leader stability, follower reads,
+// lease reads, leadership transfer and membership changes.
 #include <doctest/doctest.h>
 
 #include "tests/protocols/raft/cluster.hpp"
@@ -10,7 +10,7 @@ namespace {
 using protocols::Ending;
 using protocols::raft::Role;
 
-// A cluster that n1 leads.
+// Returns a setup in which n1 wins the first election.
 Setup led_by_n1(protocols::Settings settings) {
   Setup setup{.servers = 3, .settings = std::move(settings), .client = {1s, true}};
   setup.overrides = {{"n1/random/election_timeout/1", "160ms"},
@@ -39,7 +39,7 @@ TEST_CASE("with check quorum, a leader that is cut off steps down by itself") {
   cluster.start();
   REQUIRE(cluster.run_until([&] { return cluster.leader() == 1; }));
   cluster.world.run_for(5s);
-  CHECK(cluster.leader() == 1);  // and only then
+  CHECK(cluster.leader() == 1);  // stays leader while connected
   cluster.isolate(1);
   CHECK(cluster.run_until([&] { return cluster.raft(1)->role() != Role::leader; }, 400ms));
 }
@@ -93,7 +93,7 @@ TEST_CASE("who only learns has the log and no vote, until it is added") {
   cluster.world.run_for(100ms);
   CHECK(cluster.raft(3)->machine().read("x") == 1);
   const std::uint32_t cut = cluster.isolate(2);
-  CHECK(cluster.perform(0, write("x", 2)).ending == Ending::info);  // n1 and n3 are no majority
+  CHECK(cluster.perform(0, write("x", 2)).ending == Ending::info);  // n1 and n3 are not a majority
   cluster.heal(cut);
   REQUIRE(cluster.run_until_leader());
   cluster.operate({"add", {{"server", "n3"}}});
@@ -113,7 +113,7 @@ TEST_CASE("a leader that is removed leads until that is committed, and never aga
   for (std::int64_t i = 1; i <= 9; ++i)
     REQUIRE(cluster.perform(0, write("x", i)).ending == Ending::ok);
   cluster.world.run_for(100ms);
-  for (std::size_t i = 1; i <= 3; ++i) {  // the change is in nobody's log any more
+  for (std::size_t i = 1; i <= 3; ++i) {  // no log contains the change any more
     cluster.world.crash(cluster.id(i));
     cluster.world.start(cluster.id(i));
   }
@@ -152,7 +152,7 @@ TEST_CASE("who comes to lead in the midst of a joint change ends it") {
   REQUIRE(cluster.run_until([&] { return cluster.raft(2)->membership().is_joint(); }));
   cluster.world.crash(cluster.id(1));
   cluster.world.run_for(2s);
-  CHECK(cluster.raft(2)->membership().is_joint());  // of the old two one is not enough
+  CHECK(cluster.raft(2)->membership().is_joint());  // needs both old members
   cluster.world.start(cluster.id(1));
   CHECK(cluster.run_until([&] { return !cluster.raft(2)->membership().is_joint(); }, 3s));
   cluster.world.run_for(1s);

@@ -1,4 +1,4 @@
-// The log of one server: what is kept, what is cut, and what a crash leaves of it.
+// Tests a single server's log: appending, truncation and crash recovery.
 #include "protocols/raft/log.hpp"
 
 #include <doctest/doctest.h>
@@ -29,7 +29,7 @@ Entry entry(Term term, std::int64_t value = 0) {
   return {term, command};
 }
 
-// A machine whose disk is used by hand.
+// A node whose disk the test accesses directly.
 struct Machine {
   explicit Machine(std::uint64_t seed = 1) : world(options(seed)), node(world.add_node("n1")) {
     world.start(node.id());
@@ -39,7 +39,7 @@ struct Machine {
     options.seed = seed;
     return options;
   }
-  // Runs `task` on a fiber, to its end.
+  // Runs `task` to completion on a fiber.
   void run(sim::Task task) {
     node.spawn("test", std::move(task));
     world.run_for(std::chrono::seconds(1));
@@ -88,7 +88,7 @@ TEST_CASE("equal logs have equal checksums, others do not") {
   Log b(two.node);
   a.store(0, {entry(1, 5), entry(1, 6)});
   b.store(0, {entry(1, 4), entry(1, 6)});
-  CHECK(a.checksum(2) != b.checksum(2));  // the same entry behind another one
+  CHECK(a.checksum(2) != b.checksum(2));  // same entry, different predecessor
   Machine three;
   Log c(three.node);
   c.store(0, {entry(1, 5)});
@@ -143,8 +143,8 @@ TEST_CASE("recovery stops at a record that is torn or damaged, and cuts off the 
 }
 
 TEST_CASE("records that were cut off do not come back behind new ones") {
-  // The disk keeps what was appended last and forgets the truncation before it. All records have
-  // one size, so the old third one stands exactly behind the new second one.
+  // The disk may persist the last append but lose the preceding truncation. All records have the
+  // same size, so the old third record directly follows the new second one.
   for (std::uint64_t seed = 1; seed <= 64; ++seed) {
     CAPTURE(seed);
     Machine machine(seed);
@@ -152,7 +152,7 @@ TEST_CASE("records that were cut off do not come back behind new ones") {
       Log log(machine.node);
       log.store(0, {entry(1, 10), entry(1, 11), entry(1, 12)});
       log.sync();
-      log.store(1, {entry(2, 11)});  // not synced: its two changes survive or not, each by itself
+      log.store(1, {entry(2, 11)});  // not synced: truncation and append survive independently
     });
     machine.crash_and_restart(sim::UnsyncedWrites::random);
     const std::vector<Term> found = terms(Log(machine.node));
@@ -194,8 +194,8 @@ TEST_CASE("a log that forgets its beginning stays the same behind it, whatever a
   for (std::uint64_t seed = 1; seed <= 300; ++seed) {
     CAPTURE(seed);
     Machine machine(seed);
-    Prefix snapshot;                  // durable: what stands for the entries before
-    std::vector<Prefix> written{{}};  // by index
+    Prefix snapshot;  // durable; replaces the discarded entries
+    std::vector<Prefix> written{{}};  // indexed by log index
     LogIndex synced = 0;
     for (int life = 0; life < 4; ++life) {
       machine.run([&] {
@@ -205,7 +205,7 @@ TEST_CASE("a log that forgets its beginning stays the same behind it, whatever a
         written.resize(log.last_index() + 1);
         for (LogIndex i = log.before_first(); i <= log.last_index(); ++i) {
           if (i <= synced) REQUIRE(log.prefix(i) == written[i]);
-          written[i] = log.prefix(i);  // of what was not synced, an earlier entry may be back
+          written[i] = log.prefix(i);  // an unsynced entry may revert to an earlier one
         }
         for (int i = 0; i < 12; ++i) {
           written.resize(log.last_index() + 1);
@@ -213,7 +213,7 @@ TEST_CASE("a log that forgets its beginning stays the same behind it, whatever a
           if (what == 0) {
             log.sync();
             synced = log.last_index();
-          } else if (what == 1) {  // of what was synced, so that it is known to be committed
+          } else if (what == 1) {  // snapshot only synced entries, which count as committed
             const Prefix before = snapshot;
             snapshot = log.prefix(std::max(synced, snapshot.last.index));
             log.forget_through(before.last.index);
@@ -269,7 +269,7 @@ TEST_CASE("a sync covers what another fiber wrote before it, and waits for it") 
     machine.node.spawn("first", [log] { log->sync(); });
     machine.node.spawn("second", [log, &machine] {
       log->sync();
-      // Whoever returned first, everything is durable now.
+      // Everything is durable now, whichever sync returned first.
       machine.world.kernel().at(machine.world.now(), [&machine] {
         machine.world.crash(machine.node.id(), sim::UnsyncedWrites::lose);
       });

@@ -108,7 +108,7 @@ class Nemesis {
 }  // namespace
 
 Ordeal undergo(Setup setup, const Troubles& troubles, sim::Duration span) {
-  setup.client = {60s, true};  // for the last operations: a slow network may take its time
+  setup.client = {60s, true};  // for the final operations, which a slow network may delay
   Cluster cluster(setup);
   Nemesis nemesis(cluster, troubles);
   cluster.start();
@@ -116,7 +116,7 @@ Ordeal undergo(Setup setup, const Troubles& troubles, sim::Duration span) {
     cluster.start_process(process, sim::Time{span});
   }
   nemesis.run(span);
-  cluster.world.run_for(troubles.lasts_greatest + 3s);  // every fault has ended by itself
+  cluster.world.run_for(troubles.lasts_greatest + 3s);  // wait for all faults to expire
   Ordeal ordeal;
   ordeal.is_alive = cluster.perform(kProcesses, write("x", 1)).ending == protocols::Ending::ok &&
                     cluster.perform(kProcesses, read("x")).value == 1;

@@ -1,5 +1,5 @@
 #pragma once
-// An ordeal: a cluster with busy clients, while faults drawn from the seed befall it.
+// Runs a Raft cluster with busy clients under random faults derived from the seed.
 
 #include <cstdint>
 #include <string>
@@ -9,40 +9,45 @@
 
 namespace ordeal::tests::raft {
 
-/// What may happen, and how it is weighed: 0 for never.
+/// The relative weights of the fault kinds, and their timing. A weight of 0 disables a kind.
 struct Troubles {
-  std::uint64_t crash = 3;      ///< of any server, back after a while; unsynced writes by luck
-  std::uint64_t crash_all = 1;  ///< of all servers at once
-  std::uint64_t partition = 3;  ///< in two halves, for a while
+  /// Crashes a random server and restarts it later. Unsynced writes survive at random.
+  std::uint64_t crash = 3;
+  std::uint64_t crash_all = 1;  ///< crashes all servers at once
+  std::uint64_t partition = 3;  ///< temporarily splits the cluster in two
   std::uint64_t isolate_leader = 2;
-  std::uint64_t one_way = 1;  ///< from one server to another
+  std::uint64_t one_way = 1;  ///< cuts one direction between two servers
   std::uint64_t pause = 2;
-  std::uint64_t transfer = 0;       ///< of leadership, to any server
-  std::uint64_t change_member = 0;  ///< any server is added or removed
-  /// A crash of whoever reaches this mark, for a moment: one in `aimed_one_in` times.
+  std::uint64_t transfer = 0;  ///< transfers leadership to a random server
+  std::uint64_t change_member = 0;  ///< adds or removes a random server
+  /// A server that reaches this failpoint crashes briefly, with probability 1 / `aimed_one_in`.
   std::string aimed_mark = {};
   std::uint64_t aimed_one_in = 4;
-  bool aimed_at_all = false;  ///< then all servers crash, and nothing unsynced survives
+  /// If true, the failpoint crashes all servers and every unsynced write is lost.
+  bool aimed_at_all = false;
   sim::Duration lasts_least = 20ms;
   sim::Duration lasts_greatest = 1500ms;
   sim::Duration every_greatest = 400ms;
 };
 
+/// The result of undergo().
 struct Ordeal {
-  std::string complaint;              ///< empty if all is well
-  std::vector<std::string> violated;  ///< see Cluster::violated
+  std::string complaint;  ///< error message; empty on success
+  std::vector<std::string> violated;  ///< see Cluster::violated()
   std::uint64_t digest = 0;
   std::size_t operations = 0;
   std::size_t ok = 0;
-  bool is_alive = false;  ///< after all faults were mended, a write succeeded
+  bool is_alive = false;  ///< a write succeeded after all faults were healed
 };
 
-/// Requires nothing of the setup; runs `span` with faults, then some seconds without.
+/// Runs a cluster with faults for `span` and then for a few seconds without faults. Accepts any
+/// `setup`.
 Ordeal undergo(Setup setup, const Troubles& troubles, sim::Duration span = 8s);
 
-/// Links that lose, double and reorder a few of a hundred messages.
+/// Returns options for a network that drops, duplicates and reorders a few percent of messages.
 sim::NetworkOptions bad_network();
-/// Links on which a tenth of the messages take up to a second: answers come from another age.
+/// Returns options for a network that delays a tenth of the messages by up to a second, so that
+/// responses arrive long out of date.
 sim::NetworkOptions slow_network();
 
 }  // namespace ordeal::tests::raft

@@ -1,4 +1,4 @@
-// Raft as written comes through any faults; with one rule left out it does not.
+// Tests that Raft survives random faults, and that each variant with one rule removed does not.
 #include "tests/protocols/raft/ordeal.hpp"
 
 #include <doctest/doctest.h>
@@ -8,7 +8,7 @@
 namespace ordeal::tests::raft {
 namespace {
 
-// One of the many ways to have a bad time, chosen by the seed.
+// Returns an adverse configuration chosen by the seed.
 Setup setup_for(std::uint64_t seed) {
   Setup setup;
   setup.seed = seed;
@@ -21,7 +21,7 @@ Setup setup_for(std::uint64_t seed) {
     setup.network = slow_network();
     setup.settings["rpc_timeout"] = "1s";
   }
-  if (seed % 11 == 0) {  // who waits for less than a sync waits in vain
+  if (seed % 11 == 0) {  // slow disks: timeouts must exceed the sync latency
     setup.disk.sync_latency = sim::Distribution::uniform(1ms, 300ms);
     setup.settings["election_timeout"] = "1s..2s";
     setup.settings["rpc_timeout"] = "700ms";
@@ -57,7 +57,7 @@ TEST_CASE("Raft comes through") {
   CHECK(ok > 10'000);
 }
 
-// All that can be switched on, in mixtures, while leadership is handed about and members change.
+// Runs combinations of all optional features, with leadership transfers and membership changes.
 TEST_CASE("Raft with its later chapters comes through") {
   std::size_t ok = 0;
   for (std::uint64_t seed = 1; seed <= seeds(200, 20'000); ++seed) {
@@ -91,7 +91,8 @@ TEST_CASE("two runs with one seed are one run") {
   }
 }
 
-// A variant, the trouble that brings it out, and what must be seen within so many seeds.
+// A broken variant, the faults that expose it, and the property that it must violate within `seeds`
+// seeds.
 struct Missing {
   std::string variant;
   std::string violated;

@@ -1,4 +1,5 @@
-// The properties themselves: each sees the fact that breaks it, says what it saw, and once.
+// Tests the Raft properties themselves. Each must detect the trace event that violates it and
+// report it exactly once.
 #include "protocols/raft/properties.hpp"
 
 #include <doctest/doctest.h>
@@ -12,7 +13,7 @@ namespace {
 
 using namespace protocols::raft;
 
-// A healthy cluster whose servers then say things of themselves.
+// A healthy cluster whose servers then emit fabricated trace events.
 struct Suspects {
   Suspects() : cluster({.servers = 3}) {
     cluster.start();
@@ -35,8 +36,8 @@ TEST_CASE("one vote per term") {
   Suspects suspects;
   sim::Node& node = suspects.cluster.node(1);
   node.note(Voted{9, sim::NodeId{1}});
-  node.note(Voted{9, sim::NodeId{1}});  // told again
-  node.note(Voted{8, sim::NodeId{2}});  // told late
+  node.note(Voted{9, sim::NodeId{1}});  // a duplicate
+  node.note(Voted{8, sim::NodeId{2}});  // a late event
   CHECK(suspects.cluster.complaint() == "");
   node.note(Voted{9, sim::NodeId{2}});
   CHECK(suspects.cluster.complaint() == "one-vote-per-term: n1 voted for n2 and for n3 in term 9");
@@ -65,13 +66,13 @@ TEST_CASE("leader append-only") {
 TEST_CASE("log matching") {
   Cluster cluster({.servers = 3});
   preload(cluster, 1, {1, 1, 2}, 2);
-  preload(cluster, 2, {1, 1, 2}, 2, 7);  // the same terms, other entries
+  preload(cluster, 2, {1, 1, 2}, 2, 7);  // same terms, different entries
   preload(cluster, 3, {1, 3}, 2);
   cluster.start();
   cluster.world.run_for(1ms);
   cluster.node(1).note(Appended{1, 3});
-  cluster.node(1).note(Appended{2, 3});  // the same ones again
-  cluster.node(3).note(Appended{2, 2});  // another term at index 2
+  cluster.node(1).note(Appended{2, 3});  // the same entries again
+  cluster.node(3).note(Appended{2, 2});  // a different term at index 2
   CHECK(cluster.complaint() == "");
   cluster.node(2).note(Appended{3, 3});
   CHECK(cluster.complaint() ==
@@ -83,7 +84,7 @@ TEST_CASE("leader completeness, of what was committed in earlier terms") {
   Suspects suspects;
   Cluster& cluster = suspects.cluster;
   const Term term = suspects.term;
-  // A server that was away knows nothing of what was committed.
+  // Simulate a server that has none of the committed entries.
   cluster.world.crash(cluster.id(suspects.follower));
   for (const char* file : {"log", "vote"}) {
     cluster.node(suspects.follower).disk().truncate(file, 0);
@@ -103,8 +104,8 @@ TEST_CASE("leader completeness, of what was committed in earlier terms") {
 }
 
 TEST_CASE("leader completeness, when the commitment comes after the election") {
-  // Votes are given without a look at logs. n2's word that it has n1's entry is on its way for two
-  // seconds; meanwhile n3, which has not, is elected by n2.
+  // Votes are granted without comparing logs. n2's acknowledgement of n1's entry is delayed by two
+  // seconds. Meanwhile n2 elects n3, which lacks the entry.
   Setup setup{
       .servers = 3, .variant = "vote_without_log_check", .settings = {{"rpc_timeout", "5s"}}};
   setup.overrides = {{"n1/random/election_timeout/1", "10ms"}};
@@ -120,7 +121,7 @@ TEST_CASE("leader completeness, when the commitment comes after the election") {
   slow.extra_delay = sim::Distribution::constant(2s);
   cluster.start_process(0, sim::Time{1s});
   REQUIRE(cluster.run_until([&] { return cluster.raft(2)->log().last_index() == 2; }));
-  cluster.world.network().add_rule(slow);  // n2 still syncs
+  cluster.world.network().add_rule(slow);  // n2 is still syncing
   cluster.world.run_for(5ms);
   cluster.cut(slow.links);
   REQUIRE(cluster.run_until([&] { return cluster.leader() == 3; }, 1s));

@@ -1,6 +1,6 @@
-// A server that leads, is deposed, loses entries and leads again. What was under way in its former
-// term ends in the new one, and must not count. The other two servers are puppets, so that each
-// answer comes exactly when it hurts.
+// Tests a server that leads, is deposed, loses entries and then leads again. Requests and syncs
+// from its earlier term complete in the new term and must not count. The other two servers are
+// scripted, so that each response arrives at the worst time.
 #include <doctest/doctest.h>
 
 #include <functional>
@@ -18,7 +18,7 @@ using namespace protocols::raft;
 
 using Answer = std::function<std::optional<AppendEntriesReply>(sim::Node&, const AppendEntries&)>;
 
-// Votes for everybody, and answers entries as it is told to.
+// A scripted server that grants every vote and answers AppendEntries through a callback.
 class Puppet {
  public:
   using Handles = sim::Handles<RequestVote, AppendEntries>;
@@ -37,7 +37,7 @@ AppendEntriesReply accept(const AppendEntries& request) {
   return {request.term, true, request.previous.index + request.entries.size() + 1};
 }
 
-// n1 among puppets. The syncs of its disk take 1 ms, but for those that are named.
+// Runs n1 with two scripted peers. Its disk syncs take 1 ms unless overridden in `syncs`.
 class Stage {
  public:
   Stage(Answer n2, sim::Overrides syncs)
@@ -50,7 +50,7 @@ class Stage {
     send_commands(client);
     world.run_for(60ms);
     REQUIRE(raft().log().last_index() == 6);
-    // n3 leads term 2 with an entry of its own where n1 has six.
+    // n3 leads term 2 and replaces n1's six entries with one of its own.
     const AppendEntries other{2, sim::NodeId{2}, {}, {Entry{2, std::nullopt}}, 0};
     world.node(sim::NodeId{2}).send(n1.id(), other);
     REQUIRE(run_until([&] { return raft().log().last_index() == 1; }));
@@ -105,7 +105,7 @@ TEST_CASE("an answer to a question of the former term says nothing about the pre
   const Answer late = [](sim::Node& n2, const AppendEntries& request) {
     if (request.term == 3) return std::optional<AppendEntriesReply>();
     if (request.entries.size() < 6) {
-      n2.sleep(30ms);  // until n1 has all the commands, which it is then asked for
+      n2.sleep(30ms);  // wait until n1 has all commands, then request them
       return std::optional(AppendEntriesReply{request.term, false, 1});
     }
     n2.sleep(300ms);
@@ -113,16 +113,16 @@ TEST_CASE("an answer to a question of the former term says nothing about the pre
   };
   Stage stage(late, {});
   stage.world.run_for(500ms);
-  CHECK(stage.raft().commit_index() == 0);  // nobody but n1 has any entry of term 3
+  CHECK(stage.raft().commit_index() == 0);  // only n1 has entries of term 3
 }
 
-// n2 accepts everything of term 3 at once. Only n1 can make a majority with it, when its own disk,
-// slow since it leads that term, is done.
+// n2 immediately accepts all entries of term 3. A majority also needs n1, which counts only when
+// its disk, slow in that term, has synced.
 const Answer kEager = [](sim::Node&, const AppendEntries& request) {
   return request.term == 3 ? std::optional(accept(request)) : std::nullopt;
 };
-// The syncs of n1: its vote in term 1, its no-op, its commands; term and entry of n3; its vote in
-// term 3, its no-op.
+// n1 syncs, in order: its vote in term 1, its no-op, its commands, n3's term, n3's entry, its vote
+// in term 3 and its no-op.
 const sim::Overrides kSlowDisk = {{"n1/disk/sync/2/delay", "50ms"}, {"n1/disk/sync/7/delay", "2s"}};
 
 TEST_CASE("what was durable of the former term's entries is not durable of the new ones") {

@@ -1,4 +1,5 @@
-// The log: how followers come to agree with their leader, and when an entry is committed.
+// Tests log replication: how followers converge to the leader's log, and when an entry is
+// committed.
 #include <doctest/doctest.h>
 
 #include "tests/protocols/raft/cluster.hpp"
@@ -21,12 +22,12 @@ TEST_CASE("whatever logs followers have, they come to hold the leader's (figure 
                                   {"election_timeout", "2s..3s"}},
                      .overrides = {{"n1/random/election_timeout/1", "10ms"}}});
     preload(cluster, 1, {1, 1, 1, 4, 4, 5, 5, 6, 6, 6}, 7);
-    preload(cluster, 2, {1, 1, 1, 4, 4, 5, 5, 6, 6}, 7);           // (a) lacks one
-    preload(cluster, 3, {1, 1, 1, 4}, 7);                          // (b) lacks many
-    preload(cluster, 4, {1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 6}, 7);     // (c) has one too many
-    preload(cluster, 5, {1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 7, 7}, 7);  // (d) has two of a later term
-    preload(cluster, 6, {1, 1, 1, 4, 4, 4, 4}, 7);                 // (e) both
-    preload(cluster, 7, {1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3}, 7);     // (f) both: it led 2 and 3
+    preload(cluster, 2, {1, 1, 1, 4, 4, 5, 5, 6, 6}, 7);  // (a) one missing
+    preload(cluster, 3, {1, 1, 1, 4}, 7);  // (b) many missing
+    preload(cluster, 4, {1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 6}, 7);  // (c) one extra
+    preload(cluster, 5, {1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 7, 7}, 7);  // (d) two of a later term
+    preload(cluster, 6, {1, 1, 1, 4, 4, 4, 4}, 7);  // (e) missing and extra
+    preload(cluster, 7, {1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3}, 7);  // (f) both; led terms 2, 3
     cluster.start();
     REQUIRE(cluster.run_until_leader());
     REQUIRE(cluster.leader() == 1);
@@ -55,10 +56,10 @@ TEST_CASE("a conflicting term is skipped at once, however long") {
   CHECK(cluster.run_until([&] { return cluster.raft(2)->commit_index() >= 501; }, 80ms));
 }
 
-// Figure 8. S1 led term 2 and brought entry 2 to S2 only; S5 led term 3 and has
-// its own entry 2. S1 leads term 4 and brings its entry 2 to S3 as well, a
-// majority; then it crashes, before its entry of term 4 is anywhere else. S5 leads
-// term 5, by the votes of servers whose last term is 2, and overwrites entry 2.
+// Reproduces figure 8 of the Raft paper. S1 led term 2 and replicated entry 2 only to S2. S5 led
+// term 3 and has its own entry 2. S1 leads term 4, replicates its entry 2 to S3, reaching a
+// majority, and crashes before replicating any entry of term 4. S5 wins term 5 with the votes of
+// servers whose last term is 2, and overwrites entry 2.
 std::string figure_8(const std::string& variant) {
   Cluster cluster({.servers = 5,
                    .variant = variant,
@@ -69,8 +70,8 @@ std::string figure_8(const std::string& variant) {
   preload(cluster, 2, {1, 2}, 3);
   preload(cluster, 3, {1}, 3);
   preload(cluster, 4, {1}, 3);
-  preload(cluster, 5, {1, 3}, 4);  // it has heard of S1's candidacy
-  // S4 and S5 hear nothing of S1's term; S2 and S3 hear it until S3 has entry 2.
+  preload(cluster, 5, {1, 3}, 4);  // has seen S1's candidacy
+  // S4 and S5 receive nothing in S1's term. S2 and S3 receive its messages until S3 has entry 2.
   const std::uint32_t cut = cluster.cut(sim::LinkSet::between(
       {{cluster.id(1), cluster.id(2), cluster.id(3)}, {cluster.id(4), cluster.id(5)}}));
   cluster.start();
@@ -78,7 +79,7 @@ std::string figure_8(const std::string& variant) {
   REQUIRE(cluster.run_until([&] { return cluster.raft(3)->log().last_index() == 2; }));
   const std::uint32_t silence =
       cluster.cut(sim::LinkSet::one_way({cluster.id(1)}, {cluster.id(2), cluster.id(3)}));
-  cluster.world.run_for(20ms);  // S3's answer reaches S1, and what S1 says to it does not arrive
+  cluster.world.run_for(20ms);  // S3's reply reaches S1, but S1's next messages are lost
   REQUIRE(cluster.leader() == 1);
   REQUIRE(cluster.raft(1)->current_term() == 4);
   REQUIRE(terms(cluster.raft(3)->log()) == std::vector<Term>{1, 2});
@@ -117,7 +118,7 @@ TEST_CASE("a leader that crashes with unsynced entries loses only what nobody wa
     REQUIRE(cluster.perform(0, write("x", 1)).ending == Ending::ok);
     const std::size_t old = cluster.leader();
     armed = true;
-    CHECK(cluster.perform(0, write("x", 2)).ending == Ending::ok);  // by the next leader
+    CHECK(cluster.perform(0, write("x", 2)).ending == Ending::ok);  // served by the next leader
     CHECK(crashed);
     cluster.world.start(cluster.id(old));
     cluster.world.run_for(2s);
@@ -131,7 +132,8 @@ TEST_CASE("a leader that crashes with unsynced entries loses only what nobody wa
   }
 }
 
-// How long two empty followers take to get 40 entries, one a message, 10 ms away.
+// Returns the time that two empty followers need to receive 40 entries, with one entry per message
+// and a latency of 10 ms.
 sim::Duration time_to_catch_up(const std::string& pipeline) {
   sim::NetworkOptions network;
   network.latency = sim::Distribution::constant(10ms);
@@ -171,7 +173,8 @@ TEST_CASE("a follower that was away for long catches up, in batches") {
 }
 
 TEST_CASE("nothing is acknowledged before a majority has it on disk") {
-  // All servers crash the moment a client has its answer; what they synced must hold it.
+  // All servers crash as soon as the client has its response. The write must be in their synced
+  // state.
   for (std::uint64_t seed = 1; seed <= 60; ++seed) {
     CAPTURE(seed);
     Cluster cluster({.seed = seed, .servers = 5});

@@ -1,4 +1,4 @@
-// What clients see: reads that are never stale, commands that apply once.
+// Tests Raft's guarantees to clients: reads are never stale, and commands are applied once.
 #include <doctest/doctest.h>
 
 #include "tests/protocols/raft/cluster.hpp"
@@ -29,8 +29,8 @@ TEST_CASE("read, write and cas do what a register does") {
   CHECK(cluster.complaint() == "");
 }
 
-// A leader that the others can no longer hear, but
-// clients can; meanwhile another one accepts a write.
+// Reads from a leader that is cut off from its peers but not from clients, after a new leader has
+// accepted a write.
 Outcome read_from_deposed_leader(const std::string& variant) {
   Cluster cluster({.servers = 3, .variant = variant});
   cluster.start();
@@ -51,7 +51,7 @@ Outcome read_from_deposed_leader(const std::string& variant) {
 
 TEST_CASE("a deposed leader does not answer reads") {
   const Outcome outcome = read_from_deposed_leader("");
-  CHECK(outcome.ending == Ending::ok);  // by the new leader, in the end
+  CHECK(outcome.ending == Ending::ok);  // eventually served by the new leader
   CHECK(outcome.value == 2);
 }
 
@@ -65,7 +65,7 @@ TEST_CASE("who is told through which server stays with it, leader or not") {
           Ending::ok);
   CHECK(cluster.perform(0, through(follower, read("x"))).ending == Ending::fail);
   CHECK(cluster.perform(0, through(follower, write("x", 2))).ending == Ending::info);
-  CHECK(cluster.perform(0, read("x")).value == 1);  // nobody is named: the leader is found
+  CHECK(cluster.perform(0, read("x")).value == 1);  // no server specified: finds the leader
   CHECK(cluster.complaint() == "");
 }
 
@@ -74,8 +74,8 @@ TEST_CASE("... and where it does not ask a majority, it answers with what was ov
 }
 
 TEST_CASE("an answer confirms no read that came after its question") {
-  // The followers' answers to a heartbeat take two seconds. Before they arrive there is a new
-  // leader, and a write, and a read at the old one.
+  // The followers' replies to a heartbeat are delayed by two seconds. Before they arrive, a new
+  // leader is elected and accepts a write, and a read is sent to the old leader.
   Setup setup{.servers = 3, .settings = {{"rpc_timeout", "5s"}}, .client = {3s, true}};
   setup.overrides = {{"n1/random/election_timeout/1", "10ms"}};
   setup.network.in_flight = sim::InFlightAtCut::arrives;
@@ -90,7 +90,7 @@ TEST_CASE("an answer confirms no read that came after its question") {
   slow.links = answers;
   slow.extra_delay = sim::Distribution::constant(2s);
   cluster.world.network().add_rule(slow);
-  cluster.world.run_for(60ms);  // a heartbeat, to each
+  cluster.world.run_for(60ms);  // one heartbeat to each follower
   cluster.cut(answers);
   REQUIRE(cluster.run_until([&] { return cluster.leader() > 1; }, 1s));
   REQUIRE(cluster.perform(1, write("x", 2)).ending == Ending::ok);
@@ -98,8 +98,8 @@ TEST_CASE("an answer confirms no read that came after its question") {
   CHECK(cluster.perform(0, read("x")).ending == Ending::fail);
 }
 
-// A write is committed and answered; its leader crashes before anybody else learns of the
-// commitment, and n2 is elected. Returns the number of syncs that n2's disk has done then.
+// Commits and acknowledges a write, crashes the leader before any follower learns of the commit,
+// and elects n2. Returns the number of syncs that n2 has done by then.
 std::size_t change_leader(Cluster& cluster) {
   cluster.world.decisions().listen();
   cluster.start();
@@ -114,8 +114,8 @@ std::size_t change_leader(Cluster& cluster) {
   return syncs;
 }
 
-// The new leader's disk is slow, so a majority confirms
-// its leadership before its no-op is committed.
+// The new leader's disk is slow, so a majority confirms its leadership before its no-op is
+// committed.
 Outcome read_from_new_leader(const std::string& variant) {
   Setup setup;
   setup.variant = variant;
@@ -128,7 +128,7 @@ Outcome read_from_new_leader(const std::string& variant) {
     setup.overrides["n2/disk/sync/" + std::to_string(syncs + later) + "/delay"] = "50ms";
   }
   Cluster cluster(setup);
-  CHECK(change_leader(cluster) == syncs);  // nothing before the slow syncs is any different
+  CHECK(change_leader(cluster) == syncs);  // the runs are identical until the slow syncs
   CHECK(cluster.world.now() == rehearsal.world.now());
   CHECK(cluster.raft(2)->commit_index() < 2);
   return cluster.perform(1, read("x"));
@@ -158,7 +158,8 @@ TEST_CASE("many reads share one round of heartbeats") {
   CHECK(cluster.raft(cluster.leader())->log().last_index() == last_index);
 }
 
-// The leader crashes when a cas is committed and applied, before it can say so.
+// The result of a run in which the leader crashes after committing and applying a CAS, but before
+// responding.
 struct Retried {
   Outcome outcome;
   std::string complaint;

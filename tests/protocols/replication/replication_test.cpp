@@ -1,4 +1,4 @@
-// A leader and its backups: what they give under faults, and what each rule is there for.
+// Tests primary-backup replication: its guarantees under faults, and the need for each rule.
 #include <doctest/doctest.h>
 
 #include "protocols/replication/room.hpp"
@@ -30,7 +30,8 @@ TEST_CASE("what one client writes another reads, and compares with") {
   }
 }
 
-// How many updates each machine sends for ten writes, once everybody is in line.
+// Returns the number of updates that each node sends for ten writes, after all replicas have caught
+// up.
 std::map<std::string, int> updates_sent(const std::string& shape) {
   Cluster cluster(kRoom, {.nodes = 5, .settings = {{"shape", shape}}});
   std::map<std::string, int> sent;

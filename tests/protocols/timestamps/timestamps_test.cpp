@@ -1,4 +1,4 @@
-// Timestamps: commits in the order of clocks, and reads of one moment.
+// Tests Spanner-style timestamps: commits in clock order, and snapshot reads.
 #include <doctest/doctest.h>
 
 #include "protocols/timestamps/room.hpp"
@@ -56,7 +56,7 @@ TEST_CASE("timestamps come through") {
   std::uint64_t asked = 0;
   sim::RandomFaults any = many_faults();
   any.minority_down = false;
-  // Clocks that step, or stand still in a pause, are wrong by more than any uncertainty.
+  // A clock that steps, or that stops during a pause, exceeds any uncertainty bound.
   sim::RandomFaults right_clocks = any;
   std::erase(right_clocks.kinds, "clock");
   std::erase(right_clocks.kinds, "pause");

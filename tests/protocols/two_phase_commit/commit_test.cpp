@@ -1,4 +1,4 @@
-// Two-phase commit step by step: who votes, who decides, who is away when, and who waits.
+// Tests two-phase commit step by step: voting, deciding, failures at each stage and blocking.
 #include <doctest/doctest.h>
 
 #include <optional>
@@ -38,7 +38,8 @@ Operation transfer(std::int64_t amount, const std::string& through = "n1") {
   return transaction({adds("x", -amount), adds("y", amount)}, through);
 }
 
-// n1 coordinates; n2 has x, n3 has y, each with 100.
+// A cluster in which n1 is the coordinator, n2 stores x and n3 stores y. Both balances start at
+// 100.
 struct Bank : Cluster {
   explicit Bank(const protocols::Settings& settings = {}, const std::string& variant = "",
                 std::size_t nodes = 3)
@@ -56,7 +57,8 @@ struct Bank : Cluster {
     made.settings.insert({"roles", "apart"});
     return made;
   }
-  /// What each participant has, as far as it is up.
+  /// Returns the balance of `key` at a participant, or nullopt if the node is down or lacks the
+  /// key.
   std::optional<std::int64_t> balance(std::size_t number, const std::string& key) {
     const Site* site = node(number).program<Site>();
     if (site == nullptr || !site->store().contains(key)) return std::nullopt;
@@ -67,7 +69,7 @@ struct Bank : Cluster {
     return site == nullptr ? 0 : site->in_doubt().size();
   }
   void crash(std::size_t number) { world.crash(id(number), sim::UnsyncedWrites::lose); }
-  /// Crashes `victim` when `who` reaches the mark next.
+  /// Crashes `victim` the next time node `who` reaches the failpoint `mark`.
   void crash_at(const std::string& mark, std::size_t who, std::size_t victim) {
     on_mark = [this, mark, who, victim](std::string_view reached, sim::NodeId node) {
       if (reached != mark || node != id(who)) return;
@@ -97,7 +99,8 @@ TEST_CASE("what one participant cannot do is done nowhere") {
   CHECK(refused.error == "aborted: overdrawn");
   CHECK(bank.perform(1, transfer(100)).ending == Ending::ok);
   CHECK(bank.perform(1, transfer(-200)).ending == Ending::ok);
-  CHECK(bank.perform(1, transfer(-1)).ending == Ending::fail);  // the second part, after the first
+  // The second part fails after the first has succeeded.
+  CHECK(bank.perform(1, transfer(-1)).ending == Ending::fail);
   CHECK(bank.perform(2, transaction({reads("x"), reads("y")})).parts ==
         std::vector<Value>{{200}, {0}});
   CHECK(bank.complaint() == "");
@@ -118,7 +121,7 @@ TEST_CASE("a transaction sees its own writes, in their order") {
 
 TEST_CASE("a participant that fails before its vote: the coordinator aborts, for all") {
   Bank bank;
-  bank.crash_at("voted_yes", 2, 3);  // n3 has not voted yet, or its vote does not arrive
+  bank.crash_at("voted_yes", 2, 3);  // n3 has not voted yet, or its vote is lost
   bank.isolate(3);
   const auto outcome = bank.perform(1, transfer(30));
   CHECK(outcome.ending == Ending::fail);
@@ -149,7 +152,7 @@ TEST_CASE("a restarted participant asks, where the coordinator cannot tell it") 
   const auto deaf = bank.cut(sim::LinkSet::one_way({bank.id(3)}, {bank.id(1)}));
   bank.start();
   bank.world.run_for(1s);
-  CHECK(bank.balance(3, "y") == 130);  // told: the way back is cut, not the way there
+  CHECK(bank.balance(3, "y") == 130);  // the decision arrived; only replies are cut
   bank.heal(deaf);
   bank.world.run_for(1s);
   CHECK(bank.complaint() == "");
@@ -162,7 +165,7 @@ TEST_CASE("a coordinator that fails after it asked: all wait, whoever wants the 
   bank.world.run_for(60s);
   CHECK(bank.in_doubt(2) == 1);
   CHECK(bank.in_doubt(3) == 1);
-  // It had not decided, so it will not find a decision: presumed abort.
+  // The coordinator had not decided, so it finds no decision on recovery: presumed abort.
   bank.start();
   bank.world.run_for(1s);
   CHECK(bank.in_doubt(2) == 0);
@@ -238,7 +241,7 @@ TEST_CASE("who is in doubt asks the others, and one who has heard is enough") {
   }
 }
 
-// Figure: the coordinator tells n2, and both die; n3 and n4 have only each other.
+// The coordinator sends its decision to n2 and both crash, leaving only n3 and n4.
 std::string take_over(const std::string& variant, std::size_t& in_doubt) {
   Bank bank({}, variant, 4);  // x on n2, y on n3, z on n4
   bank.perform(1, transaction({writes("z", 100)}));
@@ -282,7 +285,7 @@ TEST_CASE("an operator decides what is in doubt, and is wrong") {
   bank.start();
   bank.world.run_for(1s);
   CHECK(bank.balance(2, "x") == 70);
-  CHECK(bank.balance(3, "y") == 100);  // 30 are lost
+  CHECK(bank.balance(3, "y") == 100);  // the 30 transferred are lost
   CHECK(bank.looks("heuristic-damage") > 0);
   CHECK(bank.complaint().starts_with("agreement: "));
   CHECK(bank.operate({"decide", {{"at", "n9"}, {"outcome", "abort"}}}) != "");

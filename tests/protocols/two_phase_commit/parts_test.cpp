@@ -1,4 +1,4 @@
-// Locks, circles of waiting transactions, and the log, each by itself.
+// Unit tests for the lock table, deadlock detection and the write-ahead log.
 #include <doctest/doctest.h>
 
 #include "protocols/common/lock_table.hpp"
@@ -24,7 +24,7 @@ TEST_CASE("a lock for reading is shared, one for writing is not (figure 20)") {
   CHECK(locks.acquire(born(3), "y", true));
   CHECK_FALSE(locks.acquire(born(1), "y", false));
   CHECK_FALSE(locks.acquire(born(2), "y", true));
-  CHECK(locks.acquire(born(3), "y", false));  // its own
+  CHECK(locks.acquire(born(3), "y", false));  // already holds the lock
   locks.release(born(3));
   CHECK(locks.acquire(born(1), "y", false));
 }
@@ -62,9 +62,9 @@ TEST_CASE("every circle has one who gives up: its youngest") {
   CHECK_FALSE(is_youngest_in_a_circle(circle, born(1)));
   CHECK_FALSE(is_youngest_in_a_circle(circle, born(2)));
   CHECK(is_youngest_in_a_circle(circle, born(3)));
-  CHECK_FALSE(is_youngest_in_a_circle(circle, born(4)));  // it waits for the circle, outside of it
+  CHECK_FALSE(is_youngest_in_a_circle(circle, born(4)));  // waits for the cycle but is not in it
   CHECK_FALSE(is_youngest_in_a_circle({{born(2), born(1)}, {born(3), born(2)}}, born(3)));
-  // Two circles with one in common: each has its own youngest.
+  // Two cycles share a transaction, and each has its own youngest member.
   const Edges two{{born(2), born(1)}, {born(1), born(2)}, {born(2), born(5)}, {born(5), born(2)}};
   CHECK(is_youngest_in_a_circle(two, born(2)));
   CHECK(is_youngest_in_a_circle(two, born(5)));
@@ -109,7 +109,7 @@ TEST_CASE("the log gives back what was durable, counts lives, and keeps places")
     Wal wal(node, 3);
     wal.recover(take);
     CHECK(wal.life() == 2);
-    CHECK(wal.reserve(2));  // one of three is taken
+    CHECK(wal.reserve(2));  // one of three slots is in use
     CHECK_FALSE(wal.reserve(1));
   });
   CHECK(kinds == std::vector{RecordKind::prepared});

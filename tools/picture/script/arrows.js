@@ -1,15 +1,16 @@
-// Messages as arrows. What befell one shows in its form, not in its colour alone: lost ones end in
-// a cross, late ones are dashed, doubled ones have two lines, damaged ones a kink, and held ones
-// wait beside the lane of their receiver until somebody lets them through.
+// Draws messages as arrows. The fate of a message is shown by shape as well as color: a dropped
+// message ends in a cross, a delayed one is dashed, a duplicated one has two lines, and a corrupted
+// one has a kink. A held message waits beside the receiver's lane until it is released.
 
-const kThrong = 800;  // messages in view that nobody can tell apart any more
+const kThrong = 800;  // Above this many visible messages, draw plain lines only.
 const kHeldApart = 11;
 
 function drawCross(x, y, colour) {
   path([[x - 4, y - 4], [x + 4, y + 4]], colour, 2);
   path([[x + 4, y - 4], [x - 4, y + 4]], colour, 2);
 }
-// `look`: what befell it, as messages have it; with `wait`, until which x it was held.
+// Draws one arrow. `look` has the same flags as a message. For a held message, `look.wait` is the x
+// coordinate at which the hold ends.
 function drawArrow(from, to, look, colour, width) {
   const angle = Math.atan2(to.y - from.y, to.x - from.x);
   const aside = (part, by) => [from.x + (to.x - from.x) * part - by * Math.sin(angle),
@@ -37,7 +38,7 @@ function drawArrow(from, to, look, colour, width) {
   }
 }
 
-// Where it is drawn, and how.
+// Returns the endpoints and the style of a message's arrow.
 function placeArrow(one) {
   const from = { x: xOf(at[one.send]), y: lanes[laneOf(one.send)].middle };
   const lane = lanes[run.peer[one.send]].middle;
@@ -77,9 +78,10 @@ function drawMessages(seen) {
   drawTypes(labels);
 }
 
-// Lines alone, and of those that would cover one another the first.
+// Draws many messages as plain lines, skipping lines that would cover an earlier one.
 function drawThrong(shown) {
-  const kApart = 3, kBatch = 400;  // pixels; lines of one path, for long ones take long
+  // Minimum gap in pixels, and lines per path (long paths are slow to draw).
+  const kApart = 3, kBatch = 400;
   for (const isLost of [false, true]) {
     pen.strokeStyle = isLost ? ink["bad-edge"] : ink.soft;
     pen.lineWidth = 0.7;
@@ -103,7 +105,8 @@ function drawThrong(shown) {
   }
 }
 
-// Beside its arrow, where nothing else is written; those that led to the selected event first.
+// Labels the arrows with their message types where there is free space. Causes of the selected
+// event have priority.
 function drawTypes(labels) {
   const taken = [];
   labels.sort((a, b) => b.isCause - a.isCause || b.one.isLost - a.one.isLost);

@@ -1,13 +1,13 @@
-// What happened in the run, as space_time.cpp wrote it: events, messages, what lanes were and held.
-// Everything below asks these tables; nothing here knows of pixels. `run.tells`: something went
-// wrong at `run.moment`; else that is where the run begins.
+// Decodes the run data written by space_time.cpp into tables of events, messages, roles and node
+// states. The other scripts query these tables; this file does no layout. If `run.tells` is true,
+// `run.moment` is the event at which the run failed. Otherwise it is the start of the run.
 
 const run = JSON.parse(document.getElementById("run").textContent);
 const kNone = -1;
 
 const count = run.at.length;
 const at = new Float64Array(count);
-const number = new Float64Array(count);  // as every other page of sim counts events
+const number = new Float64Array(count);  // Trace indices, as in all other `sim` output.
 for (let i = 0, time = run.from, last = 0; i < count; ++i) {
   at[i] = time += run.at[i];
   number[i] = last += run.number[i];
@@ -19,7 +19,7 @@ const laneOf = (i) => run.node[i];
 const isEnd = { deliver: true, drop: true, hold: true };
 const typeOf = (text) => text.split("{")[0];
 
-// The first place of a sorted table that holds no less than the value.
+// Returns the index of the first element of `sorted` that is not less than `value`.
 function placeIn(sorted, value) {
   let low = 0, high = sorted.length;
   while (low < high) {
@@ -30,11 +30,11 @@ function placeIn(sorted, value) {
 }
 const eventAt = (time) => placeIn(at, time);
 
-// Messages: one for each way that a sending ended. `hold`: where it waited; `end`: where it arrived
-// or was lost.
+// One entry per copy of a sent message. `hold` is the event at which the copy was held, and `end`
+// is the event at which it was delivered or dropped.
 const messages = [];
 const damaged = new Set(run.damaged);
-const copies = new Map();  // by sending
+const copies = new Map();  // Keyed by send event.
 for (let i = 0; i < count; ++i) {
   const send = causeOf(i), kind = kindOf(i);
   if (!isEnd[kind] || send === kNone || kindOf(send) !== "send") continue;
@@ -58,15 +58,16 @@ for (let i = 0; i < count; ++i) {
   });
 }
 const sentAt = Float64Array.from(messages, (message) => at[message.send]);
-const reach = new Float64Array(messages.length);  // until when one up to this was under way
+const reach = new Float64Array(messages.length);  // Latest end time among messages 0..i.
 messages.forEach(({ send, end, hold }, i) => {
   const last = end !== kNone ? at[end] : hold !== kNone ? run.to : at[send];
   reach[i] = Math.max(last, i ? reach[i - 1] : 0);
 });
 
-// Stretches of each lane: who was what, and who was down or paused.
+// For each lane, the intervals of constant role and status (up, down or paused).
 const stretches = run.lanes.map(() => []);
-const told = run.lanes.map(() => []);  // notes, and crashes, which make an end of them
+// Per lane, `note` events and the crashes that invalidate them.
+const told = run.lanes.map(() => []);
 const states = run.lanes.map(({ role, up }) => ({ role, up, since: run.from, event: kNone }));
 function turn(lane, event, time, change) {
   const { since, ...state } = states[lane];
@@ -85,10 +86,11 @@ for (let i = 0; i < count; ++i) {
 }
 run.lanes.forEach((lane, i) => turn(i, count, run.to, {}));
 
-const held = run.lanes.map(() => []);  // rows of what a node holds, since which event
+// Per lane, state snapshots and the event from which each applies.
+const held = run.lanes.map(() => []);
 run.states.forEach(([lane, since, words]) => held[lane].push({ since, words }));
 
-// What each node's own clock showed, where that was not the time.
+// For each node, the intervals in which its clock differed from virtual time.
 const clocks = run.lanes.map(() => []);
 run.clocks.forEach(([lane, from, shown, ppm]) => {
   const last = clocks[lane][clocks[lane].length - 1];
@@ -101,7 +103,8 @@ clocks.forEach((readings, lane) => {
 });
 const shownBy = ({ from, shown, rate }, time) => shown + (time - from) * rate;
 
-// Events of several nodes that belong together: the room says which.
+// Cuts: groups of related events on several nodes, such as a global snapshot. The protocol defines
+// them.
 const cuts = new Map();
 run.cuts.forEach(([index, name, words]) => {
   const event = placeIn(number, index);
@@ -109,8 +112,9 @@ run.cuts.forEach(([index, name, words]) => {
   cuts.get(name).parts.push({ event, words: words ? run.texts[words - 1] : "" });
 });
 
-// All that happened before an event (Lamport 1978): earlier on a lane, or the cause. Those are 1;
-// what it has influenced is 2.
+// Returns an array indexed by event. It holds 1 for `event` and for all events that happened before
+// it (Lamport 1978), by lane order or by cause. Unless `isAlone` is set, it holds 2 for the events
+// that `event` could have influenced.
 function relatedTo(event, isAlone) {
   const related = new Uint8Array(count);
   const before = new Uint8Array(run.lanes.length), caused = new Uint8Array(count);

@@ -1,12 +1,13 @@
-// Faults, drawn where they befell: hatched between lanes that they part, a shade over the lane of
-// a machine, an arrow from lane to lane for a link.
+// Draws each fault at its target: a partition as hatching between lanes, a node fault as shading
+// over the node's lane, and a link fault as an arrow between lanes.
 
-const kFaultRow = 17, kFaultRowsMax = 5;  // of words, above the lanes
+const kFaultRow = 17, kFaultRowsMax = 5;  // Rows of fault labels above the lanes.
 const kBand = 14;
 
-// A row for each, so that no two words stand in one place.
+// Assigns each fault a label row so that labels do not overlap while free rows remain. Returns the
+// number of rows used.
 function placeFaults(faults) {
-  const free = [];  // since when each row is
+  const free = [];  // Time at which each row becomes free.
   faults.forEach((fault) => {
     fault.end = fault.to === null ? run.to : fault.to;
     let row = free.findIndex((since) => since <= fault.from);
@@ -17,7 +18,8 @@ function placeFaults(faults) {
   return free.length;
 }
 
-// Which lanes it parts from the one below them, and which other links it befalls.
+// Sets `fault.parted` to the lanes that the fault separates from the lane below. If there are none,
+// sets `fault.ties` to the affected links.
 function findLinks(fault) {
   const is = (from, to) => fault.links.some(({ side, hit }) =>
     hit.some(([a, b]) => a === (side[from] || 0) && b === (side[to] || 0)));

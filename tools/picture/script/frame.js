@@ -1,10 +1,10 @@
-// One frame of the picture, and what is chosen, searched and hidden in it.
+// Draws one frame of the diagram, and holds the selection, search and filter state.
 
 const only = figure.querySelector(".only");
 let selected = kNone;
-let related = null;     // which events influenced the selected one, or were influenced by it
-let chain = new Set();  // what caused it, step by step
-let wanted = "";        // words that are searched
+let related = null;  // Events causally related to the selected event.
+let chain = new Set();  // The selected event and its chain of causes.
+let wanted = "";  // The search text.
 
 const matches = (i) => wanted !== "" &&
   (run.lanes[laneOf(i)] ? run.lanes[laneOf(i)].name + " " : "").concat(kindOf(i), " ", textOf(i))
@@ -41,7 +41,8 @@ function drawNow() {
   }
 }
 
-// Where the axis is marked; `digits`: how far apart two times are that it must tell apart.
+// Returns the visible ticks of the time axis. `digits` is the resolution, in nanoseconds, that a
+// tick's label needs.
 function gridlines(seen) {
   const step = 110, end = Math.min(seen.right, xOf(run.to));
   const digits = Math.max(1, timeOf(seen.left + step) - seen.from) / 20;
@@ -68,7 +69,8 @@ function drawAxis(seen) {
   pen.textAlign = "left";
 }
 
-// Notes and crashes: where many would cover one another, the first; all of one colour at once.
+// Draws `note` events, crashes and search matches as dots. Dots that would cover an earlier one are
+// skipped, and all dots of one color are filled in a single call.
 function drawEvents(seen) {
   const last = new Float64Array(lanes.length).fill(-1e9);
   const dots = new Map();

@@ -1,7 +1,7 @@
-// Lanes: who was what, what clients asked, what a wrong clock showed, and cuts across them.
+// Draws the contents of the lanes: roles, client operations, skewed clocks, and cuts across lanes.
 
 const kRoleInk = ["look-edge", "doubt-edge", "good", "ww", "rw"];
-const kReading = 17;  // pixels below the middle of a lane
+const kReading = 17;  // Offset of the clock ruler below the lane's center, in pixels.
 
 function drawStretch(seen, { middle }, stretch) {
   const from = Math.max(seen.left, xOf(stretch.from)), to = Math.min(seen.right, xOf(stretch.to));
@@ -39,7 +39,7 @@ function drawOperation(seen, { middle }, one) {
     Math.min(to, seen.right) - start - 8);
 }
 
-// A ruler of its own: under each time of the axis, what this clock shows then.
+// Draws a ruler that shows the node's local clock at each tick of the time axis.
 function drawReading(seen, { middle }, reading) {
   const y = middle + kReading;
   const from = Math.max(seen.left, xOf(reading.from)), to = Math.min(seen.right, xOf(reading.to));
@@ -70,7 +70,8 @@ function drawClocks(seen) {
   }));
 }
 
-// Through its parts from top to bottom. Where they say different things, something is wrong.
+// Draws a cut as a line through its events from top to bottom. If their labels disagree, the cut is
+// drawn as an error.
 function drawCut(seen, cut) {
   const points = cut.parts.filter(({ event }) => !isOff(event))
     .map(({ event, words: said }) => ({ x: xOf(at[event]), lane: lanes[laneOf(event)], said }))
@@ -80,7 +81,7 @@ function drawCut(seen, cut) {
   const ends = [points[0], points[points.length - 1]];
   path([[ends[0].x, ends[0].lane.top + 8], ...points.map(({ x, lane }) => [x, lane.middle]),
     [ends[1].x, ends[1].lane.bottom - 8]], colour, 2, [10, 3, 2, 3]);
-  const first = points.find(({ x }) => x >= seen.left) || points[0];  // of those in view
+  const first = points.find(({ x }) => x >= seen.left) || points[0];  // The first visible point.
   points.forEach((point, i) => {
     const { x, lane, said } = point, before = points[i - 1];
     const isSaid = before && before.lane === lane && before.said === said;

@@ -1,17 +1,19 @@
-// Where things stand: time from left to right, true to scale but for long silences, which are
-// folded; lanes from top to bottom, clients above those whom they ask.
+// Computes the layout. Time runs from left to right and is to scale, except that long idle periods
+// are collapsed ("folded"). Lanes run from top to bottom, with clients above the servers.
 
 const figure = document.getElementById("space-time");
-figure.dataset.live = "yes";  // the drawing for those without scripts makes room
+figure.dataset.live = "yes";  // Hides the static fallback diagram.
 const view = figure.querySelector(".view");
 const canvas = figure.querySelector("canvas");
 
-// Time to pixels ----------------------------------------------------------------------------------
+// Time to pixels
 
-const kFold = 170;  // pixels without anything that happens
+const kFold = 170;  // Idle periods wider than this many pixels are folded.
 const kFolded = 56;
-let scale = 1;                                 // pixels a nanosecond
-let knots = { time: [], x: [], folds: [] };    // what is after a knot that folds is folded
+let scale = 1;  // Pixels per nanosecond.
+// Breakpoints of the time-to-pixel mapping. If folds[i] is true, the segment after knot i is
+// folded.
+let knots = { time: [], x: [], folds: [] };
 const spans = run.operations.concat(run.faults);
 const moments = Float64Array.from(new Set([run.from, run.to].concat(Array.from(at),
   spans.flatMap(({ from, to }) => [from, to === null ? run.to : to]))))
@@ -47,13 +49,13 @@ function timeOf(x) {
   if (!knots.folds[i]) return knots.time[i] + past / scale;
   return knots.time[i] + (knots.time[i + 1] - knots.time[i]) * Math.min(1, past / kFolded);
 }
-// As many digits as tell two moments apart that are `step` nanoseconds from each other.
+// Formats `time` in seconds, with enough digits to distinguish times `step` nanoseconds apart.
 function seconds(time, step) {
   const digits = step ? Math.min(9, Math.max(3, Math.ceil(9 - Math.log10(step)))) : 3;
   return (time / 1e9).toFixed(digits) + " s";
 }
 
-// Lanes -------------------------------------------------------------------------------------------
+// Lanes
 
 const kAxis = 22;
 const order = run.lanes.map((lane, i) => i)

@@ -1,5 +1,6 @@
-// Which types of messages there are, to hide and to show; and what the signs of this picture mean:
-// those that it has, drawn by what draws them there. A sign leads to the next event that has it.
+// Builds the legend: a button per message type that hides or shows it, and a key to the symbols
+// that occur in this diagram. The key uses the diagram's own drawing code. Clicking a symbol
+// selects the next event that has it.
 
 function typeButton(type) {
   const shown = types.get(type);

@@ -1,8 +1,9 @@
-// What all drawing needs: a pen, the page's colours, words, lines and arrowheads.
+// Provides the drawing primitives: the canvas context, the page's colors, text, lines and
+// arrowheads.
 
 let pen = canvas.getContext("2d");
 const kFont = "11px ui-monospace, SFMono-Regular, \"DejaVu Sans Mono\", Menlo, Consolas, monospace";
-const kColumn = 6.7;  // pixels of a letter, more or less
+const kColumn = 6.7;  // Approximate character width in pixels.
 
 const ink = {};
 let hatching = null;
@@ -47,7 +48,7 @@ function words(text, x, y, colour, room) {
   pen.fillStyle = colour;
   pen.fillText(text.length > most ? text.slice(0, most - 1) + "\u2026" : text, x, y);
 }
-// Readable whatever they cross.
+// Draws text with an outline in the background color, so that it stays legible over lines.
 function wordsOnCard(text, x, y, colour) {
   pen.strokeStyle = ink.card;
   pen.lineWidth = 4;

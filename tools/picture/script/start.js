@@ -1,5 +1,5 @@
-// The page opens: at such a scale that one can see messages travel, and that all of a short run
-// fills the view; at the moment that matters.
+// Initializes the diagram. Chooses a scale at which message latency is visible and a short run
+// fills the view, then scrolls to the failure, if any.
 
 function chooseScale() {
   const travels = messages.filter(({ end, isLost }) => end !== kNone && !isLost)
@@ -20,7 +20,7 @@ listen();
 show(at[run.moment], 0.8);
 if (!follow()) {
   select(run.moment);
-  if (!run.tells) related = null;  // nothing went wrong: all of it matters
+  if (!run.tells) related = null;  // The run did not fail, so dim no events.
 }
 drawNow();
 figure.dataset.ready = "yes";

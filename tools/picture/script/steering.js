@@ -1,4 +1,5 @@
-// What people do: they click, scroll, step, search, and follow links to a moment.
+// Handles user input: clicking, scrolling, stepping through events, searching, and following links
+// to an event or a time.
 
 const search = figure.querySelector("input");
 
@@ -29,7 +30,7 @@ function zoom(factor, x) {
   draw();
 }
 
-// The event, or the end of the message, that is drawn there.
+// Returns the event drawn near (x, y), or the end event of the message drawn there, or `kNone`.
 function nearest(x, y) {
   let best = kNone, least = 14;
   const time = timeOf(x);
@@ -53,7 +54,8 @@ function eventUnder(pointer) {
   return nearest(pointer.clientX - box.left + view.scrollLeft, pointer.clientY - box.top);
 }
 
-// From the last on to the first again.
+// Selects the next visible event in direction `by` that satisfies `fits`, wrapping around at either
+// end.
 function step(by, fits) {
   const start = selected === kNone ? run.moment - by : selected;
   for (let past = 1; past <= count; ++past) {
@@ -82,7 +84,8 @@ function onKey(event) {
   act();
 }
 
-// #e=17, an event; #t=15.102s, a time.
+// Navigates to the URL fragment: "#e=17" for an event or "#t=15.102s" for a time. Returns true if
+// the fragment has one of these forms.
 function follow() {
   const event = /^#e=(\d+)$/.exec(location.hash), time = /^#t=([\d.]+)s?$/.exec(location.hash);
   if (event) {

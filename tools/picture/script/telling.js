@@ -1,4 +1,5 @@
-// One event in words: what it is, what every node held then, what led to it and what it led to.
+// Fills the detail panel for the selected event: its description, the state of every node at that
+// point, its causes and its effects.
 
 const panel = figure.querySelector(".panel");
 
@@ -8,7 +9,8 @@ function add(parent, tag, text, type) {
   if (type) element.className = type;
   return element;
 }
-// How far the nearest other moment is, that way.
+// Returns the time from event `i` to the nearest event with a different timestamp in direction
+// `way` (1 or -1), or Infinity if there is none.
 function farFrom(i, way) {
   let other = i;
   while (at[other] === at[i]) other += way;
@@ -27,7 +29,8 @@ function listed(title, events) {
   events.forEach((event) => { add(panel, "a", lineOf(event)).href = "#e=" + number[event]; });
 }
 
-// "log", then a box for each cell; what is settled is filled.
+// Renders one row of node state: its name, such as "log", and a box per cell. Settled cells are
+// filled.
 function stateRow(parent, row) {
   const [name, settled, open] = row.split("\t");
   if (!settled && !open) return;
@@ -35,12 +38,12 @@ function stateRow(parent, row) {
   add(shown, "b", name);
   [settled, open || ""].forEach((cells, isOpen) => cells.split(" ").filter(Boolean)
     .forEach((text) => {
-      let hue = 0;  // golden angles apart
+      let hue = 0;  // Hash the text to a hue, in steps of the golden angle.
       for (const letter of text) hue = (hue * 31 + letter.charCodeAt(0) * 137.5) % 360;
       add(shown, "i", text, isOpen ? "open" : "").style.setProperty("--hue", Math.round(hue));
     }));
 }
-// The last note of each type, the newest first.
+// Returns the latest `note` event of up to three types since the node's last crash, newest first.
 function notesAt(lane, event) {
   const notes = new Map();
   for (let k = placeIn(told[lane], event + 1) - 1; k >= 0 && notes.size < 3; --k) {

@@ -1,6 +1,6 @@
-// A bank: money moves between accounts and none is made or lost. A transfer is a transaction that
-// adds -n to one account and n to another, recorded as "transfer" [from to n]; a read is one that
-// reads every account, recorded as "read" with [account balance] pairs.
+// The bank workload transfers money between accounts; the total must stay constant. A transfer is a
+// transaction that adds -n to one account and n to another, recorded as "transfer" [from to n]. A
+// read is a transaction that reads every account, recorded as "read" with [account balance] pairs.
 
 #include <algorithm>
 #include <array>
@@ -39,8 +39,8 @@ class Bank final : public Generator {
         transfer_max_(static_cast<std::uint64_t>(workload.number("transfer_max"))),
         read_percent_(workload.percent("read")) {}
 
-  // Each attempt opens accounts of other names, a1.., b1..: one in doubt may come into effect later
-  // and would make money.
+  // Each attempt uses new account names (a1.., b1..). Otherwise an indeterminate earlier attempt
+  // could take effect later and create money.
   std::optional<Operation> opening(int attempt) override {
     series_ = static_cast<char>('a' + (attempt - 1) % 26);
     return over_all_accounts(MicroFunction::write, balance_);

@@ -1,5 +1,5 @@
-// Numbers that are said and have to be heard again: the first thing that a new program can do.
-// Whether the answer is right the client sees at once.
+// The echo workload sends numbers that the server must send back. It is the simplest workload for a
+// new node program. The client validates each response immediately.
 
 #include "tools/run/workloads/workloads.hpp"
 

@@ -1,6 +1,6 @@
-// Locks, and what they guard. A process takes one of them, writes what it guards for a while, and
-// gives it back. A write under a lock is recorded as [token value], with the fencing token that
-// came with the lock, or 0 where it has none.
+// In the lock workload, a process acquires a lock, writes the guarded value for a while, and
+// releases the lock. A write is recorded as [token value], where token is the lock's fencing token,
+// or 0 if it has none.
 
 #include <array>
 #include <optional>
@@ -41,7 +41,7 @@ class Lock final : public Generator {
     return operation;
   }
 
-  // Whoever is told that it does not hold the lock any more, believes it.
+  // After a rejected operation, the process assumes that it no longer holds the lock.
   void learn(const Asker& asker, const Operation& operation, const Outcome& outcome) override {
     std::optional<Held>& held = held_[asker.index];
     if (operation.function == Function::acquire) {
@@ -78,7 +78,7 @@ class Lock final : public Generator {
 
   std::size_t keys_;
   int write_percent_;
-  std::vector<std::optional<Held>> held_;  // by client
+  std::vector<std::optional<Held>> held_;  // indexed by client
 };
 
 }  // namespace

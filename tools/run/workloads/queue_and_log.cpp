@@ -1,5 +1,5 @@
-// What goes in and comes out again: queues, of which a value is taken out once, and logs, of which
-// each process reads all messages in their order. Every value goes in once.
+// The queue and log workloads. A value is dequeued from a queue once, whereas every process reads
+// all messages of a log in order. All inserted values are unique.
 
 #include <array>
 
@@ -14,7 +14,7 @@ using protocols::Function;
 using protocols::Operation;
 using protocols::Outcome;
 
-// Puts and takes. In the end everything is taken.
+// Generates producer (`put`) and consumer (`take`) operations. The final reads drain every key.
 class Conveyor : public Generator {
  public:
   Conveyor(Function put, Function take, const Workload& workload, int put_percent,
@@ -50,8 +50,8 @@ class Conveyor : public Generator {
   std::size_t clients_;
 };
 
-// As Jepsen records them: ["send" log value] and ["poll"], of which an ok one returns
-// ["send" log [offset value]] and ["poll" [[log [[offset value] ...]]]].
+// Records operations in Jepsen's format. Invocations are ["send" log value] and ["poll"];
+// successful completions are ["send" log [offset value]] and ["poll" [[log [[offset value] ...]]]].
 class Log final : public Conveyor {
  public:
   Log(const Workload& workload, std::size_t clients)

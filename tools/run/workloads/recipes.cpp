@@ -1,6 +1,7 @@
-// What clients build on a coordination service (P. Hunt and others 2010, section 2.4): a read-write
-// lock, a group, barriers for two, and a configuration that they watch. Whoever has taken or joined
-// something gives it back next. The room's properties judge it.
+// The recipes workload exercises primitives built on ZooKeeper (P. Hunt et al. 2010, section 2.4):
+// a read-write lock, group membership, two-party barriers and a watched configuration. After
+// acquiring or joining, a client's next operation is the release. The protocol's properties check
+// the results.
 
 #include "tools/run/workloads/workloads.hpp"
 
@@ -25,7 +26,7 @@ class Recipes final : public Generator {
                                          : word == "watch" ? "config"
                                                            : "group"};
     operation.word = word;
-    if (word == "enter") {  // a barrier opens once, so each second has its own
+    if (word == "enter") {  // a barrier opens only once, so use a new one every second
       operation.key =
           "barrier" + std::to_string(asker.machine.clock().monotonic() / std::chrono::seconds(1));
       operation.value = 2;
@@ -51,7 +52,7 @@ class Recipes final : public Generator {
   }
 
   const std::map<std::string, int> mix_;
-  std::vector<std::string> held_;  // by client; empty: nothing
+  std::vector<std::string> held_;  // key held by each client; empty if none
 };
 
 }  // namespace

@@ -1,6 +1,6 @@
-// Single values: reads, writes of values that are never written twice, compare-and-sets from the
-// last value that the process saw (since no value comes again, the same as writes of the version
-// that it saw), and deletes.
+// The register workload issues reads, writes of unique values, compare-and-sets and deletes. A
+// compare-and-set expects the last value that the process saw. Because values never repeat, this is
+// equivalent to a write conditional on the version.
 
 #include "tools/run/workloads/workloads.hpp"
 
@@ -28,7 +28,8 @@ class Register final : public Generator {
     const bool deletes = percent >= read_percent_ + write_percent_ + cas_percent_;
     if (deletes) return {Function::remove, key_name(key), 0, 0};
     const std::int64_t expected = last_seen_[asker.index][key];
-    // A cas from a value nobody saw would nearly always fail and prove nothing.
+    // Write instead if no value has been seen yet: the cas would almost always fail and test
+    // nothing.
     if (percent < read_percent_ + write_percent_ || expected == 0) {
       return {Function::write, key_name(key), value, 0};
     }
@@ -52,7 +53,7 @@ class Register final : public Generator {
   int read_percent_;
   int write_percent_;
   int cas_percent_;
-  std::vector<std::vector<std::int64_t>> last_seen_;  // by client and key; 0: nothing seen yet
+  std::vector<std::vector<std::int64_t>> last_seen_;  // by client and key; 0 if none
 };
 
 }  // namespace

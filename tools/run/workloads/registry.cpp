@@ -170,7 +170,7 @@ constexpr std::array kWorkloads = {
                 &make_rw_register},
 };
 
-// Those, and what add_workload() added.
+// Returns the built-in workloads followed by those registered with add_workload().
 std::vector<WorkloadRow>& all_workloads() {
   static std::vector<WorkloadRow> rows(kWorkloads.begin(), kWorkloads.end());
   return rows;

@@ -1,5 +1,5 @@
-// What is only ever added to: sets, to which each element is added once and of which a read sees
-// all elements, and counters, to which numbers are added and of which a read sees the sum.
+// The set and counter workloads. The set workload adds unique elements and reads the entire set.
+// The counter workload adds numbers and reads their sum.
 
 #include "tools/run/recording.hpp"
 #include "tools/run/workloads/workloads.hpp"
@@ -10,7 +10,7 @@ namespace {
 using protocols::Function;
 using protocols::Operation;
 
-// Reads, and adds of what `amount` says.
+// Generates reads and adds. Subclasses choose the added value in amount().
 class Adder : public Generator {
  public:
   explicit Adder(const Workload& workload)
@@ -57,7 +57,7 @@ class Counter final : public Adder {
         add_max_(workload.number("add_max")),
         subtract_max_(workload.number("subtract_max")) {}
 
-  // A counter that nobody added to is 0, however the store says that it has none.
+  // Records a nil read as 0: a counter that was never incremented may be missing from the store.
   checkers::Value output(checkers::HistoryBuilder& history, const Operation& operation,
                          const protocols::Outcome& outcome) const override {
     const checkers::Value output = recorded_output(history, operation, outcome);

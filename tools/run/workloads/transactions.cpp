@@ -1,6 +1,7 @@
-// Transactions of a few parts over a small hot set of keys, as Elle wants them: every value is
-// written once, so that a read tells whose write it saw. In list-append, keys hold lists and a
-// read sees the order of the appends too; in rw-register it sees the last write only.
+// Generates short transactions over a small set of hot keys, in the form that Elle needs: every
+// written value is unique, so a read identifies the write that it observed. In `list-append`, keys
+// hold lists, so a read also reveals the order of the appends. In `rw-register`, a read observes
+// only the last write.
 
 #include <algorithm>
 
@@ -25,7 +26,8 @@ class Transactions final : public Generator {
         reads_(reads),
         written_(clients, 0) {}
 
-  // A client turns to fresh keys by its own count: what others do must not change what it asks.
+  // A client moves to fresh keys based on its own transaction count, so that its operations do not
+  // depend on other clients.
   Operation next(const Asker& asker) override {
     const std::uint64_t first_key = asker.asked / transactions_per_key_ * keys_;
     keys_used_ = std::max(keys_used_, first_key + keys_);
@@ -44,7 +46,8 @@ class Transactions final : public Generator {
     return transaction;
   }
 
-  // Transactions of one read: a key that is locked for ever must not hide the others.
+  // Reads each key in a separate transaction, so that one permanently locked key does not block the
+  // reads of the others.
   std::vector<Operation> final_reads() const override {
     std::vector<Operation> reads;
     for (std::uint64_t key = 0; key < std::max(keys_used_, keys_); ++key) {
@@ -67,7 +70,7 @@ class Transactions final : public Generator {
   int read_percent_;
   MicroFunction change_;
   Reads reads_;
-  std::vector<std::uint64_t> written_;  // by client
+  std::vector<std::uint64_t> written_;  // writes so far, by client
   std::uint64_t keys_used_ = 0;
 };
 

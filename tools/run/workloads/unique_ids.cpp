@@ -1,4 +1,4 @@
-// Ids, of which no two are equal.
+// The `unique-ids` workload requests ids, which must all be distinct.
 
 #include "tools/run/workloads/workloads.hpp"
 

@@ -1,8 +1,8 @@
 #pragma once
-// What there is to ask of a cluster: the table of workloads, one row and one small file each. A
-// generator says what a process asks next and how it goes into the history; who asks, when and for
-// how long is the driver's part (tools/run/workload.hpp). A room may bring rows of its own:
-// add_workload().
+// Defines the workload registry and the generator interface. Each workload has a registry entry and
+// a small source file. A generator chooses a process's next operation and its encoding in the
+// history; the driver (tools/run/workload.hpp) decides which client runs, when, and for how long. A
+// protocol can register its own workloads with add_workload().
 
 #include <cstdint>
 #include <map>
@@ -21,22 +21,24 @@ namespace ordeal::tools {
 
 struct WorkloadRow;
 
-/// When everything is healed: who reads all there is to read, each key once?
+/// Which clients read every key once after all faults are healed.
 enum class FinalReads : std::uint8_t { none, one, all };
 
-/// A workload as a scenario sets it.
+/// The workload configuration of a scenario.
 struct Workload {
   std::string kind;
-  /// What each client begins on average, while nothing makes it wait; 0: the next operation as
-  /// soon as the last one ended. Each client's own: one client more must not slow the others.
+  /// Mean rate at which each client starts operations when it is not blocked. 0 starts the next
+  /// operation as soon as the previous one ends. The rate is per client, so that adding a client
+  /// does not slow down the others.
   std::int64_t operations_per_minute = 0;
-  std::map<std::string, std::int64_t> numbers;  ///< "keys": those that the kind's row lists
-  std::map<std::string, int> mix;               ///< in percent, adding up to 100
+  std::map<std::string, std::int64_t> numbers;  ///< the kind's parameters, e.g. "keys"
+  std::map<std::string, int> mix;  ///< percent per operation; sums to 100
   FinalReads final_reads = FinalReads::one;
-  /// Of the whole workload; 0: nobody asks for anything by himself, only steps do.
+  /// Limit on the total number of operations. If 0, only script steps issue operations.
   std::optional<std::int64_t> operations_max;
 
-  /// The kind with its defaults. Requires a row of that name.
+  /// Returns the default configuration of workload `kind`.
+  /// REQUIRES: `kind` is registered.
   static Workload standard(std::string_view kind);
   bool operator==(const Workload&) const = default;
   bool is_only_steps() const { return operations_max == 0; }
@@ -44,53 +46,57 @@ struct Workload {
   int percent(const std::string& name) const { return mix.at(name); }
 };
 
-/// The process that is about to ask. Whatever it draws is decided below the name of its machine
-/// (c4/random/function/12), so one client more changes nothing that the others ask.
+/// The process that is about to issue an operation. Its random decisions are named under its node
+/// (`c4/random/function/12`), so adding a client does not change the other clients' operations.
 struct Asker {
   sim::Node& machine;
-  std::size_t index = 0;    ///< among the clients, from 0; stays when a process is renewed
-  std::uint64_t asked = 0;  ///< operations it asked for before this one
+  std::size_t index = 0;  ///< 0-based client index; kept when the process is replaced
+  std::uint64_t asked = 0;  ///< number of earlier operations
 };
 
-/// Makes the operations of one run and writes them into its history.
+/// Generates the operations of one run and encodes them for the history.
 class Generator {
  public:
   virtual ~Generator() = default;
 
-  /// What has to have happened before anybody asks for more; not part of the history. Asked for
-  /// again, with the next attempt, until it is ok; an attempt that is in doubt may still take
-  /// effect at any time and must not matter to the next. Nothing, for most workloads.
+  /// Returns a setup operation that must succeed before the workload starts, or nullopt (the
+  /// default) if none is needed. It is not recorded in the history. The driver retries with
+  /// increasing `attempt` until the operation succeeds. An indeterminate attempt may take effect at
+  /// any later time and must not interfere with later attempts.
   virtual std::optional<protocols::Operation> opening(int attempt);
   /// Returns true if `outcome` is a successful read of the state before the opening operation.
   virtual bool precedes_opening(const protocols::Operation& operation,
                                 const protocols::Outcome& outcome) const;
+  /// Returns the next operation for `asker`.
   virtual protocols::Operation next(const Asker& asker) = 0;
-  /// The operation as this process asks for it. A script says "write x = 1"; the token of the lock
-  /// that the process holds is the generator's to add.
+  /// Returns `operation` completed with the state of the process. For example, a script says "write
+  /// x = 1", and the generator adds the fencing token of the lock that the process holds.
   virtual protocols::Operation as_asked(const Asker& asker, protocols::Operation operation) const;
-  /// The client goes on as a new process, which holds nothing and has seen nothing.
+  /// Called when the client continues as a new process, which holds no locks and has seen no
+  /// values.
   virtual void forget(std::size_t client);
-  /// An operation of this process ended so.
+  /// Called when an operation of this process completes.
   virtual void learn(const Asker& asker, const protocols::Operation& operation,
                      const protocols::Outcome& outcome);
-  /// Everything that can be read, each once.
+  /// Returns operations that together read all the data once.
   virtual std::vector<protocols::Operation> final_reads() const = 0;
-  /// Is there more to read behind what a final read has got? Then it is asked again.
+  /// Returns true if more data may remain after a final read with this outcome. The driver then
+  /// repeats the read.
   virtual bool leaves_more(const protocols::Outcome& outcome) const;
 
-  /// The operation as the history has it, function, key and values; time and process are set by the
-  /// driver. The general ways are those of tools/run/recording.hpp.
+  /// Returns the history invocation for `operation`, with function, key and values set. The driver
+  /// sets the time and the process. The default encoding is in tools/run/recording.hpp.
   virtual checkers::Invocation invocation(checkers::HistoryBuilder& history,
                                           const protocols::Operation& operation) const;
-  /// What an ok operation returned.
+  /// Returns the output to record in the history for a completed operation.
   virtual checkers::Value output(checkers::HistoryBuilder& history,
                                  const protocols::Operation& operation,
                                  const protocols::Outcome& outcome) const;
-  /// The operation in the trace: "write x = 1203".
+  /// Formats the operation for the trace, e.g. "write x = 1203".
   virtual std::string text(const protocols::Operation& operation) const;
 };
 
-/// A number that a workload may be given.
+/// Describes an integer parameter of a workload: its default (`standard`) and its range.
 struct NumberRow {
   std::string_view name;  ///< "keys"
   std::int64_t standard = 0;
@@ -99,48 +105,52 @@ struct NumberRow {
   std::string_view about;  ///< "the number of keys"
 };
 
-/// One word of a mix and its share.
+/// An operation name and its default share of the operation mix.
 struct MixRow {
   std::string_view name;
   int percent = 0;
 };
 
+/// A workload's entry in the registry.
 struct WorkloadRow {
   std::string_view name;
   std::string_view about;
-  std::string_view records;  ///< the functions of its history: "read, write, cas"
-  /// What it asks for; of transactions, their parts. The words of its mix are theirs, or its own.
+  std::string_view records;  ///< functions in its history: "read, write, cas"
+  /// The operations that the workload issues and, in `parts`, the micro-operations of its
+  /// transactions. Names in `mix` either refer to these or are specific to the workload.
   std::span<const protocols::Function> functions;
   std::span<const protocols::MicroFunction> parts;
-  std::span<const std::string_view> checkers;  ///< which fit, the most telling first
+  std::span<const std::string_view> checkers;  ///< suitable checkers, best first
   std::span<const NumberRow> numbers;
   std::span<const MixRow> mix;
-  /// For so many clients.
+  /// Creates a generator for `clients` clients.
   std::unique_ptr<Generator> (*make)(const Workload& workload, std::size_t clients);
 };
 
-/// Every workload there is: those written out in registry.cpp, and those that were added.
+/// Returns all workloads: the built-in ones in registry.cpp and those added by add_workload().
 std::span<const WorkloadRow> workload_table();
 
-/// A workload of the caller's own, for rooms that name it. False, and nothing is added, when there
-/// is one of that name. Requires: nothing was asked about workloads before (a main() begins with
-/// it), since rows move; what the row names lives as long as the program.
+/// Registers a custom workload, which protocols can then refer to by name. Returns false and adds
+/// nothing if the name is taken.
+/// REQUIRES: no workload has been looked up yet, because entries may move in memory; call this at
+/// the start of main().
+/// REQUIRES: the data that `row` refers to lives until the program exits.
 bool add_workload(const WorkloadRow& row);
 
-/// Does the workload ask for such things?
+/// Returns true if the workload issues operations of the same kind as `operation`.
 bool asks_for(const WorkloadRow& row, const protocols::Operation& operation);
 
-/// The row of that name, or null.
+/// Returns the workload called `name`, or null if there is none.
 const WorkloadRow* find_workload(std::string_view name);
 
-/// x, y, z, k4, k5, ...
+/// Returns the name of the key with this 0-based index: x, y, z, k4, k5, ...
 std::string key_name(std::size_t key);
-/// One read of each of the first `keys` keys.
+/// Returns one read for each of the first `keys` keys.
 std::vector<protocols::Operation> read_of_each(std::size_t keys);
 
-/// The k-th value that a client writes (k from 1), never written twice, and readable: the 12th of
-/// c3 is 1203. Many clients need more room for the second part, which no client's number may ever
-/// change.
+/// Returns the k-th value (k starts at 1) written by the client with 0-based index `client`. Values
+/// are unique and easy to read: the 12th value of c3 is 1203. With 100 or more clients, the client
+/// part takes six digits instead of two; otherwise values do not depend on the number of clients.
 std::int64_t unique_value(std::uint64_t k, std::size_t client, std::size_t clients);
 
 }  // namespace ordeal::tools

@@ -1,5 +1,5 @@
 #pragma once
-// The makers of generators, one for each row of registry.cpp.
+// Declares the generator factories for the built-in workloads in registry.cpp.
 
 #include <cstddef>
 #include <memory>
