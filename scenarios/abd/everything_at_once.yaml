@@ -1,9 +1,9 @@
-# ABD's registers stay linearizable under any mix of the faults they claim to tolerate.
+# ABD registers stay linearizable under any mix of the faults that ABD tolerates.
 sim: 1
 scenario: everything_at_once
 about: >-
-  A minority crashes and loses unsynced writes, links are cut, slow, lossy, doubling and
-  overtaking, nodes are paused, clocks are wrong; all drawn from the seed.
+  The seed selects the faults: crashes of a minority that lose unsynced writes, partitions, pauses,
+  clock faults, and message delay, loss, duplication and reordering.
 nodes: {count: 5, run: abd}
 clients: {count: 4, timeout: 1s}
 network: {latency: 1ms..5ms, loss: 2%, duplicate: 2%, reorder: 5%}

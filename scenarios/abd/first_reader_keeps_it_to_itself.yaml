@@ -1,8 +1,10 @@
-# Without the write-back a reader returns a value that the next reader cannot find.
+# Without the write-back phase, a read can return a value that the next read misses.
 sim: 1
 scenario: first_reader_keeps_it_to_itself
 about: >-
-  Row W69 and the rule left out: figure 60 with ABD's majorities.
+  The broken variant omits the rule that a reader writes its value back to a majority before it
+  returns. The steps reproduce the textbook anomaly with ABD's majority quorums. See Raptis,
+  Distributed Systems for Practitioners, figure 60.
 nodes: {count: 3, run: abd, variant: read_without_write_back}
 clients: {count: 3, timeout: 20s}
 time: {run: 20s, recover: 1s}

@@ -1,9 +1,10 @@
-# The steps of figure 60 on ABD's register: what one reader has returned every later reader returns.
+# With the write-back phase, no read returns an older value than an earlier read returned.
 sim: 1
 scenario: first_reader_writes_back
 about: >-
-  Row W69, and rows W11 and W12 as they should be. The first reader stores what it found on a
-  majority before it answers, so no majority is left that has only the old value.
+  The first reader stores its value on a majority before it returns, so every later majority
+  contains the new value. This prevents the anomalies of asynchronous replication and plain quorums.
+  See Raptis, Distributed Systems for Practitioners, figures 11 and 60 and the section on quorums.
 nodes: {count: 3, run: abd}
 clients: {count: 3, timeout: 20s}
 time: {run: 20s, recover: 1s}

@@ -1,9 +1,10 @@
-# Two halves need have nobody in common: a write is acknowledged by one and read from the other.
+# Quorums of half the replicas need not intersect, so a read can miss an acknowledged write.
 sim: 1
 scenario: half_is_enough
 about: >-
-  The rule left out: a quorum is a majority. Four replicas are cut in two halves, and each serves
-  its own clients (the book's printed condition, Vr + Vw > V/2, would allow as much).
+  The broken variant omits the rule that a quorum is a majority. Four replicas are partitioned into
+  two halves, and each half serves its own clients. The misprinted condition Vr + Vw > V/2 would
+  allow this. See Raptis, Distributed Systems for Practitioners, section on quorums.
 nodes: {count: 4, run: abd, variant: half_is_enough}
 clients: {count: 4, timeout: 1s}
 workload: {kind: register, rate: 10/s, keys: 1, mix: {read: 50%, write: 50%, cas: 0%}}

@@ -1,9 +1,10 @@
-# Figure 8: two writes reach two replicas in two orders, and each keeps the one that came last.
+# Replicas that keep the last write to arrive diverge when two writes arrive in different orders.
 sim: 1
 scenario: last_to_arrive_differs
 about: >-
-  Row W08 (b) and the rule left out: a replica stores whatever arrives. The two replicas differ
-  for ever, and a read depends on whom it asks.
+  The broken variant omits the rule that a replica accepts only a greater tag. The two replicas
+  diverge permanently, and the result of a read depends on which replica responds. See Raptis,
+  Distributed Systems for Practitioners, figure 8, case (b).
 nodes: {count: 3, run: abd, variant: older_replaces_newer, settings: {round_timeout: 10s}}
 clients: {count: 4, timeout: 20s}
 time: {run: 20s, recover: 1s}

@@ -1,9 +1,9 @@
-# A question that a majority never got is asked again, in both rounds, while there is time.
+# A client retransmits requests that did not reach a majority, in both phases, until it times out.
 sim: 1
 scenario: lost_question_is_asked_again
 about: >-
-  For 300 ms nothing of the first round arrives, later nothing of the second; processes have two
-  seconds for an operation.
+  All messages of the first phase are dropped for 300 ms, and later all messages of the second
+  phase. The operation timeout is two seconds.
 nodes: {count: 3, run: abd}
 clients: {count: 2, timeout: 2s}
 time: {run: 20s, recover: 2s}

@@ -1,9 +1,9 @@
-# Without a majority nobody is served, and nobody is told anything wrong.
+# Without a majority, ABD is unavailable but returns no wrong results.
 sim: 1
 scenario: majority_cut_in_two_serves_nobody
 about: >-
-  The clients stay with two of four replicas; the others are away for four seconds. Operations fail,
-  and what was in doubt takes effect once or never.
+  For four seconds the clients can reach only two of four replicas. Operations fail, and each
+  indeterminate write takes effect at most once.
 nodes: {count: 4, run: abd}
 clients: {count: 3, timeout: 500ms}
 workload: {kind: register, rate: 10/s, keys: 2, mix: {read: 50%, write: 50%, cas: 0%}}

@@ -1,9 +1,9 @@
-# Two of five replicas may be down for ever: every operation goes on without them.
+# ABD stays available when two of five replicas fail permanently.
 sim: 1
 scenario: minority_is_not_missed
 about: >-
-  n1 crashes and stays down, n2 is cut off; whoever reads or writes asks all and waits for
-  three.
+  n1 crashes and stays down, and n2 is isolated. Each read or write contacts all replicas and waits
+  for three responses.
 nodes: {count: 5, run: abd}
 clients: {count: 3, timeout: 1s}
 workload: {kind: register, rate: 10/s, keys: 2, mix: {read: 50%, write: 50%, cas: 0%}}

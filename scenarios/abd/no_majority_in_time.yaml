@@ -1,9 +1,10 @@
-# Who gets no majority in time says so: a read fails, and a write that has no tag yet.
+# On a quorum timeout, a read fails, and so does a write that has not yet chosen its tag.
 sim: 1
 scenario: no_majority_in_time
 about: >-
-  For two seconds nothing of the first round arrives, then nothing of the second; operations have
-  one second. A write that has chosen its tag is in doubt: who got it keeps it.
+  Messages of the first phase are dropped for two seconds, and later those of the second phase. The
+  operation timeout is one second. A write that has chosen its tag is indeterminate, because any
+  replica that received the value keeps it.
 nodes: {count: 3, run: abd}
 clients: {count: 2, timeout: 1s}
 time: {run: 20s, recover: 2s}

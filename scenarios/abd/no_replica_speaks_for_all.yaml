@@ -1,9 +1,9 @@
-# A client asks all replicas: what it is to do through one of them it does not do, and says why.
+# An ABD client rejects an operation that is directed at a single replica, and reports why.
 sim: 1
 scenario: no_replica_speaks_for_all
 about: >-
-  There is no coordinator and no leader to turn to. Through one replica nothing is read or written;
-  by all of them everything is.
+  ABD has no coordinator and no leader. A read or write through one replica fails, and the same
+  operation succeeds when the client contacts all replicas.
 nodes: {count: 3, run: abd}
 clients: {count: 2, timeout: 1s}
 workload: {kind: register}

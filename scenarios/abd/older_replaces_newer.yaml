@@ -1,7 +1,9 @@
-# A replica that stores whatever arrives lets a late message undo a newer write.
+# A replica that accepts every update lets a delayed message overwrite a newer write.
 sim: 1
 scenario: older_replaces_newer
-about: "The rule left out: a replica never gives up a tag for a smaller one. Messages overtake."
+about: >-
+  The broken variant omits the rule that a replica never replaces its tag with a smaller tag. The
+  network reorders messages.
 nodes: {count: 3, run: abd, variant: older_replaces_newer}
 clients: {count: 3, timeout: 1s}
 network: {latency: 1ms..20ms, reorder: 20%}

@@ -1,7 +1,9 @@
-# Reads and writes that take two rounds to a majority each are linearizable, with nobody in charge.
+# Two-phase majority reads and writes are linearizable without a leader.
 sim: 1
 scenario: quiet_register
-about: No faults. Readers and writers ask all five replicas and go on with the first three answers.
+about: >-
+  There are no faults. Clients contact all five replicas and proceed after the first three
+  responses.
 nodes: {count: 5, run: abd}
 clients: {count: 4, timeout: 1s}
 workload: {kind: register, rate: 10/s, keys: 2, mix: {read: 50%, write: 50%, cas: 0%}}

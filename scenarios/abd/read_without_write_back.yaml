@@ -1,10 +1,11 @@
-# A reader that does not write back what it read lets the next reader see the value before.
+# A read without write-back lets the next read return the previous value.
 sim: 1
 scenario: read_without_write_back
 about: >-
-  The rule left out: the second round of a read. A slow write is on one replica; one reader finds it
-  there, another asks the others. This is figure 60 of the book with the majorities kept: that
-  quorums intersect is not enough.
+  The broken variant omits the rule that a read has a second, write-back phase. A slow write has
+  reached one replica. One reader finds it there, and the next reader contacts the other replicas.
+  Intersecting quorums alone do not give linearizability. See Raptis, Distributed Systems for
+  Practitioners, figure 60.
 nodes: {count: 5, run: abd, variant: read_without_write_back}
 clients: {count: 5, timeout: 1s}
 workload: {kind: register, rate: 20/s, keys: 1, mix: {read: 80%, write: 20%, cas: 0%}}

@@ -1,8 +1,9 @@
-# Figure 8 on ABD's register: two writes reach two replicas in two orders, and both agree.
+# ABD replicas agree even when two writes reach them in different orders.
 sim: 1
 scenario: same_writes_in_another_order
 about: >-
-  Row W08 (a). The tag decides, not who comes last: n1 hears 2 and then 1, n2 hears 1 and then 2.
+  The tag determines the winner, regardless of arrival order: n1 receives 2 and then 1, and n2
+  receives 1 and then 2. See Raptis, Distributed Systems for Practitioners, figure 8, case (a).
 nodes: {count: 3, run: abd, settings: {round_timeout: 10s}}
 clients: {count: 4, timeout: 20s}
 time: {run: 20s, recover: 1s}

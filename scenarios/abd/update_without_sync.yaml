@@ -1,9 +1,9 @@
-# A replica that acknowledges before its disk has the value forgets it in a crash.
+# A replica that acknowledges a value before syncing it loses the value in a crash.
 sim: 1
 scenario: update_without_sync
 about: >-
-  The rule left out: what is acknowledged is durable. Nothing but a sync before the answer helps:
-  with fewer replicas that remember, the majority was none.
+  The broken variant omits the rule that an acknowledged value is durable. The replica must sync
+  before it responds. Otherwise a crash can leave the value on less than a majority.
 nodes: {count: 3, run: abd, variant: update_without_sync}
 clients: {count: 3, timeout: 1s}
 workload: {kind: register, rate: 20/s, keys: 1, mix: {read: 50%, write: 50%, cas: 0%}}

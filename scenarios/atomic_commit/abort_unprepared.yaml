@@ -1,8 +1,9 @@
-# Whoever takes over sees that enough wait, and aborts; the others can still be had to commit.
+# If a surrogate coordinator aborts without a prepare-to-abort phase, the others can still commit.
 sim: 1
 scenario: abort_unprepared
 about: >-
-  As two_take_over. The rule left out: an abort needs a quorum that is prepared for it.
+  Same steps as two_take_over. The broken variant omits the rule that an abort requires a quorum of
+  participants that are prepared to abort.
 nodes:
   count: 3
   run: atomic_commit

@@ -1,8 +1,8 @@
-# Whoever takes over aborts, and the acceptors had chosen a commit.
+# A new leader that ignores accepted values aborts after the acceptors have chosen to commit.
 sim: 1
 scenario: abort_whatever_was_accepted
 about: >-
-  The rule left out: a new leader goes on with what was accepted.
+  The broken variant omits the rule that a new leader adopts the values that were already accepted.
 nodes:
   count: 4
   run: atomic_commit

@@ -1,8 +1,9 @@
-# Participants that cannot reach an acceptor make one attempt at a time, with a pause between two.
+# Participants that cannot reach an acceptor retry one attempt at a time, pausing between attempts.
 sim: 1
 scenario: blocked_participants_are_patient
 about: >-
-  An attempt lasts longer than their patience. The run ends after as many events as it should have.
+  Each attempt lasts longer than the participant's timeout. The event limit is set to the expected
+  number of events, so extra work fails the run.
 nodes: {count: 4, run: atomic_commit, settings: {acceptors: 1, answer_timeout: 300ms}}
 clients: {count: 1, timeout: 1s, retries: false}
 workload: {kind: rw-register}

@@ -1,8 +1,9 @@
-# An acceptor accepts what an old leader sends, after it has promised a new one not to.
+# An acceptor that breaks its promise and accepts an old leader's proposal violates agreement.
 sim: 1
 scenario: break_promises
 about: >-
-  The rule left out: an acceptor accepts nothing below its promise.
+  The broken variant omits the rule that an acceptor rejects ballots lower than the ballot that it
+  has promised.
 nodes:
   count: 4
   run: atomic_commit

@@ -1,8 +1,9 @@
-# Participants prepare to abort, and then to commit, and two leaders count on them.
+# Participants that prepare to abort and then to commit let two leaders reach opposite outcomes.
 sim: 1
 scenario: change_sides
 about: >-
-  As two_take_over. The rule left out: who is prepared for one end does not prepare for the other.
+  Same steps as two_take_over. The broken variant omits the rule that a participant that is prepared
+  for one outcome never prepares for the other.
 nodes:
   count: 3
   run: atomic_commit

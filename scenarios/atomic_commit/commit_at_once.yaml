@@ -1,9 +1,10 @@
-# Two phases, and participants that take over: they abort what one of them has committed.
+# Without a prepare-to-commit phase, participants that take over can abort a committed transaction.
 sim: 1
 scenario: commit_at_once
 about: >-
-  The rule left out: nobody commits before all are prepared to. n1 has committed, and fails with the
-  coordinator. The others merely wait, and nothing tells them that somebody has committed.
+  The broken variant omits the rule that no participant commits until all are prepared to commit. n1
+  commits and then crashes, as does the coordinator. The other participants are still waiting and
+  have no evidence of the commit.
 nodes:
   count: 3
   run: atomic_commit

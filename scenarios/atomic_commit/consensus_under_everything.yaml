@@ -1,8 +1,8 @@
-# A decision that acceptors choose stays one, under any mix of faults.
+# A commit decision that is chosen by consensus is unique under any mix of faults.
 sim: 1
 scenario: consensus_under_everything
 about: >-
-  As everything_at_once, with protocol: consensus.
+  Same faults as everything_at_once, with `protocol: consensus`.
 nodes: {count: 4, run: atomic_commit, settings: {protocol: consensus}}
 clients: {count: 4, timeout: 2s}
 network: {latency: 1ms..5ms, loss: 1%, duplicate: 2%, reorder: 2%}

@@ -1,8 +1,8 @@
-# A coordinator that misses the acceptors' word asks them, and answers its client without a pause.
+# A coordinator that misses the acceptors' messages queries them and responds without further delay.
 sim: 1
 scenario: coordinator_finds_out_at_once
 about: >-
-  The run ends soon after one answer_timeout and two rounds.
+  The run ends shortly after one answer_timeout and two round trips.
 nodes: {count: 4, run: atomic_commit}
 clients: {count: 1, timeout: 1s, retries: false}
 network: {latency: 1ms}

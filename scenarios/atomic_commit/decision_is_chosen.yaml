@@ -1,9 +1,10 @@
-# Acceptors have chosen a commit, and the coordinator fails before anybody hears of it.
+# A commit that the acceptors have chosen survives a coordinator crash before any node learns of it.
 sim: 1
 scenario: decision_is_chosen
 about: >-
-  Row P61. n1 takes over and proposes an abort. The acceptors tell it what they have accepted, and
-  it has that chosen again.
+  n1 takes over and tries to propose an abort. The acceptors report the value that they have
+  accepted, and n1 gets that value chosen again. See Raptis, Distributed Systems for Practitioners,
+  section on distributed transactions via consensus.
 nodes: {count: 4, run: atomic_commit, settings: {protocol: consensus}}
 clients: {count: 2, timeout: 10s, retries: false}
 workload: {kind: rw-register}

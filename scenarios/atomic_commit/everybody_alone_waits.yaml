@@ -1,9 +1,10 @@
-# Quorum commit where nobody reaches anybody: no side is a quorum, and all wait.
+# Quorum commit blocks when every participant is isolated, because no partition has a quorum.
 sim: 1
 scenario: everybody_alone_waits
 about: >-
-  Rows P60 and W33. Nothing goes wrong, and nothing goes on, until the partition heals. Then n1 has
-  the others commit.
+  The protocol stays safe but makes no progress until the partition heals. Then n1 leads the other
+  participants to commit. See Raptis, Distributed Systems for Practitioners, section on quorum-based
+  commit.
 nodes: {count: 3, run: atomic_commit, settings: {protocol: quorum}}
 clients: {count: 2, timeout: 10s, retries: false}
 workload: {kind: rw-register}

@@ -1,9 +1,10 @@
-# Paxos Commit stays atomic and serializable under any mix of faults, however they fall.
+# Paxos Commit stays atomic and serializable under any mix of faults.
 sim: 1
 scenario: everything_at_once
 about: >-
-  Crashes that lose unsynced writes, partitions of every shape, pauses, clock faults, slow, lossy,
-  doubling and reordering links, drawn from the seed, for participants, acceptors and coordinators.
+  The seed selects the faults: crashes that lose unsynced writes, partitions of every shape, pauses,
+  clock faults, and message delay, loss, duplication and reordering. They affect participants,
+  acceptors and coordinators.
 nodes: {count: 4, run: atomic_commit}
 clients: {count: 4, timeout: 2s}
 network: {latency: 1ms..5ms, loss: 1%, duplicate: 2%, reorder: 2%}

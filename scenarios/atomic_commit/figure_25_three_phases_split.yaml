@@ -1,9 +1,10 @@
-# Three-phase commit under a partition: one side is prepared and commits, the other one aborts.
+# Three-phase commit violates atomicity in a partition: one side commits and the other aborts.
 sim: 1
 scenario: figure_25_three_phases_split
 about: >-
-  Rows P56 and W31. No rule is left out. The coordinator has prepared n1 and fails, and n1 is cut
-  off from n2 and n3. Each side takes the other for dead.
+  The protocol is unmodified. The coordinator crashes after it has prepared n1 to commit, and n1 is
+  partitioned from n2 and n3. Each side assumes that the other has crashed. See Raptis, Distributed
+  Systems for Practitioners, figure 25.
 nodes: {count: 3, run: atomic_commit, settings: {protocol: three_phase}}
 clients: {count: 2, timeout: 10s, retries: false}
 workload: {kind: rw-register}

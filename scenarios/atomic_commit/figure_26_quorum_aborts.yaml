@@ -1,9 +1,10 @@
-# Quorum commit under the same partition: one side waits, the other one aborts, and then both have.
+# Quorum commit stays atomic in a partition: the majority aborts, and the minority waits for it.
 sim: 1
 scenario: figure_26_quorum_aborts
 about: >-
-  Rows P57 to P59 and W32. n1 is prepared to commit, and one of three is no quorum. n2 and n3 are
-  one, and prepare to abort. When the partition heals n1 asks again.
+  The partition is that of figure_25_three_phases_split. n1 is prepared to commit, but one of three
+  is not a quorum. n2 and n3 form a quorum and prepare to abort. When the partition heals, n1 asks
+  again and aborts too. See Raptis, Distributed Systems for Practitioners, figure 26.
 nodes: {count: 3, run: atomic_commit, settings: {protocol: quorum}}
 clients: {count: 2, timeout: 10s, retries: false}
 workload: {kind: rw-register}

@@ -1,8 +1,8 @@
-# An acceptor has accepted a vote, loses power, and tells the next leader of nothing.
+# An acceptor that loses an accepted vote in a power failure misinforms the next leader.
 sim: 1
 scenario: forgetful_acceptor
 about: >-
-  The rule left out: what an acceptor says is on its disk.
+  The broken variant omits the rule that an acceptor syncs its state before it responds.
 nodes:
   count: 4
   run: atomic_commit

@@ -1,9 +1,10 @@
-# The coordinator fails when all have voted, and the participants commit without anybody's help.
+# In Paxos Commit, the participants commit even if the coordinator crashes after all have voted.
 sim: 1
 scenario: nobody_needs_the_coordinator
 about: >-
-  Row P62. The same moment as in nothing_was_chosen. Here each vote is on its way to the acceptors,
-  and they tell the participants.
+  The coordinator crashes at the same stage as in nothing_was_chosen. Here each vote is already in
+  flight to the acceptors, which notify the participants directly. See Raptis, Distributed Systems
+  for Practitioners, section on distributed transactions via consensus.
 nodes: {count: 4, run: atomic_commit}
 clients: {count: 2, timeout: 10s, retries: false}
 workload: {kind: rw-register}

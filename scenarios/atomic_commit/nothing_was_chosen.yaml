@@ -1,8 +1,9 @@
-# The coordinator fails before it proposes a commit, and whoever takes over has an abort chosen.
+# If the coordinator crashes before it proposes a commit, its successor gets an abort chosen.
 sim: 1
 scenario: nothing_was_chosen
 about: >-
-  Row P61. Everybody has voted yes, and only the coordinator knew.
+  All participants have voted yes, but only the coordinator knew that. See Raptis, Distributed
+  Systems for Practitioners, section on distributed transactions via consensus.
 nodes: {count: 4, run: atomic_commit, settings: {protocol: consensus}}
 clients: {count: 2, timeout: 10s, retries: false}
 workload: {kind: rw-register}

@@ -1,9 +1,10 @@
-# Paxos Commit with one acceptor is two-phase commit: while it is down everybody waits.
+# Paxos Commit with one acceptor is two-phase commit: it blocks while the acceptor is down.
 sim: 1
 scenario: one_acceptor_is_two_phase_commit
 about: >-
-  Row P62, without spare acceptors. n4 keeps the votes, as the coordinator's log does in two-phase
-  commit. It fails when all have voted yes.
+  There are no spare acceptors. n4 stores the votes, like the coordinator's log in two-phase commit,
+  and crashes after all participants have voted yes. See Raptis, Distributed Systems for
+  Practitioners, section on distributed transactions via consensus.
 nodes: {count: 4, run: atomic_commit, settings: {acceptors: 1}}
 clients: {count: 2, timeout: 10s, retries: false}
 workload: {kind: rw-register}

@@ -1,10 +1,10 @@
-# Everybody alone, with a commit quorum of all: who is not prepared aborts, and the prepared one
-# waits.
+# With a commit quorum of all, isolated participants abort unless they are prepared to commit.
 sim: 1
 scenario: one_may_abort
 about: >-
-  Row P60. A commit now needs all three, so one is enough for an abort, even if nobody reaches
-  anybody.
+  A commit requires all three participants, so a single participant is an abort quorum even when all
+  are isolated. The prepared participant waits. See Raptis, Distributed Systems for Practitioners,
+  section on quorum-based commit.
 nodes: {count: 3, run: atomic_commit, settings: {protocol: quorum, commit_quorum: all}}
 clients: {count: 2, timeout: 10s, retries: false}
 workload: {kind: rw-register}

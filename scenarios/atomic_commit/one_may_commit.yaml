@@ -1,8 +1,9 @@
-# The same partition, with a commit quorum of one: who is prepared commits, and the others wait.
+# With a commit quorum of one, a prepared participant commits alone while the others wait.
 sim: 1
 scenario: one_may_commit
 about: >-
-  Row P60. An abort now needs all three. So n1 commits alone, and n2 and n3 wait for it.
+  An abort requires all three participants. During the partition n1 commits alone, and n2 and n3
+  wait for it. See Raptis, Distributed Systems for Practitioners, section on quorum-based commit.
 nodes: {count: 3, run: atomic_commit, settings: {protocol: quorum, commit_quorum: one}}
 clients: {count: 2, timeout: 10s, retries: false}
 workload: {kind: rw-register}

@@ -1,9 +1,9 @@
-# A leader whose ballot was overtaken is refused by the acceptors, and does not commit.
+# The acceptors reject a leader whose ballot was superseded, so that leader does not commit.
 sim: 1
 scenario: overtaken_leader_is_refused
 about: >-
-  n1 finds both votes, and asks for a commit. That request is late. n2 finds only its own vote, and
-  has an abort chosen in a later ballot.
+  n1 finds both votes and proposes a commit, but its request is delayed. n2 finds only its own vote
+  and gets an abort chosen in a later ballot.
 nodes: {count: 4, run: atomic_commit, settings: {answer_timeout: 1s}}
 clients: {count: 2, timeout: 10s, retries: false}
 workload: {kind: rw-register}

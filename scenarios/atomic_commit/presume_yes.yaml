@@ -1,8 +1,8 @@
-# Whoever takes over has not heard of a vote, and takes it for a yes.
+# A new leader that treats a missing vote as yes commits without unanimous consent.
 sim: 1
 scenario: presume_yes
 about: >-
-  The rule left out: a vote of which nobody has heard becomes a no.
+  The broken variant omits the rule that a vote that no acceptor reports becomes a no.
 nodes:
   count: 4
   run: atomic_commit

@@ -1,8 +1,9 @@
-# Without faults all four protocols commit; this is Paxos Commit.
+# Without faults, Paxos Commit commits transactions across several nodes.
 sim: 1
 scenario: quiet_transactions
 about: >-
-  No faults. Who finds a key locked aborts, and its client tries again.
+  There are no faults, and in that case all four commit protocols commit. A transaction that finds a
+  key locked aborts, and its client retries.
 nodes: {count: 4, run: atomic_commit}
 clients: {count: 4, timeout: 2s}
 workload: {kind: list-append, rate: 20/s, keys: 4}

@@ -1,8 +1,8 @@
-# Quorum commit never splits, under any mix of faults.
+# Quorum commit stays atomic under any mix of faults.
 sim: 1
 scenario: quorum_under_everything
 about: >-
-  As everything_at_once, with protocol: quorum.
+  Same faults as everything_at_once, with `protocol: quorum`.
 nodes: {count: 4, run: atomic_commit, settings: {protocol: quorum}}
 clients: {count: 4, timeout: 2s}
 network: {latency: 1ms..5ms, loss: 1%, duplicate: 2%, reorder: 2%}

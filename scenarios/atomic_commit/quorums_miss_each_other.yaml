@@ -1,8 +1,8 @@
-# An abort quorum is one too small: two commit, and the third one aborts.
+# If the abort quorum is too small by one, two participants commit and the third aborts.
 sim: 1
 scenario: quorums_miss_each_other
 about: >-
-  The rule left out: each commit quorum and each abort quorum have a participant in common.
+  The broken variant omits the rule that every commit quorum intersects every abort quorum.
 nodes:
   count: 3
   run: atomic_commit

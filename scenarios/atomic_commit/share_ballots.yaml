@@ -1,9 +1,9 @@
-# Two leaders use one ballot: one has a commit accepted, and the other one an abort.
+# Two leaders that share a ballot get both a commit and an abort accepted.
 sim: 1
 scenario: share_ballots
 about: >-
-  The rule left out: an acceptor promises each ballot once. n1 hears of both votes, and n2 only of
-  its own.
+  The broken variant omits the rule that an acceptor promises each ballot only once. n1 learns of
+  both votes, and n2 learns only of its own vote.
 nodes: {count: 4, run: atomic_commit, variant: share_ballots, settings: {answer_timeout: 1s}}
 clients: {count: 2, timeout: 10s, retries: false}
 workload: {kind: rw-register}

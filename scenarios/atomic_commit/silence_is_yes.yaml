@@ -1,8 +1,8 @@
-# A participant is down, and the coordinator commits without its vote.
+# A coordinator that treats a timeout as yes commits without the vote of a crashed participant.
 sim: 1
 scenario: silence_is_yes
 about: >-
-  The rule left out: who does not answer has not voted yes.
+  The broken variant omits the rule that a missing vote does not count as yes.
 nodes:
   count: 3
   run: atomic_commit

@@ -1,8 +1,10 @@
-# The same failure with two acceptors more: nobody waits for the one that is down.
+# Paxos Commit with three acceptors does not block when one acceptor crashes.
 sim: 1
 scenario: spare_acceptors_go_on
 about: >-
-  Row P62. As one_acceptor_is_two_phase_commit, with three acceptors, of which one may fail.
+  The failure is that of one_acceptor_is_two_phase_commit, but three acceptors tolerate one crash.
+  See Raptis, Distributed Systems for Practitioners, section on distributed transactions via
+  consensus.
 nodes: {count: 4, run: atomic_commit}
 clients: {count: 2, timeout: 10s, retries: false}
 workload: {kind: rw-register}

@@ -1,8 +1,8 @@
-# A participant commits, loses power, and knows nothing of it.
+# A participant that reports a commit before syncing it loses the commit in a power failure.
 sim: 1
 scenario: tell_before_sync
 about: >-
-  The rule left out: what a participant says of itself is on its disk.
+  The broken variant omits the rule that a participant syncs its state before it reports that state.
 nodes: {count: 4, run: atomic_commit, variant: tell_before_sync}
 clients: {count: 2, timeout: 10s, retries: false}
 workload: {kind: rw-register}

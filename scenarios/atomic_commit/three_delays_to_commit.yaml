@@ -1,9 +1,9 @@
-# Without faults Paxos Commit takes three message delays and two syncs, and nobody takes over.
+# Without faults, Paxos Commit takes three message delays and two syncs, and needs no takeover.
 sim: 1
 scenario: three_delays_to_commit
 about: >-
-  Links and syncs take 1 ms each. The client gives up after what the protocol should need, and the
-  run after as many events as it should have.
+  Message delivery and disk syncs take 1 ms each. The client timeout and the event limit are set to
+  the expected cost of the protocol, so extra delays or messages fail the run.
 nodes: {count: 4, run: atomic_commit}
 clients: {count: 1, timeout: 10ms, retries: false}
 network: {latency: 1ms}

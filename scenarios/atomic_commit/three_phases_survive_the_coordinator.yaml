@@ -1,9 +1,10 @@
-# Three-phase commit without its coordinator: the participants find out among themselves.
+# In three-phase commit, the participants finish a transaction after the coordinator crashes.
 sim: 1
 scenario: three_phases_survive_the_coordinator
 about: >-
-  Row P56. As figure_25_three_phases_split, without the partition. n1 is prepared to commit, so
-  everybody has voted yes, and n1 has the others commit.
+  Same steps as figure_25_three_phases_split, without the partition. n1 is prepared to commit, which
+  implies that all participants voted yes, so n1 leads the others to commit. See Raptis, Distributed
+  Systems for Practitioners, section on three-phase commit.
 nodes: {count: 3, run: atomic_commit, settings: {protocol: three_phase}}
 clients: {count: 2, timeout: 10s, retries: false}
 workload: {kind: rw-register}

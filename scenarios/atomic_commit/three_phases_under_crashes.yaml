@@ -1,9 +1,9 @@
-# Three-phase commit stays atomic where all that goes wrong is that machines crash.
+# Three-phase commit stays atomic when crashes are the only faults.
 sim: 1
 scenario: three_phases_under_crashes
 about: >-
-  Participants and coordinators crash and come back. No message is late or lost, so silence means a
-  crash.
+  Participants and coordinators crash and restart. No message is delayed or lost, so a timeout
+  always indicates a crash.
 nodes: {count: 4, run: atomic_commit, settings: {protocol: three_phase}}
 clients: {count: 4, timeout: 2s}
 workload: {kind: list-append, rate: 20/s, keys: 4}

@@ -1,8 +1,9 @@
-# A participant that was down ends what the others have ended otherwise.
+# A restarted participant that decides alone commits a transaction that the others have aborted.
 sim: 1
 scenario: trust_the_restarted
 about: >-
-  As who_was_down_waits. The rule left out: who was down does not decide, unless everybody answers.
+  Same steps as who_was_down_waits. The broken variant omits the rule that a restarted participant
+  decides only if all participants respond.
 nodes:
   count: 3
   run: atomic_commit

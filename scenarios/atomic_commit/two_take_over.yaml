@@ -1,10 +1,10 @@
-# Two participants take over, one after the other, and the second one is told what the first was
-# not.
+# Quorum commit stays atomic when two participants take over one after the other.
 sim: 1
 scenario: two_take_over
 about: >-
-  Row W141. n1 has everybody prepare to abort, aborts, and fails. Then what the coordinator had sent
-  arrives: prepare to commit. It is too late for n2 and n3, and n2 has them abort, too.
+  n1 has all participants prepare to abort, aborts, and crashes. Then the coordinator's delayed
+  PrepareToCommit arrives. n2 and n3 are already prepared to abort, so n2 takes over and both abort
+  too. See Raptis, Distributed Systems for Practitioners, section on quorum-based commit.
 nodes: {count: 3, run: atomic_commit, settings: {protocol: quorum}}
 clients: {count: 2, timeout: 10s, retries: false}
 workload: {kind: rw-register}

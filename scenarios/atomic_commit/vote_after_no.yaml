@@ -1,9 +1,10 @@
-# A participant says that it aborts, and votes yes when the request to vote arrives after all.
+# A participant that votes yes after it has reported an abort reverses its decision.
 sim: 1
 scenario: vote_after_no
 about: >-
-  The rule left out: who has said that it aborts never votes yes later. n1 takes over too early,
-  since its coordinator is more patient than it may be.
+  The broken variant omits the rule that a participant that has reported an abort never votes yes
+  later. n1 takes over too early, because the coordinator's timeout is longer than the protocol
+  allows. The delayed vote request arrives afterwards.
 nodes:
   count: 3
   run: atomic_commit

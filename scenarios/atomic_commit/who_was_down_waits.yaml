@@ -1,9 +1,9 @@
-# A participant that was down does not know what the others did, and waits until it can ask them.
+# A restarted participant cannot know the outcome and waits until it can ask the others.
 sim: 1
 scenario: who_was_down_waits
 about: >-
-  n1 is prepared to commit, and fails with its coordinator. n2 and n3 abort, and fail. n1 is back,
-  and alone.
+  n1 is prepared to commit and crashes together with the coordinator. n2 and n3 abort and then
+  crash. n1 restarts while they are still down.
 nodes: {count: 3, run: atomic_commit, settings: {protocol: three_phase}}
 clients: {count: 2, timeout: 10s, retries: false}
 workload: {kind: rw-register}

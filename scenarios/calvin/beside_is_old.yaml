@@ -1,9 +1,10 @@
-# A node that answers reads by itself may not know yet what another client was told.
+# Reads that bypass the log can miss a transaction that was already acknowledged to another client.
 sim: 1
 scenario: beside_is_old
 about: >-
-  The step from strong-session-serializable to strict-serializable: with reads: beside a
-  transaction that only reads has no place in the log. Rows P142 and A08.
+  With `reads: beside`, a read-only transaction gets no log position. This separates strong session
+  serializability from strict serializability. See Raptis, Distributed Systems for Practitioners,
+  figure 16 and the section on FaunaDB.
 nodes: {count: 4, run: calvin, settings: {reads: beside}}
 clients: {count: 4, timeout: 2s}
 faults:

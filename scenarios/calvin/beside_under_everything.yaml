@@ -1,9 +1,10 @@
-# Reads beside the log see one moment, and never one before what their client has seen.
+# Reads that bypass the log see a consistent snapshot that includes all their client has seen.
 sim: 1
 scenario: beside_under_everything
 about: >-
-  As everything_at_once, but a transaction that only reads gets no place in the log: nodes answer
-  it as of a place that they have reached. Row P142.
+  Same faults as everything_at_once, but a read-only transaction gets no log position. Nodes serve
+  it at a position that they have already reached. See Raptis, Distributed Systems for
+  Practitioners, section on FaunaDB.
 nodes: {count: 4, run: calvin, settings: {reads: beside}}
 clients: {count: 4, timeout: 2s}
 network: {latency: 1ms..5ms, loss: 1%, duplicate: 2%, reorder: 2%}

@@ -1,8 +1,8 @@
-# A client that waits for a transfer is answered as soon as the other node has consented.
+# A transfer is acknowledged as soon as the other node has consented.
 sim: 1
 scenario: consent_ends_the_wait
 about: >-
-  No timer runs out while the client is patient.
+  No protocol timer expires before the client's timeout, so the response cannot depend on a timer.
 nodes: {count: 3, run: calvin, settings: {answer_timeout: 2s}}
 clients: {count: 1, timeout: 100ms}
 workload: {kind: bank}

@@ -1,8 +1,9 @@
-# One node books the money in, and the other one cannot book it out.
+# If each node decides alone, one node credits a transfer that the other cannot debit.
 sim: 1
 scenario: each_for_itself
 about: >-
-  The rule left out: if one node cannot do its part of a transaction, no node does.
+  The broken variant omits the rule that no node applies a transaction if any node cannot apply its
+  part.
 nodes: {count: 4, run: calvin, variant: each_for_itself}
 clients: {count: 4, timeout: 2s}
 workload: {kind: bank, rate: 20/s, balance: 5}

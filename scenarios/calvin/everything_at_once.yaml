@@ -1,10 +1,10 @@
-# One order, followed by all, is strictly serializable under any mix of faults.
+# Calvin is strictly serializable under any mix of faults, because all nodes follow one log.
 sim: 1
 scenario: everything_at_once
 about: >-
-  Crashes that lose whatever is not on disk, which is all that a scheduler knows; partitions of
-  every shape, pauses, clock faults, slow, lossy, doubling and reordering links, all drawn from
-  the seed.
+  The seed selects the faults: crashes that lose unsynced writes, partitions of every shape, pauses,
+  clock faults, and message delay, loss, duplication and reordering. A scheduler keeps nothing on
+  disk, so it loses all its state in a crash.
 nodes: {count: 4, run: calvin}
 clients: {count: 4, timeout: 2s}
 network: {latency: 1ms..5ms, loss: 1%, duplicate: 2%, reorder: 2%}

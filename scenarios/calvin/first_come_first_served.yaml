@@ -1,8 +1,9 @@
-# Two nodes take two transactions in different orders, and no serial order explains both.
+# Granting locks in arrival order lets two nodes order transactions differently.
 sim: 1
 scenario: first_come_first_served
 about: >-
-  The rule left out: the transaction that comes first in the log gets its locks first. Row P49.
+  The broken variant omits the rule that locks are granted in log order. No serial order explains
+  the results on both nodes. See Raptis, Distributed Systems for Practitioners, section on FaunaDB.
 nodes: {count: 4, run: calvin, variant: first_come_first_served}
 clients: {count: 4, timeout: 2s}
 workload: {kind: list-append, rate: 100/s}

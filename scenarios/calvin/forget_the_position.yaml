@@ -1,9 +1,10 @@
-# A client reads from a node that is behind, and misses its own write.
+# A client that does not send its last seen log position can miss its own write on a lagging node.
 sim: 1
 scenario: forget_the_position
 about: >-
-  The rule left out: a client says which place of the log it has seen, and the node waits until it
-  is there. Row P142.
+  The broken variant omits the rule that a client sends the last log position that it has seen, and
+  the node waits until it has reached that position. See Raptis, Distributed Systems for
+  Practitioners, section on FaunaDB.
 nodes: {count: 4, run: calvin, variant: forget_the_position, settings: {reads: beside}}
 clients: {count: 4, timeout: 2s}
 faults:

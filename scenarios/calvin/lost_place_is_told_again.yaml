@@ -1,4 +1,4 @@
-# A client that did not hear its place in the log asks again, and is told the same one.
+# A client that retries after losing the response with its log position gets the same position.
 sim: 1
 scenario: lost_place_is_told_again
 nodes: {count: 3, run: calvin}

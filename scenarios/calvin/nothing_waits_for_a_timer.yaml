@@ -1,9 +1,9 @@
-# A transaction is executed as soon as it has its place, and idle schedulers do not spin.
+# A transaction executes as soon as it has a log position, and idle schedulers do not spin.
 sim: 1
 scenario: nothing_waits_for_a_timer
 about: >-
-  Links and syncs take 1 ms each. The client gives up after what the protocol should need, and the
-  run after as many events as it should have.
+  Message delivery and disk syncs take 1 ms each. The client timeout and the event limit are set to
+  the expected cost of the protocol, so extra delays or messages fail the run.
 nodes: {count: 4, run: calvin}
 clients: {count: 1, timeout: 10ms, retries: false}
 network: {latency: 1ms}

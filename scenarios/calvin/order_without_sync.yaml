@@ -1,8 +1,8 @@
-# Two transactions get the same place of the log, one before a crash and one after it.
+# Without a sync, two transactions get the same log position, one before a crash and one after.
 sim: 1
 scenario: order_without_sync
 about: >-
-  The rule left out: nobody hears of an entry of the log before it is on disk.
+  The broken variant omits the rule that a log entry is synced before it is announced.
 nodes: {count: 4, run: calvin, variant: order_without_sync}
 clients: {count: 4, timeout: 2s}
 faults:

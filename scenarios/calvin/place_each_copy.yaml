@@ -1,8 +1,8 @@
-# A client asks again for its transaction, and it is done twice.
+# Without deduplication, a retried transaction executes twice.
 sim: 1
 scenario: place_each_copy
 about: >-
-  The rule left out: a transaction that is asked for again keeps its first place in the log.
+  The broken variant omits the rule that a retried transaction keeps its first log position.
 nodes: {count: 4, run: calvin, variant: place_each_copy}
 clients: {count: 4, timeout: 2s}
 network: {loss: 3%}

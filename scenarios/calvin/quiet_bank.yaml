@@ -1,9 +1,10 @@
-# Money that moves between nodes is never made or lost, without two-phase commit.
+# Calvin conserves money in transfers between nodes without two-phase commit.
 sim: 1
 scenario: quiet_bank
 about: >-
-  A node that cannot do its part says so to the others, and would say the same after a crash. Row
-  P141.
+  A node that cannot apply its part notifies the others. The decision is deterministic, so the node
+  would repeat it after a crash. See Raptis, Distributed Systems for Practitioners, section on
+  FaunaDB.
 nodes: {count: 4, run: calvin}
 clients: {count: 4, timeout: 2s}
 workload: {kind: bank, rate: 20/s, balance: 5}

@@ -1,8 +1,9 @@
-# All nodes follow one log, and nobody votes.
+# All nodes execute one log in order, without a voting phase.
 sim: 1
 scenario: quiet_order
 about: >-
-  No faults. Row P140: n1 orders transactions, the others execute them.
+  There are no faults. n1 is the sequencer, and the other nodes execute the transactions. See
+  Raptis, Distributed Systems for Practitioners, section on FaunaDB.
 nodes: {count: 4, run: calvin}
 clients: {count: 4, timeout: 2s}
 workload: {kind: list-append, rate: 20/s}

@@ -1,9 +1,10 @@
-# A snapshot of states alone misses all that was under way.
+# A snapshot of process states alone misses the messages in flight.
 sim: 1
 scenario: channels_not_recorded
 about: >-
-  The rule left out: what arrives behind the own record and before the marker is recorded as well.
-  The sum of all purses is too small by what is in the channels.
+  The broken variant omits the rule that a process also records the messages that arrive between
+  recording its state and receiving the marker. The total of all balances is short by the amount in
+  the channels.
 nodes:
   count: 4
   run: chandy_lamport

@@ -1,9 +1,9 @@
-# A process that crashes in a snapshot comes back without any memory of it, and records twice.
+# A process that crashes during a snapshot forgets the snapshot and records its state twice.
 sim: 1
 scenario: crash_in_a_snapshot
 about: >-
-  The algorithm does not tolerate crashes. n2 is away for a moment, again and again; markers that
-  it should have had are gone, and others find it as if the snapshot had not begun.
+  The algorithm does not tolerate crashes. A process repeatedly crashes for a short time. Markers
+  sent to it are lost, and after the restart it behaves as if the snapshot had not begun.
 nodes:
   count: 4
   run: chandy_lamport

@@ -1,10 +1,9 @@
-# A circle of processes that wait for each other is seen in the next snapshot, and never where none
-# is.
+# The next snapshot detects every deadlock, and no snapshot reports a false deadlock.
 sim: 1
 scenario: deadlock_is_detected
 about: >-
-  Every process takes two locks of others, one after the other, in any order. Who waits for whom
-  is read off the snapshot. A deadlock that is seen is there, and one that is there is seen.
+  Each process acquires two locks held at other processes, one after the other and in any order. The
+  wait-for graph is built from the snapshot and checked for cycles.
 nodes:
   count: 4
   run: chandy_lamport

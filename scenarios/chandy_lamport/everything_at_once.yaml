@@ -1,10 +1,10 @@
-# Snapshots stay exact under any mix of what leaves channels in order and loses nothing.
+# Snapshots stay exact under any mix of faults that keeps channels reliable and FIFO.
 sim: 1
 scenario: everything_at_once
 about: >-
-  Five processes send each other money, and three of them begin snapshots, often several at once.
-  Nodes are paused, clocks are wrong, links are slow, and what overtakes waits for its turn; all
-  drawn from the seed.
+  Five processes send each other money, and three of them initiate snapshots, often concurrently.
+  The seed selects pauses, clock faults, slow links and reordering. A message that overtakes another
+  waits for its turn.
 nodes:
   count: 5
   run: chandy_lamport

@@ -1,9 +1,10 @@
-# Figure 46: two states without the token, and no channel that has it.
+# Without channel states, a snapshot can contain no token.
 sim: 1
 scenario: figure_46_no_token
 about: >-
-  Row W51. The steps of figure 48, and nothing is recorded of channels. No execution leads to
-  this.
+  The steps are those of figure 48, but channels are not recorded. Neither process has the token in
+  the snapshot, and no execution reaches such a state. See Raptis, Distributed Systems for
+  Practitioners, figures 46 and 48.
 nodes:
   count: 2
   run: chandy_lamport

@@ -1,9 +1,10 @@
-# Figure 47: the token is with the one that was first to record, and with the other.
+# A marker that is sent after the token produces a snapshot with two tokens.
 sim: 1
 scenario: figure_47_two_tokens
 about: >-
-  Row W51. n1 records that it has the token and sends the marker behind it instead of before it.
-  n2 has the token when it records.
+  n1 records that it has the token, and sends the marker after the token instead of before it. n2
+  also has the token when it records its state. See Raptis, Distributed Systems for Practitioners,
+  figure 47.
 nodes:
   count: 2
   run: chandy_lamport

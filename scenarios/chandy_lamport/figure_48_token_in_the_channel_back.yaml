@@ -1,10 +1,11 @@
-# Figure 48, step by step: the token is found in the channel back, and with neither process.
+# A snapshot records an in-flight token in the channel state, and in neither process state.
 sim: 1
 scenario: figure_48_token_in_the_channel_back
 about: >-
-  Rows W52 and P111. n1 sends the token and begins. n2 has it, sends it back, and then meets the
-  marker: it records s0. n1 is in s0 as well, and what comes before the marker back is recorded of
-  the channel.
+  n1 sends the token and initiates a snapshot. n2 receives the token, sends it back, and then
+  receives the marker, so it records state s0 (no token). n1 has also recorded s0. The token reaches
+  n1 before n2's marker and is recorded in the return channel. See Raptis, Distributed Systems for
+  Practitioners, figure 48.
 nodes:
   count: 2
   run: chandy_lamport

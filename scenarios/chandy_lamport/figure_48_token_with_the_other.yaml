@@ -1,9 +1,9 @@
-# The footnote to figure 48: n2 records before it sends the token on, and that is a snapshot too.
+# If n2 records its state before it forwards the token, the snapshot is different but consistent.
 sim: 1
 scenario: figure_48_token_with_the_other
 about: >-
-  Row W53. The marker is at n2 before the token leaves it: n2 records s1, and both channels are
-  empty.
+  The marker reaches n2 before the token leaves. n2 records state s1 (has the token), and both
+  channels are empty. See Raptis, Distributed Systems for Practitioners, footnote to figure 48.
 nodes:
   count: 2
   run: chandy_lamport

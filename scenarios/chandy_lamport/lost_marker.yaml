@@ -1,8 +1,8 @@
-# One lost marker, and the snapshot is never whole.
+# A single lost marker prevents a snapshot from completing.
 sim: 1
 scenario: lost_marker
 about: >-
-  The first marker from n1 to n2 is lost, and nothing else.
+  Only the first marker from n1 to n2 is lost.
 nodes:
   count: 4
   run: chandy_lamport

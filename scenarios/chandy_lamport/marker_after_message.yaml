@@ -1,9 +1,10 @@
-# A marker that leaves behind the next message lets the cut have an effect without its cause.
+# A marker that is sent after the next message produces an inconsistent cut.
 sim: 1
 scenario: marker_after_message
 about: >-
-  The rule left out: markers are sent before anything else. What was sent behind the sender's
-  record is received before the receiver's, and money is counted twice.
+  The broken variant omits the rule that markers are sent before any other message. A message sent
+  after the sender recorded its state arrives before the receiver records its state, so money is
+  counted twice.
 nodes:
   count: 4
   run: chandy_lamport

@@ -1,9 +1,9 @@
-# One token is held up, one marker overtakes it, and the snapshot has no token at all.
+# If a marker overtakes a delayed token, the snapshot contains no token.
 sim: 1
 scenario: marker_overtakes_a_held_token
 about: >-
-  Row W116. The algorithm is right, and the link does not keep the order of sending, which the
-  book forgets to ask for.
+  The algorithm is unmodified, but the channel is not FIFO. Raptis, Distributed Systems for
+  Practitioners, omits this requirement in the section on distributed snapshots.
 nodes:
   count: 2
   run: chandy_lamport

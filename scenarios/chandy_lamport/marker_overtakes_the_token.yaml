@@ -1,9 +1,10 @@
-# Where links do not keep the order, a marker overtakes the token and the token is in no snapshot.
+# On non-FIFO channels, a marker can overtake the token, and the snapshot then misses the token.
 sim: 1
 scenario: marker_overtakes_the_token
 about: >-
-  The algorithm is right and the links are not: the paper asks for channels that keep the order of
-  sending, and says so; the book forgets to.
+  The algorithm is unmodified, but the channels reorder messages. Chandy and Lamport's paper
+  explicitly requires FIFO channels. Raptis, Distributed Systems for Practitioners, omits the
+  requirement.
 nodes:
   count: 4
   run: chandy_lamport

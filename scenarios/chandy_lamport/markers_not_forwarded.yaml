@@ -1,8 +1,9 @@
-# A process that records and tells nobody leaves every other waiting for its marker.
+# A process that records its state without sending markers leaves all other processes waiting.
 sim: 1
 scenario: markers_not_forwarded
 about: >-
-  The rule left out: whoever records sends markers too. No snapshot is ever whole.
+  The broken variant omits the rule that a process sends markers when it records its state. No
+  snapshot ever completes.
 nodes:
   count: 4
   run: chandy_lamport

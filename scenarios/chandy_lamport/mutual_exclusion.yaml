@@ -1,9 +1,9 @@
-# Lamport's mutual exclusion lets one process in at a time, in every snapshot and between them.
+# Lamport's mutual exclusion admits one process at a time, in every snapshot and between snapshots.
 sim: 1
 scenario: mutual_exclusion
 about: >-
-  The requests are ordered by Lamport's clock, and by the processes where two times are the same.
-  Snapshots are taken of it as of any program that has links in order.
+  Requests are ordered by Lamport timestamp, with ties broken by process. The snapshot algorithm
+  applies here as to any program with FIFO channels.
 nodes:
   count: 4
   run: chandy_lamport

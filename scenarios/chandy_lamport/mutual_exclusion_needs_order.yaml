@@ -1,9 +1,9 @@
-# Where an answer overtakes the request that was sent before it, two processes are inside at once.
+# If a reply overtakes an earlier request, two processes enter the critical section at once.
 sim: 1
 scenario: mutual_exclusion_needs_order
 about: >-
-  Lamport's mutual exclusion, over links that do not keep the order of sending: that something
-  later was heard from everybody no longer says that nothing earlier will come.
+  Lamport's mutual exclusion runs over non-FIFO channels. A later message from every process no
+  longer implies that no earlier request is in flight.
 nodes:
   count: 4
   run: chandy_lamport

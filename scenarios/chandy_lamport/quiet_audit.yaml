@@ -1,9 +1,9 @@
-# Money that is sent about all the while is counted, to the last piece, without stopping anybody.
+# A snapshot counts all money exactly while transfers continue, without stopping any process.
 sim: 1
 scenario: quiet_audit
 about: >-
-  Four processes send each other money over channels that keep their order; n1 takes snapshots.
-  The sum of what was recorded, purses and channels, is what there was at the start.
+  Four processes send each other money over FIFO channels, and n1 takes snapshots. The recorded
+  balances and channel contents add up to the initial total.
 nodes: {count: 4, run: chandy_lamport}
 network: {latency: 1ms..10ms, fifo: true}
 time: {run: 5s, recover: 3s}

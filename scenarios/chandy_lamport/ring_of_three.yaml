@@ -1,7 +1,9 @@
-# On a ring of three, too, the token goes round and every snapshot has it once.
+# On a ring of three processes, every snapshot contains the token exactly once.
 sim: 1
 scenario: ring_of_three
-about: Three divides no power of two, so that arithmetic that wraps round is found out.
+about: >-
+  Three does not divide any power of two, so this ring size exposes wraparound errors in index
+  arithmetic.
 nodes:
   count: 3
   run: chandy_lamport

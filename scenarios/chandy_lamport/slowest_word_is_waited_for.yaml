@@ -1,9 +1,9 @@
-# Nobody enters before the word of the very last process has come, however slow its link is.
+# No process enters the critical section before it has heard from the slowest process.
 sim: 1
 scenario: slowest_word_is_waited_for
 about: >-
-  Of every two neighbours one is heard late by the other: a request of it may be on its way that is
-  earlier than one's own.
+  For each pair of neighbours, one direction of the link is slow for a time. A request with an
+  earlier timestamp may still be in flight on that link.
 nodes:
   count: 3
   run: chandy_lamport

@@ -1,9 +1,9 @@
-# Two snapshots whose markers are taken for each other's are both wrong.
+# Concurrent snapshots are wrong if their markers are not distinguished.
 sim: 1
 scenario: snapshots_mixed_up
 about: >-
-  The rule left out: a marker belongs to the snapshot that it names. A process that is in one
-  snapshot does not notice that another begins.
+  The broken variant omits the rule that a marker belongs to the snapshot that it names. A process
+  that is taking part in one snapshot does not notice the start of another.
 nodes:
   count: 4
   run: chandy_lamport

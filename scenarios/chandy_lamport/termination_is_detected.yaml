@@ -1,9 +1,10 @@
-# That all work is done is seen in the next snapshot, and in none before.
+# The first snapshot after termination detects it, and no earlier snapshot does.
 sim: 1
 scenario: termination_is_detected
 about: >-
-  Work is done and handed on, so that a process without any may be given some again. Whoever asked
-  one after the other might find all idle while the rest is under way; a snapshot has it.
+  Processes do work and pass it on, so an idle process may become active again. Polling the
+  processes one by one could find all of them idle while work is in flight. A snapshot includes that
+  work.
 nodes:
   count: 4
   run: chandy_lamport

@@ -1,9 +1,9 @@
-# On a ring the one token is in every snapshot once: with a process, or on its way to the next.
+# On a ring, every snapshot contains the token exactly once, in a process or in a channel.
 sim: 1
 scenario: token_is_found_once
 about: >-
-  Markers go round the ring as the token does, for there are no other channels. Two processes
-  begin snapshots, each without asking the other.
+  Markers follow the token around the ring, because there are no other channels. Two processes
+  initiate snapshots independently.
 nodes:
   count: 4
   run: chandy_lamport

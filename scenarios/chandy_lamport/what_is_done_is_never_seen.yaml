@@ -1,9 +1,9 @@
-# Where processes record once and for all, work that is done is never seen to be.
+# If processes record their state only once, termination is never detected.
 sim: 1
 scenario: what_is_done_is_never_seen
 about: >-
-  The rule left out: each snapshot has the state of its own time. The computation has terminated
-  before the snapshot began, so the snapshot has to say so, and does not.
+  The broken variant omits the rule that each snapshot records the current state. The computation
+  terminated before the snapshot began, so the snapshot must report termination, but it does not.
 nodes:
   count: 4
   run: chandy_lamport

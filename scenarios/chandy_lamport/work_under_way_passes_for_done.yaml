@@ -1,9 +1,9 @@
-# Where channels are not recorded, work under way passes for work that is done.
+# Without channel states, a snapshot reports termination while work is still in flight.
 sim: 1
 scenario: work_under_way_passes_for_done
 about: >-
-  The same rule left out, and the damage it does: all are idle, the channels are taken for empty,
-  and the snapshot says that the computation has terminated.
+  The broken variant omits the rule that channels are recorded. All processes are idle and the
+  channels are assumed empty, so the snapshot wrongly reports termination.
 nodes:
   count: 2
   run: chandy_lamport

@@ -1,4 +1,4 @@
-# A rebalance that waits for nobody gives one partition to two consumers.
+# A rebalance that does not wait for the members assigns one partition to two consumers.
 sim: 1
 scenario: assign_at_once
 nodes: {count: 3, run: consumer_group, variant: assign_at_once, settings: {commit: with_output}}

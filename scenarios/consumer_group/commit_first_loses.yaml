@@ -1,8 +1,9 @@
-# A consumer commits an offset and crashes before it has processed the record: nobody ever does.
+# A consumer that commits an offset and crashes before processing the record loses the record.
 sim: 1
 scenario: commit_first_loses
 about: >-
-  Rows W84 and P145. No rule is left out: this is what "at most once" means.
+  The protocol is unmodified. This is at-most-once processing. See Raptis, Distributed Systems for
+  Practitioners, section on Kafka.
 nodes: {count: 2, run: consumer_group, settings: {commit: before}}
 clients: {count: 1, timeout: 1s}
 time: {run: 8s, recover: 4s}

@@ -1,4 +1,4 @@
-# Whoever commits the offset of its last record has that record repeated after a rebalance.
+# Committing the last processed offset instead of the next one repeats a record after a rebalance.
 sim: 1
 scenario: commit_last_offset
 nodes: {count: 3, run: consumer_group, variant: commit_last_offset, settings: {commit: with_output}}

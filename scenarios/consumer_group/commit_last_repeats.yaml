@@ -1,8 +1,9 @@
-# A consumer writes its output and crashes before it commits: its successor writes it again.
+# If a consumer crashes between writing output and committing, its successor repeats the output.
 sim: 1
 scenario: commit_last_repeats
 about: >-
-  Rows W84 and P145. This is what "at least once" means.
+  This is at-least-once processing. See Raptis, Distributed Systems for Practitioners, section on
+  Kafka.
 nodes: {count: 2, run: consumer_group, settings: {commit: after}}
 clients: {count: 1, timeout: 1s}
 time: {run: 8s, recover: 4s}

@@ -1,8 +1,9 @@
-# Whether offsets are committed first or last, the group keeps what that order promises.
+# Committing before or after processing keeps its delivery guarantee under any mix of faults.
 sim: 1
 scenario: either_order_under_everything
 about: >-
-  As everything_at_once. Each run draws the order and the size of a batch.
+  Same kinds of faults as everything_at_once, except disk wipes. The seed selects the commit order
+  and the batch size.
 nodes: {count: 3, run: consumer_group, settings: {commit: [before, after], batch_max: [3, 10]}}
 clients: {count: 4, timeout: 1s}
 workload: {kind: set, rate: 10/s, mix: {read: 10%, add: 90%}}

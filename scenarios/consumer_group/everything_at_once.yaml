@@ -1,9 +1,9 @@
-# With output and offsets in one transaction each record is processed exactly once, whatever befalls
-# the consumers.
+# Committing output and offsets in one transaction gives exactly-once processing despite faults.
 sim: 1
 scenario: everything_at_once
 about: >-
-  Crashes, pauses, clock faults, and links that are slow, lossy, doubling, reordering or dead.
+  The faults are crashes, pauses, clock faults, dead links, and message delay, loss, duplication and
+  reordering.
 nodes: {count: 3, run: consumer_group, settings: {commit: with_output}}
 clients: {count: 4, timeout: 1s}
 workload: {kind: set, rate: 10/s, mix: {read: 10%, add: 90%}}

@@ -1,4 +1,4 @@
-# A group that keeps a crashed member never ends its next rebalance.
+# A group that does not expel a crashed member never completes its next rebalance.
 sim: 1
 scenario: keep_the_silent
 nodes: {count: 3, run: consumer_group, variant: keep_the_silent, settings: {commit: with_output}}

@@ -1,4 +1,4 @@
-# Output whose answer was lost is written twice, unless the broker knows its sequence.
+# If the broker ignores sequence numbers, output is stored twice when its acknowledgment is lost.
 sim: 1
 scenario: retry_stores_twice
 nodes: {count: 3, run: consumer_group, variant: retry_stores_twice, settings: {commit: with_output}}

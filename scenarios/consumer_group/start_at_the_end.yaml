@@ -1,4 +1,4 @@
-# A consumer that begins at the end of its partition skips what came while nobody had it.
+# A consumer that starts at the end of a partition skips records added while it was unassigned.
 sim: 1
 scenario: start_at_the_end
 nodes: {count: 3, run: consumer_group, variant: start_at_the_end, settings: {commit: with_output}}

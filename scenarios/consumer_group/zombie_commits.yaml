@@ -1,8 +1,8 @@
-# A transaction alone does not make exactly once: a consumer that was replaced commits its own.
+# Transactions without fencing do not give exactly-once processing: a replaced consumer commits too.
 sim: 1
 scenario: zombie_commits
 about: >-
-  The steps of zombie_is_fenced, with a broker that does not look at generations.
+  Same steps as zombie_is_fenced, but the broker does not check generations.
 nodes: {count: 2, run: consumer_group, variant: zombie_commits, settings: {commit: with_output}}
 clients: {count: 1, timeout: 1s}
 time: {run: 8s, recover: 4s}

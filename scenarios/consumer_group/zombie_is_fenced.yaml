@@ -1,8 +1,9 @@
-# A consumer that was paused and replaced wakes up, and its transaction is refused.
+# The broker rejects the transaction of a consumer that was replaced during a pause.
 sim: 1
 scenario: zombie_is_fenced
 about: >-
-  Row P147. The commit bears the generation in which the record was fetched.
+  The commit carries the generation in which the record was fetched. See Raptis, Distributed Systems
+  for Practitioners, section on Kafka.
 nodes: {count: 2, run: consumer_group, settings: {commit: with_output}}
 clients: {count: 1, timeout: 1s}
 time: {run: 8s, recover: 4s}

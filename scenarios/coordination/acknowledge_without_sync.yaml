@@ -1,7 +1,9 @@
-# A follower that acknowledges what is not on its disk can lose what was decided.
+# A follower that acknowledges a transaction before syncing it can lose a committed transaction.
 sim: 1
 scenario: acknowledge_without_sync
-about: "The rule left out: a transaction is on disk before it is acknowledged (phase 3)."
+about: >-
+  The broken variant omits the rule that a transaction is synced before it is acknowledged (Zab
+  phase 3).
 nodes: {count: 3, run: coordination, variant: acknowledge_without_sync}
 clients: {count: 4, timeout: 1s}
 workload: {kind: register, rate: 20/s, keys: 1, mix: {read: 10%, write: 90%, cas: 0%}}

@@ -1,8 +1,8 @@
-# At a barrier that only counts, a slow client waits for one that has passed and left.
+# A barrier that only counts its members blocks a slow client after a fast client has left.
 sim: 1
 scenario: barrier_only_counts
 about: >-
-  The steps of barrier_stays_open.
+  Same steps as barrier_stays_open.
 nodes: {count: 3, run: coordination, variant: barrier_only_counts}
 clients: {count: 4, timeout: 10s}
 workload: {kind: recipes}

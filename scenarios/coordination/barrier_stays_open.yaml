@@ -1,8 +1,9 @@
-# A barrier lets a slow client through, though the quick one has left already.
+# A barrier lets a slow client pass even after the fast client has left.
 sim: 1
 scenario: barrier_stays_open
 about: >-
-  Row P122.
+  This is a ZooKeeper recipe. See Raptis, Distributed Systems for Practitioners, section on
+  ZooKeeper.
 nodes: {count: 3, run: coordination}
 clients: {count: 4, timeout: 10s}
 workload: {kind: recipes}

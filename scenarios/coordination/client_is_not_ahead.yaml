@@ -1,8 +1,9 @@
-# A client that has seen a change at one server does not see the time before it at another.
+# A client that has seen a change on one server never sees an older state on another server.
 sim: 1
 scenario: client_is_not_ahead
 about: >-
-  c2 reads x = 2 from n1 and turns to n2, which has not heard of it yet. n2 answers when it has.
+  c2 reads x = 2 from n1 and switches to n2, which has not yet received that write. n2 responds only
+  after it has caught up.
 nodes: {count: 3, run: coordination, settings: {reads: local}}
 clients: {count: 2, timeout: 5s}
 time: {run: 10s, recover: 1s}

@@ -1,9 +1,10 @@
-# Whoever has counted furthest leads, and knows nothing of what was decided in the epoch after that.
+# An election that ignores epochs picks a leader that lacks transactions of a later epoch.
 sim: 1
 scenario: count_without_epoch
 about: >-
-  The rule left out: of two histories that of the later epoch is the newer one. n3 has 1.3 and
-  nobody else does; 2.1 is decided without it. It comes back, and 3 is more than 1.
+  The broken variant omits the rule that the history with the later epoch is newer. Only n3 has
+  transaction 1.3 (epoch 1, counter 3), and 2.1 commits without n3. When n3 restarts, it wins the
+  election because counter 3 exceeds counter 1.
 nodes: {count: 3, run: coordination, variant: count_without_epoch}
 clients: {count: 3, timeout: 2s, retries: false}
 time: {run: 10s, recover: 3s}

@@ -1,8 +1,9 @@
-# A leader that wakes after another was elected answers reads with an old value.
+# A leader that resumes after another leader was elected serves stale reads.
 sim: 1
 scenario: deposed_leader_reads_old
 about: >-
-  Seen in ZooKeeper 3.8.0, for up to half a second. No rule is left out: a read asks one server.
+  The protocol is unmodified: a read contacts only one server. Observed in ZooKeeper 3.8.0 for up to
+  half a second.
 nodes: {count: 3, run: coordination, settings: {reads: local}}
 clients: {count: 2, timeout: 5s}
 time: {run: 10s, recover: 1s}

@@ -1,8 +1,8 @@
-# The leader removes what a dead client has left, and nobody else does: who waits there waits for
-# ever.
+# If only the leader removes an expired session's znodes, clients of other servers wait forever.
 sim: 1
 scenario: end_session_at_the_leader
-about: "The rule left out: the end of a session is a transaction like all others."
+about: >-
+  The broken variant omits the rule that session expiry is replicated like any other transaction.
 nodes: {count: 3, run: coordination, variant: end_session_at_the_leader}
 clients: {count: 2, timeout: 5s}
 workload: {kind: lock}

@@ -1,10 +1,10 @@
-# A server that crashes between the epoch and its history comes back as the one who knows most.
+# A server that stores a new epoch before its history can crash and win an election with stale data.
 sim: 1
 scenario: epoch_before_history
 about: >-
-  The rule left out: a follower is in the new epoch when it has its leader's history.
-  ZOOKEEPER-4643. n2 and n3 have x = 1. n1 was down; it hears of epoch 2 and crashes. Then n3 fails,
-  and n1 leads n2.
+  The broken variant omits the rule that a follower enters the new epoch only after it has the
+  leader's history (ZOOKEEPER-4643). n2 and n3 have x = 1. n1, which was down, learns of epoch 2 and
+  crashes. Then n3 crashes, and n1 becomes the leader of n2.
 nodes: {count: 3, run: coordination, variant: epoch_before_history}
 clients: {count: 2, timeout: 2s}
 time: {run: 10s, recover: 3s}

@@ -1,10 +1,10 @@
-# Zab keeps one order of all changes, and a sync before a read hides nothing, under any mix of
-# faults.
+# Zab totally orders all changes, and reads after a sync are linearizable, under any mix of faults.
 sim: 1
 scenario: everything_at_once
 about: >-
-  Crashes that lose unsynced writes, partitions of every shape, pauses, clock faults, slow, lossy,
-  doubling and reordering links, drawn from the seed, over a network that is never quite good.
+  The seed selects the faults: crashes that lose unsynced writes, partitions of every shape, pauses,
+  clock faults, and message delay, loss, duplication and reordering. The network also loses,
+  duplicates and reorders a few messages throughout the run.
 nodes: {count: 5, run: coordination, settings: {reads: sync}}
 clients: {count: 4, timeout: 1s}
 network: {latency: 1ms..5ms, loss: 1%, duplicate: 1%, reorder: 2%}

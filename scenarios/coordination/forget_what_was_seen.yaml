@@ -1,7 +1,9 @@
-# A client that changes its server reads a newer value, and then an older one.
+# Without tracking its last seen transaction, a client that switches servers reads an older value.
 sim: 1
 scenario: forget_what_was_seen
-about: "The rule left out: a server answers when it knows what its client has seen."
+about: >-
+  The broken variant omits the rule that a server responds only after it has caught up with the last
+  transaction that the client has seen.
 nodes: {count: 3, run: coordination, variant: forget_what_was_seen, settings: {reads: local}}
 clients: {count: 2, timeout: 5s}
 time: {run: 10s, recover: 1s}

@@ -1,7 +1,9 @@
-# The one before it in the queue gives up, and a client takes that for its turn: two have the lock.
+# A client that takes the lock whenever its predecessor leaves the queue violates mutual exclusion.
 sim: 1
 scenario: gone_means_mine
-about: "The rule left out: who waited looks who is first now."
+about: >-
+  The broken variant omits the rule that a client checks that it is first in the queue after its
+  watch fires. Here the predecessor leaves without ever having held the lock.
 nodes: {count: 3, run: coordination, variant: gone_means_mine}
 clients: {count: 3, timeout: 10s}
 workload: {kind: lock}
@@ -11,7 +13,7 @@ steps:
   - {perform: acquire x, client: c1, result: 1}
   - {begin: acquire x, client: c2}
   - {wait: 100ms}
-  - {hold: Request, from: c3, nth: 3, id: watch}  # 1 makes a znode, 2 reads the queue
+  - {hold: Request, from: c3, nth: 3, id: watch}  # request 1 creates a znode, 2 reads the queue
   - {begin: acquire x, client: c3}
   - {until: {held: Request, from: c3}}
   - {hold: Request, from: c3, id: again}

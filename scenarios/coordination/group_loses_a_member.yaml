@@ -1,8 +1,9 @@
-# A member of a group crashes, and whoever watches the group is told.
+# When a group member crashes, clients that watch the group are notified.
 sim: 1
 scenario: group_loses_a_member
 about: >-
-  Row P122.
+  This is ZooKeeper's group membership recipe. See Raptis, Distributed Systems for Practitioners,
+  section on ZooKeeper.
 nodes: {count: 3, run: coordination}
 clients: {count: 4, timeout: 10s}
 workload: {kind: recipes}

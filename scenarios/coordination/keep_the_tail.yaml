@@ -1,8 +1,9 @@
-# A leader that comes back keeps a change that nobody else has, and has another order than all
-# others.
+# A restarted leader that keeps an unreplicated change diverges from the other servers.
 sim: 1
 scenario: keep_the_tail
-about: "The rule left out: what the new leader does not have goes from every history (phase 2)."
+about: >-
+  The broken variant omits the rule that entries that the new leader lacks are removed from every
+  history (Zab phase 2).
 nodes: {count: 3, run: coordination, variant: keep_the_tail}
 clients: {count: 2, timeout: 2s, retries: false}
 time: {run: 10s, recover: 3s}

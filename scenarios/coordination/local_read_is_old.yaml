@@ -1,9 +1,9 @@
-# A server that has not heard of a change answers with what was there before it.
+# A local read returns a stale value on a server that has not yet received a change.
 sim: 1
 scenario: local_read_is_old
 about: >-
-  n3 leads; what it proposes is late at n2. The write is over, and a client of n2 reads the old
-  value.
+  n3 is the leader, and its proposals to n2 are delayed. After the write has completed, a client of
+  n2 reads the old value.
 nodes: {count: 3, run: coordination, settings: {reads: local}}
 clients: {count: 2, timeout: 5s}
 time: {run: 10s, recover: 1s}

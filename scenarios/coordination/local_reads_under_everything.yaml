@@ -1,9 +1,9 @@
-# Reads of one server may be old, and still there is one order that fits what every client saw.
+# Local reads may be stale but are sequentially consistent under any mix of faults.
 sim: 1
 scenario: local_reads_under_everything
 about: >-
-  The same faults with ZooKeeper's usual reads. Clients change their servers all the time, and take
-  along what they have seen.
+  Same faults as everything_at_once, with ZooKeeper's default local reads. Clients switch servers
+  frequently and carry along the last transaction that they have seen.
 nodes: {count: 5, run: coordination, settings: {reads: local}}
 clients: {count: 4, timeout: 1s}
 network: {latency: 1ms..5ms, loss: 1%, duplicate: 1%, reorder: 2%}

@@ -1,9 +1,9 @@
-# No stale holder changes a file, whatever befalls the servers, the holders and the links.
+# No stale lock holder modifies a file, under any mix of server, client and network faults.
 sim: 1
 scenario: locks_under_everything
 about: >-
-  Clients queue for two locks with ephemeral znodes, write under the number of theirs, and are
-  paused for longer than their sessions.
+  Clients queue for two locks with ephemeral znodes and use the znode's sequence number as a fencing
+  token. They are paused for longer than their session timeout.
 nodes: {count: 5, run: coordination}
 clients: {count: 4, timeout: 2s}
 network: {latency: 1ms..5ms, loss: 1%, duplicate: 1%, reorder: 2%}

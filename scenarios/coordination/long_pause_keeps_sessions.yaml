@@ -1,9 +1,9 @@
-# After a longer pause there is a new leader, and it gives every session its whole time.
+# After a long leader pause, the new leader gives every session a full timeout.
 sim: 1
 scenario: long_pause_keeps_sessions
 about: >-
-  Seen in ZooKeeper 3.8.0, too. The same as in short_pause_ends_sessions, but the others do not wait
-  so long for their leader.
+  Same pause as in short_pause_ends_sessions, but the followers time out sooner and elect a new
+  leader. Also observed in ZooKeeper 3.8.0.
 nodes: {count: 3, run: coordination, settings: {silence: 500ms, session_timeout: 1s}}
 clients: {count: 2, timeout: 3s}
 workload: {kind: lock}

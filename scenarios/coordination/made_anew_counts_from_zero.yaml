@@ -1,10 +1,10 @@
-# A znode that was removed and made again has its first version again: a cas changes what it never
-# saw.
+# Recreating a znode resets its version, so a compare-and-set can replace a value it never read.
 sim: 1
 scenario: made_anew_counts_from_zero
 about: >-
-  c1 reads x = 1, version 0, to replace it. Before it does, x is removed and made again, with 2 and
-  version 0. No rule is left out: ZooKeeper's versions begin anew, too.
+  c1 reads x = 1 at version 0 in order to replace it. Before c1 writes, x is deleted and recreated
+  with value 2 and version 0 (the ABA problem). The protocol is unmodified: ZooKeeper also resets
+  versions.
 nodes: {count: 3, run: coordination, settings: {reads: sync}}
 clients: {count: 2, timeout: 5s}
 time: {run: 10s, recover: 1s}

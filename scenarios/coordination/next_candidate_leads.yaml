@@ -1,8 +1,9 @@
-# An election is a lock that its winner keeps: when it crashes the next in line leads.
+# In the leader election recipe, the next candidate takes over when the leader crashes.
 sim: 1
 scenario: next_candidate_leads
 about: >-
-  Row P122. Whoever wants to know who leads reads the smallest number.
+  The election is a lock that the winner keeps. A client finds the leader by reading the smallest
+  sequence number. See Raptis, Distributed Systems for Practitioners, section on ZooKeeper.
 nodes: {count: 3, run: coordination}
 clients: {count: 4, timeout: 10s}
 workload: {kind: recipes}

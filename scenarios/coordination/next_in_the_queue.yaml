@@ -1,9 +1,9 @@
-# When the lock is given back the next one in the queue wakes, and nobody else.
+# Releasing a lock wakes only the next client in the queue.
 sim: 1
 scenario: next_in_the_queue
 about: >-
-  Each watches the one before it. c2 gives up while c1 has the lock: c3 wakes, looks again, and
-  watches c1.
+  Each client watches its predecessor. c2 leaves the queue while c1 holds the lock, so c3 wakes,
+  reads the queue again, and watches c1.
 nodes: {count: 3, run: coordination}
 clients: {count: 3, timeout: 10s}
 workload: {kind: lock}

@@ -1,7 +1,8 @@
-# A leader that was replaced while it was paused cannot have a sync agreed on, and finds out.
+# A leader that was deposed during a pause cannot commit a sync, and discovers that it was replaced.
 sim: 1
 scenario: paused_leader_agrees_on_a_sync
-about: The same as in sync_with_the_leader_alone, with the rule.
+about: >-
+  Same steps as sync_with_the_leader_alone, with the correct protocol.
 nodes: {count: 3, run: coordination, settings: {reads: sync}}
 clients: {count: 2, timeout: 5s}
 time: {run: 10s, recover: 1s}

@@ -1,7 +1,8 @@
-# A server that promises an epoch before its disk has it may follow an older one after a crash.
+# A server that promises an epoch before syncing it may follow an older epoch after a crash.
 sim: 1
 scenario: promise_without_sync
-about: "The rule left out: an epoch is on disk before it is promised (phase 1)."
+about: >-
+  The broken variant omits the rule that an epoch is synced before it is promised (Zab phase 1).
 nodes: {count: 3, run: coordination, variant: promise_without_sync}
 clients: {count: 2, timeout: 1s}
 workload: {kind: register, rate: 5/s, keys: 1}

@@ -1,7 +1,8 @@
-# Everybody sees all changes in one order, whichever server answers, and some of it late.
+# All clients see all changes in the same order on every server, though possibly late.
 sim: 1
 scenario: quiet_tree
-about: No faults. Reads are local, so they may be old; each client's own order is kept.
+about: >-
+  There are no faults. Reads are local and may be stale, but each client's own order is preserved.
 nodes: {count: 3, run: coordination, settings: {reads: local}}
 clients: {count: 3, timeout: 1s}
 workload: {kind: register, rate: 20/s, keys: 2}

@@ -1,8 +1,8 @@
-# A reader that looks only at the one before it reads while a writer has the lock.
+# A reader that checks only its immediate predecessor takes a shared lock while a writer holds it.
 sim: 1
 scenario: reader_follows_reader
 about: >-
-  The steps of readers_share.
+  Same steps as readers_share.
 nodes: {count: 3, run: coordination, variant: reader_follows_reader}
 clients: {count: 4, timeout: 10s}
 workload: {kind: recipes}

@@ -1,8 +1,9 @@
-# Two readers have a lock together, after one writer and before the next.
+# Two readers share a read-write lock after one writer and before the next.
 sim: 1
 scenario: readers_share
 about: >-
-  Row P122.
+  This is a ZooKeeper recipe. See Raptis, Distributed Systems for Practitioners, section on
+  ZooKeeper.
 nodes: {count: 3, run: coordination}
 clients: {count: 4, timeout: 10s}
 workload: {kind: recipes}

@@ -1,4 +1,4 @@
-# Writers are alone and barriers open for all, whatever befalls servers and clients.
+# Write locks stay exclusive and barriers open for all members, despite server and client faults.
 sim: 1
 scenario: recipes_under_everything
 nodes: {count: 5, run: coordination, settings: {reads: [local, sync]}}

@@ -1,8 +1,8 @@
-# Time in which nobody serves does not count against a session.
+# Time during which no server is available does not count toward a session's timeout.
 sim: 1
 scenario: session_outlives_the_servers
 about: >-
-  Seen in ZooKeeper 3.8.0. All servers are down for three times as long as a session lasts.
+  All servers are down for three times the session timeout. Observed in ZooKeeper 3.8.0.
 nodes: {count: 3, run: coordination, settings: {session_timeout: 1s}}
 clients: {count: 1, timeout: 3s}
 workload: {kind: lock}

@@ -1,11 +1,10 @@
-# A leader that was paused for longer than a session ends those of clients that were there all the
-# time.
+# A leader that pauses for longer than the session timeout expires the sessions of live clients.
 sim: 1
 scenario: short_pause_ends_sessions
 about: >-
-  Seen in ZooKeeper 3.8.0. The pause is too short for an election. When it is over, the leader looks
-  at its clock before it hears the pings that have waited; c1 loses its lock, and nobody was ever
-  away.
+  The pause is too short to trigger an election. When the leader resumes, it checks its clock before
+  it processes the queued pings, so c1 loses its lock although it never failed. Observed in
+  ZooKeeper 3.8.0.
 nodes: {count: 3, run: coordination, settings: {silence: 3s, session_timeout: 1s}}
 clients: {count: 2, timeout: 10s}
 workload: {kind: lock}

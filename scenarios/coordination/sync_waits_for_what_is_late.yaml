@@ -1,7 +1,8 @@
-# A sync before the read: the server answers when it has heard of all that was over before.
+# A read after a sync waits until the server has all writes that completed earlier.
 sim: 1
 scenario: sync_waits_for_what_is_late
-about: The same as in local_read_is_old, but the client asks for a sync.
+about: >-
+  Same steps as local_read_is_old, but the client requests a sync first.
 nodes: {count: 3, run: coordination, settings: {reads: sync}}
 clients: {count: 2, timeout: 5s}
 time: {run: 10s, recover: 1s}

@@ -1,9 +1,10 @@
-# A leader that was paused answers a sync by itself, and does not know that it was replaced.
+# A deposed leader that answers a sync without a quorum serves a stale read.
 sim: 1
 scenario: sync_with_the_leader_alone
 about: >-
-  The rule left out: a sync is agreed on as transactions are. ZooKeeper leaves it out: seen in 3.8.0
-  when its leader is paused for longer than syncLimit.
+  The broken variant omits the rule that a sync is committed by a quorum like a transaction.
+  ZooKeeper omits it too: the stale read was observed in 3.8.0 with a leader paused for longer than
+  syncLimit.
 nodes:
   count: 3
   run: coordination

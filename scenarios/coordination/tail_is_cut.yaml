@@ -1,7 +1,9 @@
-# What only a leader that crashed has is cut from its history when it comes back.
+# A restarted leader truncates the entries that it never replicated.
 sim: 1
 scenario: tail_is_cut
-about: The client was never answered, so the change may be lost. The others have gone on without it.
+about: >-
+  The client never received a response, so the change may be lost. The other servers have continued
+  without it.
 nodes: {count: 3, run: coordination}
 clients: {count: 2, timeout: 2s, retries: false}
 time: {run: 10s, recover: 3s}

@@ -1,9 +1,9 @@
-# A holder that was paused for longer than its session finds that its token is old.
+# A fencing token rejects a lock holder that was paused for longer than its session timeout.
 sim: 1
 scenario: token_keeps_the_late_holder_out
 about: >-
-  Its znode is gone, c2 has the lock and has written. A client cannot know that it is late; the file
-  can.
+  The znode of c1 is gone, and c2 has acquired the lock and written. c1 cannot know that it is
+  stale, but the file detects the old token.
 nodes: {count: 3, run: coordination}
 clients: {count: 2, timeout: 10s}
 workload: {kind: lock}

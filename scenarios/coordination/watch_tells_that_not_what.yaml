@@ -1,8 +1,9 @@
-# A value is deleted and made again while its watcher is away: it hears of one change.
+# A watcher gets a single notification when a value is deleted and recreated in its absence.
 sim: 1
 scenario: watch_tells_that_not_what
 about: >-
-  Row P122. Seen in ZooKeeper 3.8.0.
+  Observed in ZooKeeper 3.8.0. See Raptis, Distributed Systems for Practitioners, section on
+  ZooKeeper.
 nodes: {count: 3, run: coordination}
 clients: {count: 4, timeout: 10s}
 workload: {kind: recipes}

@@ -1,7 +1,9 @@
-# Where files take every token, a holder that slept through its session spoils its successor's work.
+# Without fencing, a lock holder whose session expired overwrites its successor's write.
 sim: 1
 scenario: writes_without_fence
-about: "The rule left out: a file refuses a smaller token than it has seen."
+about: >-
+  The broken variant omits the rule that a file rejects a token smaller than the greatest token that
+  it has seen.
 nodes: {count: 3, run: coordination, variant: writes_without_fence}
 clients: {count: 2, timeout: 10s}
 workload: {kind: lock}

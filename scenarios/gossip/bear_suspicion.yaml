@@ -1,8 +1,9 @@
-# A node is cut off for a while, and bears for ever that it is held dead.
+# A node that does not refute suspicion is considered dead forever after a temporary partition.
 sim: 1
 scenario: bear_suspicion
 about: >-
-  The rule left out: whoever hears that it is suspected says that it lives.
+  The broken variant omits the rule that a node announces that it is alive when it learns that it is
+  suspected.
 nodes: {count: 3, run: gossip, variant: bear_suspicion}
 clients: {count: 1, timeout: 1s}
 workload: {kind: counter, rate: 1/s}

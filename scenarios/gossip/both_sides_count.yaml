@@ -1,9 +1,10 @@
-# Both sides of a cut go on counting, and afterwards everybody has the sum of both.
+# Both sides of a partition keep updating a CRDT counter, and all nodes converge on the total.
 sim: 1
 scenario: both_sides_count
 about: >-
-  Row P34. No node asks another one before it answers, so a cut stops nobody. It lasts longer than
-  a suspicion: each side holds the other dead, and has to find out that it lives.
+  Nodes respond without contacting each other, so the partition blocks no operation. It outlasts the
+  suspicion timeout, so each side declares the other dead and must later rediscover it. See Raptis,
+  Distributed Systems for Practitioners, on CRDTs.
 nodes: {count: 3, run: gossip}
 clients: {count: 3, timeout: 1s}
 time: {run: 10s, recover: 4s}

@@ -1,9 +1,9 @@
-# A node forgets in a crash what it has counted, and others take its new additions for the old ones.
+# A node that loses its count in a crash has its new increments mistaken for old increments.
 sim: 1
 scenario: change_without_sync
 about: >-
-  The rule left out: nobody hears of a change before it is on its node's disk. n1 has told the
-  others of 5, counts from 0 again, and its 1 is less than that.
+  The broken variant omits the rule that a change is synced before it is gossiped. n1 has announced
+  a count of 5 and restarts from 0. Its new count of 1 is less than 5, so the other nodes ignore it.
 nodes: {count: 3, run: gossip, variant: change_without_sync, settings: {anti_entropy: 1s}}
 clients: {count: 2, timeout: 1s}
 time: {run: 10s, recover: 4s}

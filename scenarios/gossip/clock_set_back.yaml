@@ -1,9 +1,9 @@
-# A clock is set back, and the node's next write still replaces what it has.
+# A node's next write replaces its current value even after its clock is set back.
 sim: 1
 scenario: clock_set_back
 about: >-
-  The stamp of a write is after that of what its node holds, whatever the clock says. But a write
-  that nobody has seen loses against an older one whose clock was ahead.
+  A write gets a timestamp greater than that of the node's current value, regardless of the clock.
+  However, a write still loses to an earlier concurrent write from a node whose clock was ahead.
 nodes: {count: 3, run: gossip, settings: {type: register}}
 clients: {count: 3, timeout: 1s}
 time: {run: 10s, recover: 4s}

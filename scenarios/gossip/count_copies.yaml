@@ -1,9 +1,9 @@
-# The network doubles a client's request, and it counts twice.
+# Without deduplication, a client request that the network duplicates is counted twice.
 sim: 1
 scenario: count_copies
 about: >-
-  The rule left out: a request counts once. What nodes tell each other may come twice, for it
-  merges. "Add 1" does not.
+  The broken variant omits the rule that each request is applied once. Duplicate gossip is harmless
+  because merging is idempotent, but an increment is not idempotent.
 nodes: {count: 3, run: gossip, variant: count_copies}
 clients: {count: 3, timeout: 1s}
 network: {duplicate: 20%}

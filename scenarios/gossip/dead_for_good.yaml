@@ -1,9 +1,10 @@
-# A node is cut off for a while, and nobody believes that it lives.
+# If death is final, a node is never readmitted after a temporary partition.
 sim: 1
 scenario: dead_for_good
 about: >-
-  The rule left out: a greater incarnation lives, though a smaller one was dead. The paper has it
-  so: who was confirmed dead has to join anew.
+  The broken variant omits the rule that a greater incarnation number overrides the death of a
+  smaller one. The SWIM paper behaves like the variant: a node that is confirmed dead must join
+  again.
 nodes: {count: 3, run: gossip, variant: dead_for_good}
 clients: {count: 1, timeout: 1s}
 workload: {kind: counter, rate: 1/s}

@@ -1,8 +1,10 @@
-# Each detector finds a crash; they differ in how soon, and in how often they err on lossy links.
+# Every failure detector finds a crash, but they differ in speed and in false positives under loss.
 sim: 1
 scenario: detectors_on_a_bad_link
 about: >-
-  Rows P07 and P11. Run it with each value of `detector`, and read "Who was taken for what".
+  Run this scenario with each value of `detector`, and compare the report section "Who was taken for
+  what". See Raptis, Distributed Systems for Practitioners, on heartbeat and accrual failure
+  detectors.
 nodes: {count: 5, run: gossip, settings: {detector: phi, phi: 3}}
 clients: {count: 0}
 network: {loss: 30%}

@@ -1,10 +1,10 @@
-# A counter that merges loses no addition and counts none twice, whatever befalls the nodes.
+# A CRDT counter neither loses nor duplicates an increment under any mix of faults.
 sim: 1
 scenario: everything_at_once
 about: >-
-  Crashes that lose unsynced writes, partitions of every shape, pauses, clock faults, slow, lossy,
-  doubling and reordering links, drawn from the seed. All nodes may be down at once. In the end all
-  have the same sum, and each holds the others alive.
+  The seed selects the faults: crashes that lose unsynced writes, partitions of every shape, pauses,
+  clock faults, and message delay, loss, duplication and reordering. All nodes may be down at once.
+  In the end, all nodes have the same sum and consider each other alive.
 nodes: {count: 5, run: gossip}
 clients: {count: 4, timeout: 1s}
 network: {latency: 1ms..5ms, loss: 1%, duplicate: 1%, reorder: 2%}

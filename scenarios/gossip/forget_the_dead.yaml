@@ -1,9 +1,9 @@
-# A node is cut off for a while, and nobody ever speaks to it again.
+# If dead members are never pinged, a node is never contacted again after a temporary partition.
 sim: 1
 scenario: forget_the_dead
 about: >-
-  The rule left out: whoever is held dead is pinged in its turn. After the cut n3 holds all others
-  dead, and they hold it dead.
+  The broken variant omits the rule that members that are considered dead are still pinged in turn.
+  After the partition, n3 considers all other nodes dead, and they consider n3 dead.
 nodes: {count: 3, run: gossip, variant: forget_the_dead}
 clients: {count: 1, timeout: 1s}
 workload: {kind: counter, rate: 1/s}

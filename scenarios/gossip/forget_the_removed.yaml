@@ -1,9 +1,9 @@
-# What was taken out of a set comes back from a node that was away.
+# Without tombstones, a node that was partitioned away restores an element removed from a set.
 sim: 1
 scenario: forget_the_removed
 about: >-
-  The rule left out: an element that was removed leaves its name behind. So nobody can tell that n3
-  brings something old.
+  The broken variant omits the rule that a removed element leaves its identifier as a tombstone. The
+  other nodes cannot recognize that the element from n3 is obsolete.
 nodes: {count: 3, run: gossip, variant: forget_the_removed, settings: {type: set}}
 clients: {count: 2, timeout: 1s}
 workload: {kind: set}

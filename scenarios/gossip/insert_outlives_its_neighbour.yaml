@@ -1,8 +1,9 @@
-# One node removes an element while another inserts behind it: the new one takes its place.
+# An insert into a sequence CRDT keeps its position when its predecessor is removed concurrently.
 sim: 1
 scenario: insert_outlives_its_neighbour
 about: >-
-  Row P34. A removed element stays where it was, unseen, so that others can still hang behind it.
+  A removed element stays in place as an invisible tombstone, so other elements can still be
+  anchored after it. See Raptis, Distributed Systems for Practitioners, on CRDTs.
 nodes: {count: 3, run: gossip, settings: {type: sequence}}
 clients: {count: 1, timeout: 1s}
 workload: {kind: set}

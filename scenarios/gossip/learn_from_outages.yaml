@@ -1,4 +1,4 @@
-# A detector that learns from an outage takes very long to notice the next one.
+# A failure detector that learns from the heartbeat gap of an outage is slow to detect the next one.
 sim: 1
 scenario: learn_from_outages
 nodes: {count: 3, run: gossip, variant: learn_from_outages, settings: {detector: phi}}

@@ -1,9 +1,9 @@
-# Whoever hears of a sum adds it to its own: one addition counts again and again.
+# A merge that adds counts instead of taking their maximum counts one increment repeatedly.
 sim: 1
 scenario: merge_adds
 about: >-
-  The rule left out: of two tallies of a node the greater one is the newer. Merging the same twice
-  must change nothing.
+  The broken variant omits the rule that the greater of two counts for a node is the newer. Merging
+  must be idempotent.
 nodes: {count: 3, run: gossip, variant: merge_adds}
 clients: {count: 1, timeout: 1s}
 time: {run: 2s, recover: 4s}

@@ -1,8 +1,8 @@
-# News is told a few times and then no more: a node that restarts finds out by itself who is down.
+# Membership updates are gossiped a limited number of times, so a restarted node must probe anew.
 sim: 1
 scenario: old_news_is_told_no_more
 about: >-
-  n1 asks for help with n3 only because nobody has told it that n3 is dead.
+  n1 requests an indirect ping of n3 only because no node has informed it that n3 is dead.
 nodes: {count: 3, run: gossip}
 clients: {count: 0}
 time: {run: 5s, recover: 0s}

@@ -1,8 +1,8 @@
-# A node pings one other in each period, however quickly that one answers.
+# A node pings one peer per protocol period, however quickly the peer responds.
 sim: 1
 scenario: one_ping_a_period
 about: >-
-  The run ends after as many events as it should have.
+  The event limit is set to the expected number of events, so extra work fails the run.
 nodes: {count: 5, run: gossip}
 clients: {count: 0}
 time: {run: 5s, recover: 0s}

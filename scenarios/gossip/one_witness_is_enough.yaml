@@ -1,8 +1,9 @@
-# A node that a single other one still hears is never suspected.
+# A node that at least one peer can still reach is never suspected.
 sim: 1
 scenario: one_witness_is_enough
 about: >-
-  Row P10. The run is inconclusive because nobody has a suspicion to refute.
+  The run is expected to be inconclusive, because there is never a suspicion to refute. See Raptis,
+  Distributed Systems for Practitioners, on gossip failure detectors.
 nodes: {count: 3, run: gossip}
 clients: {count: 0}
 time: {run: 3s, recover: 0s}

@@ -1,4 +1,4 @@
-# A list whose elements are ordered by their names converges, and puts an insert in the wrong place.
+# A sequence ordered by element identifier converges, but puts an insert in the wrong position.
 sim: 1
 scenario: order_by_name
 nodes: {count: 3, run: gossip, variant: order_by_name, settings: {type: sequence}}

@@ -1,9 +1,10 @@
-# The link between two nodes is cut, and neither suspects the other.
+# Indirect pings prevent suspicion when only the link between two nodes is cut.
 sim: 1
 scenario: others_hear_it
 about: >-
-  Row P10. n1 does not hear n2, and asks others to ping it. With helpers: 0 it would suspect n2 each
-  time, and n2 would have to refute it.
+  n1 gets no response from n2 and asks other nodes to ping it. With `helpers: 0`, n1 would suspect
+  n2 every time, and n2 would have to refute the suspicion. See Raptis, Distributed Systems for
+  Practitioners, on gossip failure detectors.
 nodes: {count: 5, run: gossip}
 clients: {count: 1, timeout: 1s}
 workload: {kind: counter, rate: 1/s}

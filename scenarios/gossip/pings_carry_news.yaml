@@ -1,8 +1,8 @@
-# A node whose own pings are all lost hears in those of another that it is suspected, and refutes.
+# A node whose own pings are all lost learns from a peer's ping that it is suspected, and refutes.
 sim: 1
 scenario: pings_carry_news
 about: >-
-  Nodes that held each other dead would tell each other nothing of x.
+  The read of x verifies this: nodes that considered each other dead would not exchange x.
 nodes: {count: 2, run: gossip}
 clients: {count: 1, timeout: 1s}
 time: {run: 5s, recover: 0s}

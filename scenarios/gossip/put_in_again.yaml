@@ -1,9 +1,10 @@
-# One node takes milk out of the cart while another one puts it in again: there is milk.
+# In an observed-remove set, an add wins over a concurrent remove of the same element.
 sim: 1
 scenario: put_in_again
 about: >-
-  Row P34. A removal takes out what its node has seen, and not the value: what came in meanwhile has
-  another name.
+  A remove deletes only the additions that its node has observed. A concurrent addition of the same
+  value has a different identifier and survives. See Raptis, Distributed Systems for Practitioners,
+  on CRDTs.
 nodes: {count: 3, run: gossip, settings: {type: set}}
 clients: {count: 2, timeout: 1s}
 workload: {kind: set}

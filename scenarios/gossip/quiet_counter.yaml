@@ -1,4 +1,4 @@
-# Three nodes count by themselves, and soon all have the same sum.
+# Three nodes update a counter independently and soon converge on the same sum.
 sim: 1
 scenario: quiet_counter
 nodes: {count: 3, run: gossip}

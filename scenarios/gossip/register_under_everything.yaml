@@ -1,9 +1,9 @@
-# All nodes agree in the end which write was the last, whatever befalls them and their clocks.
+# All replicas of a last-writer-wins register converge despite node, network and clock faults.
 sim: 1
 scenario: register_under_everything
 about: >-
-  As everything_at_once. Of writes that did not know of each other the one with the later clock
-  wins; a write always wins over what its node held.
+  Same faults as everything_at_once. Among concurrent writes, the later timestamp wins. A write
+  always wins over the value that its node held.
 nodes: {count: 5, run: gossip, settings: {type: register}}
 clients: {count: 4, timeout: 1s}
 network: {latency: 1ms..5ms, loss: 1%, duplicate: 1%, reorder: 2%}

@@ -1,8 +1,9 @@
-# A removal takes out the value, and with it what somebody else has put in again.
+# Removing by value also deletes a concurrent addition of the same value.
 sim: 1
 scenario: remove_by_value
 about: >-
-  As put_in_again. The rule left out: a removal names the changes that it removes.
+  Compare put_in_again. The broken variant omits the rule that a remove names the additions that it
+  deletes.
 nodes: {count: 3, run: gossip, variant: remove_by_value, settings: {type: set}}
 clients: {count: 2, timeout: 1s}
 workload: {kind: set}

@@ -1,9 +1,9 @@
-# A rumour dies out before everybody has heard it, and nobody compares.
+# Without anti-entropy, a rumour can die out before it reaches every node.
 sim: 1
 scenario: rumours_die_out
 about: >-
-  Row P35. No rule is left out: rumours are quick and promise nothing, and so anti-entropy has to
-  stand behind them (Demers and others 1987, section 1.4). Here it is switched off.
+  The protocol is unmodified. Rumour mongering is fast but guarantees nothing, so it needs
+  anti-entropy as a backup (Demers et al. 1987, section 1.4). Anti-entropy is disabled here.
 nodes: {count: 8, run: gossip, settings: {anti_entropy: 0s, interest: 1}}
 clients: {count: 4, timeout: 1s}
 workload: {kind: counter, rate: 5/s, final_reads: all}

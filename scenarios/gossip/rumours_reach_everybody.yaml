@@ -1,8 +1,9 @@
-# Rumours alone reach everybody, if nodes do not soon lose interest.
+# Rumour mongering alone reaches every node if nodes keep spreading a rumour for long enough.
 sim: 1
 scenario: rumours_reach_everybody
 about: >-
-  Row P35. As rumours_die_out, but a node goes on until ten others have known a change already.
+  Like rumours_die_out, but a node spreads a change until ten peers already knew it. See Raptis,
+  Distributed Systems for Practitioners, on gossip dissemination.
 nodes: {count: 5, run: gossip, settings: {anti_entropy: 0s, interest: 10}}
 clients: {count: 1, timeout: 1s}
 workload: {kind: counter, rate: 5/s, final_reads: all}

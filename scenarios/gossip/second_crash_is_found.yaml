@@ -1,4 +1,4 @@
-# A long outage teaches a detector nothing: it finds the next crash as quickly as the first.
+# A failure detector ignores a long outage and detects the second crash as quickly as the first.
 sim: 1
 scenario: second_crash_is_found
 nodes: {count: 3, run: gossip, settings: {detector: [timeout, phi]}}

@@ -1,4 +1,4 @@
-# All nodes end with the same list, whatever befalls them and however they find out who is down.
+# All replicas of a sequence CRDT converge under any mix of faults, with every failure detector.
 sim: 1
 scenario: sequence_under_everything
 nodes: {count: 5, run: gossip, settings: {type: sequence, detector: [swim, timeout, phi]}}

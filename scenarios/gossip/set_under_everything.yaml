@@ -1,9 +1,10 @@
-# A set keeps what was put in, and loses what was taken out, whatever befalls the nodes.
+# An observed-remove set keeps added elements and drops removed elements under any mix of faults.
 sim: 1
 scenario: set_under_everything
 about: >-
-  As everything_at_once. A write takes out all that its node has seen and puts in one element; a
-  delete takes out as much. What was put in elsewhere meanwhile survives both.
+  Same faults as everything_at_once. A write removes all elements that its node has observed and
+  adds one element. A delete only removes the observed elements. Concurrent additions on other nodes
+  survive both.
 nodes: {count: 5, run: gossip, settings: {type: set}}
 clients: {count: 4, timeout: 1s}
 network: {latency: 1ms..5ms, loss: 1%, duplicate: 1%, reorder: 2%}

@@ -1,9 +1,9 @@
-# A clock is set back, and a node's next write is older than what it has.
+# With plain wall-clock timestamps, a write after a backward clock step loses to the older value.
 sim: 1
 scenario: stamp_by_clock
 about: >-
-  The rule left out: a write is later than what its node holds. The client writes 2 and reads 1.
-  cojson 0.20.19 does the same.
+  The broken variant omits the rule that a write's timestamp exceeds that of the node's current
+  value. The client writes 2 and then reads 1. cojson 0.20.19 has the same behaviour.
 nodes:
   count: 3
   run: gossip

@@ -1,8 +1,8 @@
-# Nobody is ever held dead.
+# If suspicion never times out, a crashed node is never declared dead.
 sim: 1
 scenario: suspect_for_ever
 about: >-
-  As who_is_down_is_found. The rule left out: a suspicion ends.
+  Same steps as who_is_down_is_found. The broken variant omits the rule that a suspicion expires.
 nodes: {count: 5, run: gossip, variant: suspect_for_ever}
 clients: {count: 1, timeout: 1s}
 workload: {kind: counter, rate: 1/s}

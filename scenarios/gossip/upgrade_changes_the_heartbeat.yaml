@@ -1,9 +1,9 @@
-# During a rolling upgrade to rarer heartbeats, old nodes hold the new ones dead.
+# During a rolling upgrade to a longer heartbeat interval, old nodes declare upgraded nodes dead.
 sim: 1
 scenario: upgrade_changes_the_heartbeat
 about: >-
-  Rows F43 and P07. Each version works by itself. Rolling out `patient` first, and `quiet` then, is
-  safe.
+  Each version works on its own. Rolling out `patient` first and then `quiet` is safe. See Raptis,
+  Distributed Systems for Practitioners, section on compatibility patterns.
 nodes:
   count: 3
   run: gossip

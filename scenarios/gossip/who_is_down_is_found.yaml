@@ -1,9 +1,10 @@
-# A node crashes, and all others find out.
+# When a node crashes, all other nodes detect the crash.
 sim: 1
 scenario: who_is_down_is_found
 about: >-
-  Row P08. Complete: whoever is up holds the dead dead after a time that is known. The page says
-  after how long.
+  This is the completeness property of a failure detector: every live node declares a crashed node
+  dead within a known time. The report shows the detection time. See Raptis, Distributed Systems for
+  Practitioners, on classes of failure detectors.
 nodes: {count: 5, run: gossip}
 clients: {count: 1, timeout: 1s}
 workload: {kind: counter, rate: 1/s}

@@ -1,12 +1,12 @@
-# A disk takes no writes for a moment, and two servers apply different commands at one place.
+# After a transient disk write error, two servers apply different commands at the same log index.
 sim: 1
 scenario: canonical_raft_320
 about: >-
-  Canonical's Raft, on which dqlite runs, 2022: a leader sends an entry to the others while it still
-  writes it to its own disk. The write fails; the leader removes the entry, leads on, and gives its
-  place and its term to the next one. A follower that has the first entry cannot tell the two apart,
-  keeps the first, and applies it. Since then a leader whose write fails steps down. Reported as
-  github.com/canonical/raft/issues/320.
+  Canonical's Raft library, used by dqlite, 2022: a leader sends an entry to its followers while it
+  is still writing the entry to its own disk. The write fails. The leader removes the entry, stays
+  leader, and reuses the index and term for the next entry. A follower that has the first entry
+  cannot distinguish the two, so it keeps and applies the first. Since the fix, a leader steps down
+  when a write fails. Reported as github.com/canonical/raft/issues/320.
 nodes: {count: 3, run: raft, variant: write_error_is_survived}
 clients: {count: 4, timeout: 500ms}
 workload: {kind: register, rate: 20/s, keys: 1}

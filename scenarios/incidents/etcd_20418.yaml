@@ -1,12 +1,12 @@
-# A read is confirmed by an answer that was given before it was asked, and returns what is old.
+# A read that is confirmed by a response to an earlier heartbeat returns a stale value.
 sim: 1
 scenario: etcd_20418
 about: >-
-  etcd, 2025: where processes had been paused, linearizable reads returned old values. Before a
-  leader answers a read, it asks the others whether it still leads. Answers to an earlier question,
-  which came late, counted for the new one, and there was another leader by then. Each question
-  needs a number of its own. Here slow messages do it as well as pauses. Reported as
-  github.com/etcd-io/etcd/issues/20418.
+  etcd, 2025: linearizable reads returned stale values after process pauses. Before a leader serves
+  a read, it confirms its leadership with the other servers. Delayed responses to an earlier
+  confirmation request were counted for the new request, although another leader had been elected by
+  then. Each request needs a unique identifier. Here both message delays and pauses trigger the bug.
+  Reported as github.com/etcd-io/etcd/issues/20418.
 nodes:
   count: 3
   run: raft

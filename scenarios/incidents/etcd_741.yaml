@@ -1,9 +1,9 @@
-# A leader that was replaced answers reads from its own state, and does not know.
+# A deposed leader that serves reads from its local state returns stale values.
 sim: 1
 scenario: etcd_741
 about: >-
-  etcd, 2014: whoever took itself for the leader answered "consistent" reads from its own state,
-  without asking anybody. One that had been replaced returned what was overwritten.
+  etcd, 2014: a server that believed it was the leader served "consistent" reads from its local
+  state, without contacting a quorum. A deposed leader returned values that had been overwritten.
   Reported as github.com/etcd-io/etcd/issues/741.
 nodes: {count: 5, run: raft, variant: read_without_heartbeat}
 clients: {count: 5, timeout: 1s}

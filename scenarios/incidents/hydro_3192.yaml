@@ -1,12 +1,12 @@
-# Two removals, begun by two leaders, end in two majorities that know nothing of each other.
+# Two leaders that each remove a different server create two disjoint majorities.
 sim: 1
 scenario: hydro_3192
 about: >-
-  Hydro, 2026, found by its simulator: two leaders each remove one of four servers, and not the same
-  one. Each counts only the three that it keeps, and two of three are a majority. So two pairs that
-  share nobody commit different entries at one place of the log: here n1 with n3, and n2 with n4.
-  The rule that was missing is known since 2015: a leader commits an entry of its own term before it
-  changes the members. Reported as github.com/hydro-project/hydro/pull/3192.
+  Hydro, 2026, found by its simulator: two leaders each remove a different one of four servers. Each
+  leader counts only its three remaining servers, of which two are a majority. Two disjoint pairs,
+  here n1 with n3 and n2 with n4, then commit different entries at the same log index. The missing
+  rule has been known since 2015: a leader commits an entry of its own term before it changes the
+  membership. Reported as github.com/hydro-project/hydro/pull/3192.
 nodes:
   count: 4
   run: raft
@@ -15,7 +15,7 @@ nodes:
 clients: {count: 1, timeout: 1s}
 workload: {kind: register, rate: 2/s, keys: 1}
 time: {run: 30s, recover: 2s}
-faults:  # who leads, and when, is luck
+faults:  # the seed determines which nodes become leader, and when
   - {at: {role: leader}, isolate: whoever, heal_after: 10s}
   - {at: {role: leader, count: 2}, partition: [[n1, n3], [n2, n4]]}
 steps:

@@ -1,11 +1,11 @@
-# A server that steps aside for a later term passes for one that has voted: nobody compares logs.
+# Counting a step-down as a vote skips the log comparison and elects a leader with a stale log.
 sim: 1
 scenario: openraft_1220
 about: >-
-  Openraft, 2024: a leader that heard of a later term stepped down, and that counted as its vote for
-  whoever had that term. Nobody had compared the logs: a server that lacked committed entries could
-  lead, and removed them.
-  Reported as github.com/databendlabs/openraft/pull/1220 and databend/pull/16175.
+  Openraft, 2024: a leader that learned of a later term stepped down, and this counted as its vote
+  for the candidate of that term. The logs were never compared, so a server that lacked committed
+  entries could become leader and remove them. Reported as
+  github.com/databendlabs/openraft/pull/1220 and databend/pull/16175.
 nodes: {count: 3, run: raft, variant: vote_without_log_check}
 clients: {count: 4, timeout: 1s}
 workload: {kind: register, rate: 20/s, keys: 1}

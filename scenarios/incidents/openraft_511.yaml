@@ -1,12 +1,12 @@
-# A late message makes a server throw away entries that it had promised to keep.
+# A delayed message makes a follower discard entries that it has acknowledged.
 sim: 1
 scenario: openraft_511
 about: >-
-  Databend, 2022: after servers of its metadata cluster had restarted, records of tables were gone.
-  A leader's message names the entry that comes before those it brings. A follower that had dropped
-  that entry from its log, as a snapshot covered it, took the gap for a conflict, and removed the
-  rest of its log, committed entries too. Here it is a late message that names such an entry.
-  Reported as github.com/databendlabs/openraft/issues/511 and databend/issues/7112.
+  Databend, 2022: table records disappeared after servers of the metadata cluster restarted. An
+  AppendEntries message names the entry that precedes its new entries. A follower that had compacted
+  that entry into a snapshot treated the gap as a conflict and removed the rest of its log,
+  including committed entries. Here a delayed message names such an entry. Reported as
+  github.com/databendlabs/openraft/issues/511 and databend/issues/7112.
 nodes:
   count: 3
   run: raft

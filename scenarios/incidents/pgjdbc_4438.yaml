@@ -1,12 +1,13 @@
-# A commit is told once, and forgotten; who missed it is left alone with its yes.
+# A coordinator that sends a commit once and forgets it strands a prepared participant.
 sim: 1
 scenario: pgjdbc_4438
 about: >-
-  PostgreSQL's JDBC driver, 2026: a connection ends while a server is told to commit what it has
-  prepared. The driver calls that a final failure, not one to try again. So the coordinator forgets
-  the transaction, and the server keeps it prepared, with its locks. Here the server asks in the
-  end. The coordinator takes what it does not remember for aborted, so one server aborts what
-  another has committed. It should remember a commit until all have confirmed it. Reported as
+  PostgreSQL JDBC driver, 2026: a connection closes while a server is being asked to commit a
+  prepared transaction. The driver reports a permanent failure instead of a retryable one. The
+  coordinator forgets the transaction, and the server keeps it prepared and holds its locks. Here
+  the server eventually asks for the outcome. The coordinator presumes that an unknown transaction
+  aborted, so one server aborts a transaction that another has committed. A coordinator must
+  remember a commit until all participants acknowledge it. Reported as
   github.com/pgjdbc/pgjdbc/issues/4438.
 nodes: {count: 3, run: two_phase_commit, variant: forget_at_once}
 clients: {count: 4, timeout: 1s}

@@ -1,12 +1,12 @@
-# What was deleted comes back, from a server that was away when its grave was cleared.
+# A server that was unreachable when a tombstone was purged resurrects the deleted value.
 sim: 1
 scenario: scylladb_23712
 about: >-
-  ScyllaDB, 2025, seen in its code, not in a run: server A keeps a write for server B, which is
-  down, and goes down itself. B comes back, and the value is deleted. The tombstone, which records
-  that, is forgotten after a repair, and nothing has dropped the write that A keeps. A comes back
-  and hands it over: the value lives again. Here it is enough that A and B cannot reach each other.
-  Reported as github.com/scylladb/scylladb/issues/23712.
+  ScyllaDB, 2025, found by reading the code rather than in a run: server A stores a hinted write for
+  server B, which is down, and then goes down itself. B restarts, and the value is deleted. The
+  tombstone is purged after a repair, but A still has its hint. A restarts and delivers the hint,
+  which resurrects the value. Here a partition between A and B is enough. Reported as
+  github.com/scylladb/scylladb/issues/23712.
 nodes:
   count: 3
   run: lww_quorum

@@ -1,9 +1,10 @@
-# Transactions that see only what their clients knew of have a serial order, though an old one.
+# Transactions on stale, per-client snapshots are still serializable.
 sim: 1
 scenario: client_snapshot_is_serializable
 about: >-
-  One rule is left out: a snapshot is of the moment at which its transaction began.
-  Serializability bears that; real time does not, as stale_balance shows.
+  The broken variant omits the rule that a snapshot is taken when the transaction begins. A
+  transaction sees only the state that its client already knew. This preserves serializability but
+  not real-time order, as stale_balance shows.
 nodes:
   count: 1
   run: isolation

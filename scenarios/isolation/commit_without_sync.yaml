@@ -1,8 +1,8 @@
-# A client is told of a commit that is not on disk yet, and a crash takes it back.
+# A commit that is acknowledged before it is synced is lost in a crash.
 sim: 1
 scenario: commit_without_sync
 about: >-
-  The rule left out: a client is told of a commit only when it is on disk.
+  The broken variant omits the rule that a commit is synced before it is acknowledged.
 nodes:
   count: 1
   run: isolation

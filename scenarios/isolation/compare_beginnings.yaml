@@ -1,9 +1,10 @@
-# A transaction is compared with those that began after it, and misses one that began before.
+# Optimistic validation by start timestamp misses a conflicting transaction that started earlier.
 sim: 1
 scenario: compare_beginnings
 about: >-
-  The rule left out: a transaction is compared with all that have committed since it began, even
-  if they began before it. Row W118.
+  The broken variant omits the rule that a transaction is validated against all transactions that
+  committed after it started, including those that started before it. See Raptis, Distributed
+  Systems for Practitioners, section on optimistic concurrency control.
 nodes:
   count: 1
   run: isolation

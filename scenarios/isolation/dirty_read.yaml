@@ -1,8 +1,9 @@
-# A reader sees a balance that its writer replaces before it commits.
+# Read uncommitted allows a dirty read of a value that its writer replaces before committing.
 sim: 1
 scenario: dirty_read
 about: >-
-  Reads take no locks. c1 writes 50 and then 70 in one transaction, and c2 reads the 50. Row A02.
+  Reads take no locks. c1 writes 50 and then 70 in one transaction, and c2 reads 50. See Raptis,
+  Distributed Systems for Practitioners, on dirty reads.
 nodes: {count: 1, run: isolation, settings: {isolation: read_uncommitted}}
 clients: {count: 2, timeout: 10s, retries: false}
 workload: {kind: rw-register}

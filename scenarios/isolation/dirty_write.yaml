@@ -1,9 +1,10 @@
-# Two transactions write over each other, and each wins somewhere.
+# Releasing write locks early allows dirty writes: each of two transactions wins on one key.
 sim: 1
 scenario: dirty_write
 about: >-
-  The rule left out: what a transaction writes stays locked until it ends. One after the other,
-  the two would leave both lists in one order. Rows A01 and W16.
+  The broken variant omits the rule that write locks are held until the transaction ends. Any serial
+  execution would leave both lists in the same order. See Raptis, Distributed Systems for
+  Practitioners, on dirty writes.
 nodes:
   count: 1
   run: isolation

@@ -1,8 +1,8 @@
-# A transaction that only reads is aborted, as no serial order explains what it saw.
+# Serializable snapshot isolation aborts a read-only transaction that fits no serial order.
 sim: 1
 scenario: even_a_reader_is_aborted
 about: >-
-  As forget_past_conflicts, with the rule in place (Fekete, O'Neil and O'Neil 2004).
+  Same steps as forget_past_conflicts, with the correct protocol (Fekete, O'Neil and O'Neil 2004).
 nodes: {count: 1, run: isolation, settings: {isolation: serializable_snapshot}}
 clients: {count: 3, timeout: 10s, retries: false}
 workload: {kind: rw-register}

@@ -1,10 +1,10 @@
-# Locks on rows and ranges keep transactions strictly serializable under any mix of faults.
+# Two-phase locking of rows and ranges is strictly serializable under any mix of faults.
 sim: 1
 scenario: everything_at_once
 about: >-
-  The store crashes and loses unsynced writes, clients vanish in the middle of transactions, both
-  are paused, clocks are wrong, links are cut, slow, lossy, doubling and overtaking, all drawn
-  from the seed.
+  The seed selects the faults: store crashes that lose unsynced writes, clients that disappear
+  during transactions, pauses of both, clock faults, partitions, and message delay, loss,
+  duplication and reordering.
 nodes: {count: 1, run: isolation}
 clients: {count: 4, timeout: 1s}
 network: {latency: 1ms..5ms, loss: 1%, duplicate: 2%, reorder: 2%}

@@ -1,8 +1,9 @@
-# Two transactions replace the same value, and the second to commit is aborted.
+# Under snapshot isolation, the second of two concurrent writers of a key is aborted.
 sim: 1
 scenario: first_committer_wins
 about: >-
-  A lost update, prevented without a lock. Rows A05 and P47.
+  The first-committer-wins rule prevents a lost update without locks. See Raptis, Distributed
+  Systems for Practitioners, on lost updates and the section on MVCC.
 nodes: {count: 1, run: isolation, settings: {isolation: snapshot}}
 clients: {count: 2, timeout: 10s, retries: false}
 workload: {kind: rw-register}

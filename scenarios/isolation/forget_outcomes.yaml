@@ -1,8 +1,9 @@
-# An answer is lost, and the client that asks again hears that nothing happened.
+# If the store forgets outcomes, a client that retries a commit is informed that nothing happened.
 sim: 1
 scenario: forget_outcomes
 about: >-
-  The rule left out: the store remembers how transactions ended.
+  The broken variant omits the rule that the store remembers the outcome of each transaction. The
+  client retries because the first response was lost.
 nodes:
   count: 1
   run: isolation

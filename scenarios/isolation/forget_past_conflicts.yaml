@@ -1,9 +1,10 @@
-# A reader sees the deposit and not the withdrawal, which was made without it.
+# Ignoring conflicts of committed transactions allows the read-only transaction anomaly.
 sim: 1
 scenario: forget_past_conflicts
 about: >-
-  The rule left out: a transaction that has committed can still become a pivot. No serial order
-  explains what the reader saw (Fekete, O'Neil and O'Neil 2004).
+  The broken variant omits the rule that a committed transaction can still become a pivot. The
+  reader sees the deposit but not the withdrawal, which did not see the deposit. No serial order
+  explains this (Fekete, O'Neil and O'Neil 2004).
 nodes:
   count: 1
   run: isolation

@@ -1,8 +1,9 @@
-# All reads of a transaction see the moment at which it began.
+# Under snapshot isolation, all reads of a transaction see the state at its start.
 sim: 1
 scenario: friends_on_one_snapshot
 about: >-
-  Read skew, prevented without a lock. Rows A06 and W14.
+  The snapshot prevents read skew without locks. See Raptis, Distributed Systems for Practitioners,
+  figure 13.
 nodes: {count: 1, run: isolation, settings: {isolation: snapshot}}
 clients: {count: 2, timeout: 10s, retries: false}
 workload: {kind: rw-register}

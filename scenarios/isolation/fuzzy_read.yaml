@@ -1,9 +1,9 @@
-# A transaction reads one value twice, and the second time it is another.
+# Read committed allows a non-repeatable read: two reads of one key return different values.
 sim: 1
 scenario: fuzzy_read
 about: >-
-  The lock for reading is given back as soon as the value is read, and c2 writes between the two
-  reads. Row A03.
+  The read lock is released immediately after the read, and c2 writes between the two reads. See
+  Raptis, Distributed Systems for Practitioners, on fuzzy reads.
 nodes: {count: 1, run: isolation, settings: {isolation: read_committed}}
 clients: {count: 2, timeout: 10s, retries: false}
 workload: {kind: rw-register}

@@ -1,9 +1,10 @@
-# A value that was computed from an old snapshot replaces what was committed since.
+# Without first-committer-wins, a write based on an old snapshot overwrites a later commit.
 sim: 1
 scenario: last_committer_wins
 about: >-
-  A lost update on snapshots. The rule left out: of two transactions that replace the same value,
-  only the first to commit may. Row A05.
+  The broken variant omits the rule that only the first of two concurrent writers of a key may
+  commit. The result is a lost update. See Raptis, Distributed Systems for Practitioners, on lost
+  updates.
 nodes: {count: 1, run: isolation, variant: last_committer_wins, settings: {isolation: snapshot}}
 clients: {count: 2, timeout: 10s, retries: false}
 workload: {kind: rw-register}

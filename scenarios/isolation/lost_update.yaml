@@ -1,8 +1,9 @@
-# Two clients add to the same stock, and what one of them adds is lost.
+# Read committed allows a lost update when two clients add to the same stock level.
 sim: 1
 scenario: lost_update
 about: >-
-  c1 adds 5 and c2 adds 10 to a stock of 100, and 105 is left. Rows A05 and W13.
+  c1 adds 5 and c2 adds 10 to a stock of 100, and the result is 105. See Raptis, Distributed Systems
+  for Practitioners, figure 12.
 nodes: {count: 1, run: isolation, settings: {isolation: read_committed}}
 clients: {count: 2, timeout: 10s, retries: false}
 workload: {kind: rw-register}

@@ -1,9 +1,9 @@
-# Alice and Bob are on call and both want to leave; the second to commit is aborted, and stays.
+# Serializable snapshot isolation prevents write skew: one of two doctors stays on call.
 sim: 1
 scenario: one_doctor_stays
 about: >-
-  Write skew, prevented without a lock: the second commit would make a pivot. Rows A07, W25 and
-  P48.
+  Alice and Bob both try to go off call. The second commit would create a pivot, so it is aborted.
+  No locks are needed. See Raptis, Distributed Systems for Practitioners, figures 22 and 23.
 nodes: {count: 1, run: isolation, settings: {isolation: serializable_snapshot}}
 clients: {count: 2, timeout: 10s, retries: false}
 workload: {kind: rw-register}

@@ -1,8 +1,8 @@
-# Transactions that are validated by time are strictly serializable under any mix of faults.
+# Optimistic validation by timestamp is strictly serializable under any mix of faults.
 sim: 1
 scenario: optimistic_by_time_under_everything
 about: >-
-  As everything_at_once, with isolation: optimistic_by_time.
+  Same faults as everything_at_once, with `isolation: optimistic_by_time`.
 nodes: {count: 1, run: isolation, settings: {isolation: optimistic_by_time}}
 clients: {count: 4, timeout: 1s}
 network: {latency: 1ms..5ms, loss: 1%, duplicate: 2%, reorder: 2%}

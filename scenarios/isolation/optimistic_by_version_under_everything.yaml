@@ -1,8 +1,8 @@
-# Transactions that are validated by versions are strictly serializable under any mix of faults.
+# Optimistic validation by version is strictly serializable under any mix of faults.
 sim: 1
 scenario: optimistic_by_version_under_everything
 about: >-
-  As everything_at_once, with isolation: optimistic_by_version.
+  Same faults as everything_at_once, with `isolation: optimistic_by_version`.
 nodes: {count: 1, run: isolation, settings: {isolation: optimistic_by_version}}
 clients: {count: 4, timeout: 1s}
 network: {latency: 1ms..5ms, loss: 1%, duplicate: 2%, reorder: 2%}

@@ -1,4 +1,4 @@
-# A transaction that is refused gives back its locks at once.
+# A transaction that is rejected for an overdraft releases its locks immediately.
 sim: 1
 scenario: overdraft_frees_its_locks
 nodes: {count: 1, run: isolation}

@@ -1,9 +1,10 @@
-# A transaction asks for all rows twice, and the second time there is one more.
+# Repeatable read allows a phantom: the second of two range reads returns an extra row.
 sim: 1
 scenario: phantom
 about: >-
-  The ages of all employees are read twice, and somebody is hired in between. The rows that were
-  found stay locked; the new one is none of them. Rows A04 and W18.
+  A transaction reads the ages of all employees twice, and an employee is hired in between. The rows
+  of the first read stay locked, but the new row is not among them. See Raptis, Distributed Systems
+  for Practitioners, on phantom reads.
 nodes: {count: 1, run: isolation, settings: {isolation: repeatable_read}}
 clients: {count: 2, timeout: 10s, retries: false}
 workload: {kind: list-append}

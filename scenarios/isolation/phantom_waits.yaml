@@ -1,8 +1,9 @@
-# A lock on a range keeps out rows that are not there yet.
+# A range lock prevents phantoms by blocking inserts into the range.
 sim: 1
 scenario: phantom_waits
 about: >-
-  A phantom, prevented: c2 waits with its new row until c1 has read twice. Rows A04, W18 and P39.
+  The insert of c2 waits until c1 has read twice. See Raptis, Distributed Systems for Practitioners,
+  on phantom reads and the section on two-phase locking.
 nodes: {count: 1, run: isolation, settings: {isolation: two_phase_locking}}
 clients: {count: 2, timeout: 10s, retries: false}
 workload: {kind: list-append}

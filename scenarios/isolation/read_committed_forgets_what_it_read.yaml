@@ -1,9 +1,9 @@
-# Two transactions read one value, both replace it, and one update is lost.
+# Read committed allows a lost update when two transactions read and then replace one value.
 sim: 1
 scenario: read_committed_forgets_what_it_read
 about: >-
-  The step from read-committed to cursor-stability. The lock for reading is given back as soon as
-  the value is read, so another transaction may replace it.
+  This separates read committed from cursor stability. The read lock is released immediately after
+  the read, so another transaction may replace the value.
 nodes: {count: 1, run: isolation, settings: {isolation: read_committed}}
 clients: {count: 4, timeout: 2s}
 workload: {kind: list-append, rate: 30/s}

@@ -1,8 +1,8 @@
-# A reader waits for the writer of a row, and so sees only what is committed.
+# Under read committed, a reader waits for the writer of a row and sees only committed data.
 sim: 1
 scenario: read_committed_sees_what_was_committed
 about: >-
-  The second step of the lattice. The reader's lock is held for a moment only.
+  This is the second weakest isolation level. A read lock is held only during the read.
 nodes: {count: 1, run: isolation, settings: {isolation: read_committed}}
 clients: {count: 4, timeout: 2s}
 workload: {kind: list-append, rate: 30/s}

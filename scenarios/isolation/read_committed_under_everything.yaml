@@ -1,8 +1,8 @@
-# Nobody reads what is not committed, under any mix of faults.
+# Read committed prevents dirty reads under any mix of faults.
 sim: 1
 scenario: read_committed_under_everything
 about: >-
-  As everything_at_once, with isolation: read_committed.
+  Same faults as everything_at_once, with `isolation: read_committed`.
 nodes: {count: 1, run: isolation, settings: {isolation: read_committed}}
 clients: {count: 4, timeout: 1s}
 network: {latency: 1ms..5ms, loss: 1%, duplicate: 2%, reorder: 2%}

@@ -1,9 +1,9 @@
-# She is his friend, and he is not hers: a transaction reads two lists at two moments.
+# Read committed allows read skew: a reader sees a mutual friendship in only one direction.
 sim: 1
 scenario: read_skew
 about: >-
-  c2 changes both lists between the two reads of c1. Each read alone is right: what it sees was
-  committed. Rows A06 and W14.
+  c2 changes both friend lists between the two reads of c1. Each read on its own returns committed
+  data. See Raptis, Distributed Systems for Practitioners, figure 13.
 nodes: {count: 1, run: isolation, settings: {isolation: read_committed}}
 clients: {count: 2, timeout: 10s, retries: false}
 workload: {kind: rw-register}

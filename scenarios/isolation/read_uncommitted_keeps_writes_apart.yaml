@@ -1,8 +1,9 @@
-# Locks for writing, held to the end, keep any two transactions from writing over each other.
+# Write locks that are held until the transaction ends prevent dirty writes.
 sim: 1
 scenario: read_uncommitted_keeps_writes_apart
 about: >-
-  The lowest step of the lattice. Only writes take locks, and reads see whatever is there.
+  This is the weakest isolation level. Only writes take locks, and reads see the current value,
+  committed or not.
 nodes: {count: 1, run: isolation, settings: {isolation: read_uncommitted}}
 clients: {count: 4, timeout: 2s}
 workload: {kind: list-append, rate: 30/s}

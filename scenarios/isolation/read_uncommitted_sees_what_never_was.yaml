@@ -2,8 +2,8 @@
 sim: 1
 scenario: read_uncommitted_sees_what_never_was
 about: >-
-  The step from read-uncommitted to read-committed. A transaction writes a list twice, and another
-  one sees it in between.
+  This separates read uncommitted from read committed. A transaction writes a list twice, and
+  another transaction sees the intermediate state.
 nodes: {count: 1, run: isolation, settings: {isolation: read_uncommitted}}
 clients: {count: 4, timeout: 2s}
 workload: {kind: list-append, rate: 30/s}

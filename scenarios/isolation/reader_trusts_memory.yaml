@@ -1,9 +1,10 @@
-# A reader is told of a commit, and a crash takes it back.
+# A read-only transaction that does not wait for the disk can see a commit that a crash undoes.
 sim: 1
 scenario: reader_trusts_memory
 about: >-
-  The rule left out: a transaction that only reads waits, too, until what it saw is on disk. The
-  writer had not been told of its commit yet; the reader had.
+  The broken variant omits the rule that a read-only transaction also waits until the data that it
+  read is synced. The commit had not been acknowledged to the writer, but the reader had already
+  seen it.
 nodes:
   count: 1
   run: isolation

@@ -1,9 +1,9 @@
-# What a reader was told of is still there after a crash.
+# Data that was returned to a reader survives a crash.
 sim: 1
 scenario: reader_waits_for_the_disk
 about: >-
-  As reader_trusts_memory, with the rule in place: a transaction that only reads waits, too, until
-  what it saw is on disk.
+  Same faults as reader_trusts_memory, with the correct protocol: a read-only transaction also waits
+  until the data that it read is synced.
 nodes: {count: 1, run: isolation}
 clients: {count: 4, timeout: 2s}
 disk: {sync: 10ms..30ms}

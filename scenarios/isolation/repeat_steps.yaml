@@ -1,8 +1,9 @@
-# The network doubles a message, and the store appends the value twice.
+# Without deduplication, a duplicated message makes the store append a value twice.
 sim: 1
 scenario: repeat_steps
 about: >-
-  The rule left out: the store does each step of a transaction once, however often it is asked.
+  The broken variant omits the rule that the store executes each step of a transaction once, however
+  often it is requested.
 nodes: {count: 1, run: isolation, variant: repeat_steps, settings: {isolation: two_phase_locking}}
 clients: {count: 4, timeout: 2s}
 network: {duplicate: 5%}

@@ -1,8 +1,8 @@
-# Locks on rows, held to the end, are enough where no rows come or go.
+# Row locks that are held until the transaction ends are enough when the set of rows is fixed.
 sim: 1
 scenario: repeatable_read_keeps_rows
 about: >-
-  Registers are rows that are always there. For them repeatable_read is serializable.
+  Registers are rows that always exist. For registers, repeatable_read is serializable.
 nodes: {count: 1, run: isolation, settings: {isolation: repeatable_read}}
 clients: {count: 4, timeout: 2s}
 workload: {kind: rw-register, rate: 30/s}

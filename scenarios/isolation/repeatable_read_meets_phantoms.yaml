@@ -1,9 +1,9 @@
-# Locks on rows do not keep out rows that are new.
+# Row locks do not prevent phantoms, because they do not cover new rows.
 sim: 1
 scenario: repeatable_read_meets_phantoms
 about: >-
-  The step from repeatable-read to serializable. Lists are read as ranges of rows, and each append
-  inserts one.
+  This separates repeatable read from serializability. A list is read as a range of rows, and each
+  append inserts a row.
 nodes: {count: 1, run: isolation, settings: {isolation: repeatable_read}}
 clients: {count: 4, timeout: 2s}
 workload: {kind: list-append, rate: 30/s}

@@ -1,4 +1,4 @@
-# A client that gives up says so, and its locks are free long before the store would miss it.
+# A client that gives up sends a rollback, which frees its locks long before the store's timeout.
 sim: 1
 scenario: rollback_frees_its_locks
 nodes: {count: 1, run: isolation}

@@ -1,8 +1,9 @@
-# A transaction that would replace what is not committed waits until that writer has ended.
+# A transaction that would overwrite uncommitted data waits until the first writer has finished.
 sim: 1
 scenario: second_writer_waits
 about: >-
-  A dirty write, prevented by the weakest step of the lattice. Row A01.
+  Even the weakest isolation level prevents dirty writes. See Raptis, Distributed Systems for
+  Practitioners, on dirty writes.
 nodes: {count: 1, run: isolation, settings: {isolation: read_uncommitted}}
 clients: {count: 2, timeout: 10s, retries: false}
 workload: {kind: list-append}

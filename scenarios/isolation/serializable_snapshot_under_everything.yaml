@@ -1,8 +1,8 @@
-# Snapshots without pivots are strictly serializable under any mix of faults.
+# Serializable snapshot isolation is strictly serializable under any mix of faults.
 sim: 1
 scenario: serializable_snapshot_under_everything
 about: >-
-  As everything_at_once, with isolation: serializable_snapshot.
+  Same faults as everything_at_once, with `isolation: serializable_snapshot`.
 nodes: {count: 1, run: isolation, settings: {isolation: serializable_snapshot}}
 clients: {count: 4, timeout: 1s}
 network: {latency: 1ms..5ms, loss: 1%, duplicate: 2%, reorder: 2%}

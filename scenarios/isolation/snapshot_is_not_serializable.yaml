@@ -1,8 +1,8 @@
-# Two transactions on snapshots miss each other's writes.
+# Snapshot isolation is not serializable: two transactions can miss each other's writes.
 sim: 1
 scenario: snapshot_is_not_serializable
 about: >-
-  The step from snapshot-isolation to serializable: write skew.
+  Write skew separates snapshot isolation from serializability.
 nodes: {count: 1, run: isolation, settings: {isolation: snapshot}}
 clients: {count: 4, timeout: 2s}
 workload: {kind: list-append, rate: 30/s}

@@ -1,8 +1,9 @@
-# A snapshot that follows new commits is no snapshot.
+# A snapshot that advances with new commits allows read skew.
 sim: 1
 scenario: snapshot_moves
 about: >-
-  Read skew on snapshots. The rule left out: all reads of a transaction see one moment. Row A06.
+  The broken variant omits the rule that all reads of a transaction use the same snapshot. See
+  Raptis, Distributed Systems for Practitioners, on read skew.
 nodes: {count: 1, run: isolation, variant: snapshot_moves, settings: {isolation: snapshot}}
 clients: {count: 2, timeout: 10s, retries: false}
 workload: {kind: rw-register}

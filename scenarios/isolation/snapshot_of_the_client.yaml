@@ -1,9 +1,9 @@
-# A transaction sees only what its client knew of, and misses what others had been told.
+# A transaction on its client's last known snapshot misses commits acknowledged to other clients.
 sim: 1
 scenario: snapshot_of_the_client
 about: >-
-  The rule left out: a snapshot is of the moment at which its transaction began. The step from
-  serializable to strict-serializable.
+  The broken variant omits the rule that a snapshot is taken when the transaction begins. This
+  separates serializability from strict serializability.
 nodes:
   count: 1
   run: isolation

@@ -1,8 +1,8 @@
-# A transaction on a snapshot sees all that was committed when it began, and its own writes.
+# Under snapshot isolation, a transaction sees all commits before its start, and its own writes.
 sim: 1
 scenario: snapshot_sees_one_moment
 about: >-
-  Nobody waits. Of two that replace the same value the first to commit wins.
+  No transaction waits. If two concurrent transactions write the same key, the first to commit wins.
 nodes: {count: 1, run: isolation, settings: {isolation: snapshot}}
 clients: {count: 4, timeout: 2s}
 workload: {kind: list-append, rate: 30/s}

@@ -1,8 +1,8 @@
-# Snapshots are of one moment, the latest, under any mix of faults.
+# Snapshots are consistent and up to date under any mix of faults.
 sim: 1
 scenario: snapshot_under_everything
 about: >-
-  As everything_at_once, with isolation: snapshot.
+  Same faults as everything_at_once, with `isolation: snapshot`.
 nodes: {count: 1, run: isolation, settings: {isolation: snapshot}}
 clients: {count: 4, timeout: 1s}
 network: {latency: 1ms..5ms, loss: 1%, duplicate: 2%, reorder: 2%}

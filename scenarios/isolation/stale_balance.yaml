@@ -1,9 +1,10 @@
-# Money is drawn, and the next reader still sees the old balance.
+# With per-client snapshots, a reader still sees the old balance after a withdrawal has completed.
 sim: 1
 scenario: stale_balance
 about: >-
-  A snapshot holds only what its client knew of. There is a serial order, and it is not that of
-  real time: see client_snapshot_is_serializable. Rows A08 and W19.
+  A snapshot contains only the commits that its client knew of. A serial order exists, but it
+  contradicts real time (compare client_snapshot_is_serializable). See Raptis, Distributed Systems
+  for Practitioners, figure 16.
 nodes:
   count: 1
   run: isolation

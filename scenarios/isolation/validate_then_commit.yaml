@@ -1,9 +1,10 @@
-# Two transactions are found valid, one after the other, and then both commit.
+# If validation and commit are not atomic, two conflicting transactions both validate and commit.
 sim: 1
 scenario: validate_then_commit
 about: >-
-  The rule left out: nobody commits between the validation of a transaction and its commit. Row
-  P46.
+  The broken variant omits the rule that no other transaction commits between a transaction's
+  validation and its commit. See Raptis, Distributed Systems for Practitioners, section on
+  optimistic concurrency control.
 nodes:
   count: 1
   run: isolation

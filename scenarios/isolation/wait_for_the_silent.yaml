@@ -1,8 +1,9 @@
-# A client is gone, its transaction keeps its locks, and everybody else waits.
+# Without an idle timeout, the transaction of a crashed client holds its locks and blocks others.
 sim: 1
 scenario: wait_for_the_silent
 about: >-
-  The rule left out: the store aborts a transaction whose client has been silent for too long.
+  The broken variant omits the rule that the store aborts a transaction whose client has been silent
+  for too long.
 nodes:
   count: 1
   run: isolation

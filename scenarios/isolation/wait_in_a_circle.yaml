@@ -1,8 +1,8 @@
-# Two transactions wait for each other until a client loses patience: a deadlock.
+# Without deadlock detection, two transactions wait for each other until a client times out.
 sim: 1
 scenario: wait_in_a_circle
 about: >-
-  The rule left out: of transactions that wait for each other in a circle the youngest is aborted.
+  The broken variant omits the rule that the youngest transaction in a wait-for cycle is aborted.
 nodes:
   count: 1
   run: isolation

@@ -1,9 +1,9 @@
-# Alice and Bob are on call; each sees the other there, both leave, and nobody is on call.
+# Snapshot isolation allows write skew: each doctor sees the other on call, and both go off call.
 sim: 1
 scenario: write_skew
 about: >-
-  1 is on call, 0 is not. The two transactions write different keys, so snapshots let both commit.
-  Rows A07, W15 and W24.
+  The value 1 means on call, and 0 means off call. The two transactions write different keys, so
+  both commit. See Raptis, Distributed Systems for Practitioners, figures 14 and 21.
 nodes: {count: 1, run: isolation, settings: {isolation: snapshot}}
 clients: {count: 2, timeout: 10s, retries: false}
 workload: {kind: rw-register}

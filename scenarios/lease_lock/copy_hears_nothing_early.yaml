@@ -1,9 +1,9 @@
-# A question that arrives twice is not answered before the token is on disk.
+# A duplicate lock request is not answered before the fencing token is synced.
 sim: 1
 scenario: copy_hears_nothing_early
 about: >-
-  The second copy comes while the token is being written. Were it answered at once, the crash would
-  take the token back, and the next life would give it to somebody else.
+  The duplicate arrives while the token is being written. If the server answered immediately, the
+  crash would lose the token, and the restarted server would issue it to another client.
 nodes: {count: 2, run: lease_lock}
 clients: {count: 2, timeout: 1s}
 network: {duplicate: 100%}

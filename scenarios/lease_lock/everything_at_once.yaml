@@ -1,9 +1,9 @@
-# No stale holder changes a file, whatever befalls the servers, the holders and the links.
+# No stale lock holder modifies a file, under any mix of server, client and network faults.
 sim: 1
 scenario: everything_at_once
 about: >-
-  Servers crash and lose unsynced writes, clients are paused for longer than their leases, links are
-  cut, slow, lossy, doubling and overtaking, clocks are wrong; all drawn from the seed.
+  The seed selects the faults: server crashes that lose unsynced writes, client pauses longer than a
+  lease, partitions, clock faults, and message delay, loss, duplication and reordering.
 nodes: {count: 2, run: lease_lock, settings: {lease: 300ms}}
 clients: {count: 4, timeout: 1s}
 network: {latency: 1ms..5ms, loss: 2%, duplicate: 2%, reorder: 5%}

@@ -1,7 +1,9 @@
-# A file that forgets the greatest token it has seen lets a stale holder in after a crash.
+# A file that loses its greatest fencing token in a crash accepts a write from a stale holder.
 sim: 1
 scenario: fence_without_sync
-about: "The rule left out: the greatest token of a file is on disk before the answer."
+about: >-
+  The broken variant omits the rule that the file server syncs the greatest token before it
+  responds.
 nodes: {count: 2, run: lease_lock, variant: fence_without_sync, settings: {lease: 1s}}
 clients: {count: 2, timeout: 5s}
 time: {run: 10s, recover: 1s}

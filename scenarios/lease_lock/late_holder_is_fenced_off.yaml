@@ -1,9 +1,9 @@
-# A fencing token keeps the late holder out: the file has seen a greater one, and refuses.
+# A fencing token stops a stale lock holder, because the file has already seen a greater token.
 sim: 1
 scenario: late_holder_is_fenced_off
 about: >-
-  The machine of c1, which has the lock, is suspended, and its clock with it. c2 gets the lock and
-  writes. When c1 goes on, its lease looks good to it; but the file has seen token 2.
+  c1 holds the lock when its machine is suspended, which also stops its clock. c2 acquires the lock
+  and writes. When c1 resumes, its lease still looks valid to it, but the file has seen token 2.
 nodes: {count: 2, run: lease_lock, settings: {lease: 1s}}
 clients: {count: 2, timeout: 5s}
 time: {run: 10s, recover: 1s}

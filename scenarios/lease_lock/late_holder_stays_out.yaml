@@ -1,8 +1,8 @@
-# A holder whose lease has passed on neither writes, though the files restart, nor frees the lock.
+# A stale holder can neither write nor release the lock, even after the file server restarts.
 sim: 1
 scenario: late_holder_stays_out
 about: >-
-  The steps of fence_without_sync, with every rule.
+  Same steps as fence_without_sync, with the correct protocol.
 nodes: {count: 2, run: lease_lock, settings: {lease: 1s}}
 clients: {count: 2, timeout: 5s}
 time: {run: 10s, recover: 1s}

@@ -1,4 +1,4 @@
-# A lease that runs out and passes on while its token is being written is never granted.
+# A lease that expires and is reassigned while its token is being synced is never granted.
 sim: 1
 scenario: lease_ends_before_the_disk
 nodes: {count: 2, run: lease_lock, settings: {lease: 20ms}}

@@ -1,9 +1,9 @@
-# A lease does not keep a second holder out: the first one sleeps through its end, and cannot know.
+# A lease alone does not give mutual exclusion, because a paused holder misses the expiry.
 sim: 1
 scenario: pause_outlasts_the_lease
 about: >-
-  c1 takes the lock and is paused for longer than its lease; c2 gets the lock. When c1 wakes, both
-  believe that they hold it.
+  c1 acquires the lock and is paused for longer than its lease. c2 acquires the lock. When c1
+  resumes, both clients believe that they hold it.
 nodes: {count: 2, run: lease_lock, settings: {lease: 1s}}
 clients: {count: 2, timeout: 5s}
 time: {run: 10s, recover: 1s}

@@ -1,7 +1,9 @@
-# A lock is held by one process at a time, and each holder's token is greater than the one before.
+# A lock has one holder at a time, and fencing tokens increase from holder to holder.
 sim: 1
 scenario: quiet_locks
-about: No faults. Three clients take two locks, write the files behind them, and give them back.
+about: >-
+  There are no faults. Three clients acquire two locks, write the protected files, and release the
+  locks.
 nodes: {count: 2, run: lease_lock}
 clients: {count: 3, timeout: 1s}
 workload: {kind: lock, rate: 20/s, keys: 2}

@@ -1,7 +1,9 @@
-# A lock server that has forgotten its leases must wait until they have run out.
+# A restarted lock server that does not wait for forgotten leases to expire grants a lock twice.
 sim: 1
 scenario: restart_forgets_leases
-about: "The rule left out: a restarted lock server grants nothing for the length of a lease."
+about: >-
+  The broken variant omits the rule that a restarted lock server grants no lock for one lease
+  duration.
 nodes: {count: 2, run: lease_lock, variant: restart_forgets_leases}
 clients: {count: 3, timeout: 2s}
 workload: {kind: lock, rate: 10/s, keys: 1}

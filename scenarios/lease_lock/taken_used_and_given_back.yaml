@@ -1,8 +1,8 @@
-# A lock is granted at once, keeps others out, lets its holder write, and is free when given back.
+# A free lock is granted at once, excludes others, permits writes, and is free again after release.
 sim: 1
 scenario: taken_used_and_given_back
 about: >-
-  The first grant is lost, and the question that is asked again gets the same token.
+  The first grant is lost, and the retried request gets the same token.
 nodes: {count: 2, run: lease_lock, settings: {lease: 2s}}
 clients: {count: 2, timeout: 300ms}
 time: {run: 3s, recover: 0s}

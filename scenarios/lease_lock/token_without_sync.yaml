@@ -1,7 +1,8 @@
-# A token that was told before it was on disk is given a second time after a crash.
+# A fencing token that is issued before it is synced is issued again after a crash.
 sim: 1
 scenario: token_without_sync
-about: "The rule left out: a token is on disk before anybody is told it."
+about: >-
+  The broken variant omits the rule that a token is synced before it is issued.
 nodes: {count: 2, run: lease_lock, variant: token_without_sync}
 clients: {count: 3, timeout: 2s}
 workload: {kind: lock, rate: 10/s, keys: 1}

@@ -1,7 +1,9 @@
-# Where files ask for no token, a holder that slept through its lease spoils its successor's work.
+# Without fencing, a lock holder whose lease expired overwrites its successor's write.
 sim: 1
 scenario: writes_without_fence
-about: "The rule left out: a file refuses a token that is smaller than one it has seen."
+about: >-
+  The broken variant omits the rule that a file rejects a token smaller than the greatest token that
+  it has seen.
 nodes: {count: 2, run: lease_lock, variant: writes_without_fence, settings: {lease: 1s}}
 clients: {count: 2, timeout: 5s}
 time: {run: 10s, recover: 1s}

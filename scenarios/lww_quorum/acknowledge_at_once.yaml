@@ -1,7 +1,9 @@
-# A write that is acknowledged before W replicas have it is not where readers look for it.
+# A write that is acknowledged before W replicas have it can be missed by a read quorum.
 sim: 1
 scenario: acknowledge_at_once
-about: "The rule left out: the coordinator waits for W. With it goes all that R + W > N promises."
+about: >-
+  The broken variant omits the rule that the coordinator waits for W acknowledgments. Without that
+  rule, R + W > N guarantees nothing.
 nodes: {count: 3, run: lww_quorum, variant: acknowledge_at_once}
 clients: {count: 3, timeout: 1s}
 workload: {kind: register, rate: 20/s, keys: 1, mix: {read: 60%, write: 40%, cas: 0%}}

@@ -1,9 +1,10 @@
-# A tombstone is dropped before every replica has it, and what was deleted comes back.
+# A deleted value comes back if its tombstone is purged before every replica has received it.
 sim: 1
 scenario: buried_too_soon_comes_back
 about: >-
-  The rule left out: burial asks all. The grace ends while n3 is away; n3 still has the value,
-  and comparing with it the others take it for news.
+  The broken variant omits the rule that a tombstone is purged only after all replicas have
+  confirmed it. The grace period ends while n3 is isolated. n3 still has the value, and anti-entropy
+  copies it back to the other replicas.
 nodes: {count: 3, run: lww_quorum, variant: buried_too_soon, settings: {grace: 2s}}
 clients: {count: 2, timeout: 5s}
 time: {run: 40s, recover: 2s}

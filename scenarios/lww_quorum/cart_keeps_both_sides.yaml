@@ -1,9 +1,10 @@
-# A cart keeps what was put into it on both sides of a cut.
+# A shopping cart keeps the items that were added on both sides of a partition.
 sim: 1
 scenario: cart_keeps_both_sides
 about: >-
-  Row P29. The shopping cart of Dynamo's paper. Each side adds to the cart it knows; after the
-  cut both carts stand side by side, and a reader has all items of both.
+  This is the example from the Dynamo paper. Each side adds to its own version of the cart. After
+  the partition heals, the versions are siblings, and a reader gets the items of both. See Raptis,
+  Distributed Systems for Practitioners, section on multi-master replication.
 nodes: {count: 3, run: lww_quorum, settings: {order: siblings, r: 1, w: 1}}
 clients: {count: 3, timeout: 5s}
 workload: {kind: set}

@@ -1,10 +1,10 @@
-# By wall clock, what a client wrote in answer to what it had read can lose against that.
+# With wall-clock timestamps, a write can lose to the value that its client had just read.
 sim: 1
 scenario: cause_survives_its_effect
 about: >-
-  A client reads A and writes B, through a node whose clock is behind: A survives (figure of the
-  book's multi-master chapter). No checker of single keys need be asked; the property remembers what
-  every client had seen.
+  A client reads A and then writes B through a node whose clock is behind, so A survives. The
+  property tracks the versions that each client has seen, so no history checker is needed. See
+  Raptis, Distributed Systems for Practitioners, section on multi-master replication.
 nodes: {count: 3, run: lww_quorum}
 clients: {count: 3, timeout: 1s}
 clocks:

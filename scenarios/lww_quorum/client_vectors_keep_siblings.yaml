@@ -1,9 +1,10 @@
-# With an entry for each client, too, nothing is lost; but vectors grow with every client there was.
+# Version vectors with an entry per client lose no writes, but grow with the number of clients.
 sim: 1
 scenario: client_vectors_keep_siblings
 about: >-
-  Figure 43 of the book. Clients number their writes, and a client that does not know how its last
-  one ended goes on under another name, which costs another entry.
+  Clients number their writes. A client whose last write was indeterminate continues under a new
+  identifier, which adds another entry. See Raptis, Distributed Systems for Practitioners, figure
+  43.
 nodes: {count: 3, run: lww_quorum, settings: {order: clients}}
 clients: {count: 3, timeout: 1s}
 workload: {kind: register, rate: 5/s, keys: 1, mix: {read: 50%, write: 50%, cas: 0%}}

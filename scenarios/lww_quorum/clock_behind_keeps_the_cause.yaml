@@ -1,9 +1,10 @@
-# A write that answers another goes through a node whose clock is behind: the cause survives it.
+# A write through a node whose clock is behind loses to the write that causally precedes it.
 sim: 1
 scenario: clock_behind_keeps_the_cause
 about: >-
-  Row W10, exactly. c2 has read 1 and writes 2; n2's clock, two seconds behind, stamps it older
-  than what it follows. It is acknowledged, and gone.
+  c2 reads 1 and writes 2. The clock of n2 is two seconds behind, so the new write gets an older
+  timestamp. It is acknowledged and lost. See Raptis, Distributed Systems for Practitioners, on
+  last-write-wins and clock skew.
 nodes:
   count: 3
   run: lww_quorum

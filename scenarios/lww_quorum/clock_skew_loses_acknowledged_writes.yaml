@@ -1,9 +1,9 @@
-# By wall clock, a write through a node whose clock is behind is acknowledged, and silently lost.
+# With wall-clock timestamps, a write through a node whose clock is behind is silently lost.
 sim: 1
 scenario: clock_skew_loses_acknowledged_writes
 about: >-
-  One second apart is much for clocks, and enough: what clients write through n2 is older by its
-  stamp than what was there before. Every replica acknowledges it and keeps the other version.
+  A skew of one second is large for real clocks, and it is enough. Writes through n2 get older
+  timestamps than the existing value. Every replica acknowledges them and keeps the existing value.
 nodes: {count: 3, run: lww_quorum}
 clients: {count: 3, timeout: 1s}
 clocks:

@@ -1,10 +1,10 @@
-# A dot that others have heard of and its giver has forgotten is given twice, and one write passes
-# for the other.
+# A coordinator that loses a dot in a crash reuses it, so two different writes look identical.
 sim: 1
 scenario: dot_without_sync
 about: >-
-  The rule left out: a version is on its coordinator's disk before anybody hears of it. The bug is
-  as old as version vectors in databases: the vector says "seen", and means another write.
+  The broken variant omits the rule that the coordinator syncs a version before it sends that
+  version. This is a long-known bug in databases with version vectors: the vector marks a write as
+  seen, but refers to a different write.
 nodes:
   {count: 3, run: lww_quorum, variant: dot_without_sync, settings: {order: siblings}}
 clients: {count: 3, timeout: 1s}

@@ -1,9 +1,9 @@
-# With a dot for each write, whatever its writer had not seen stays beside it.
+# Dotted version vectors keep every version that a writer had not seen as a sibling.
 sim: 1
 scenario: dotted_vectors_keep_siblings
 about: >-
-  Figure 45 of the book: the same writes as in per_server_vectors_lose_a_sibling leave two siblings,
-  and whoever has read both replaces both.
+  The writes of per_server_vectors_lose_a_sibling leave two siblings here. A client that has read
+  both siblings replaces both. See Raptis, Distributed Systems for Practitioners, figure 45.
 nodes: {count: 3, run: lww_quorum, settings: {order: siblings}}
 clients: {count: 6, timeout: 1s}
 workload: {kind: register, rate: 5/s, keys: 1, mix: {read: 50%, write: 50%, cas: 0%}}

@@ -1,9 +1,9 @@
-# A replica that comes back with an empty disk is given everything again by the others.
+# Anti-entropy restores a replica that restarts with an empty disk.
 sim: 1
 scenario: empty_disk_is_filled_again
 about: >-
-  n3 is repaired and has lost all that it ever synced. Nodes that compare what they have tell it
-  within a few rounds; then n3 answers alone, and knows the value.
+  n3 restarts without any of its synced data. Anti-entropy restores the data within a few rounds.
+  Then n3 is isolated and returns the value on its own.
 nodes: {count: 3, run: lww_quorum, settings: {r: 1}}
 clients: {count: 2, timeout: 5s}
 time: {run: 20s, recover: 2s}

@@ -1,9 +1,10 @@
-# Siblings by dotted version vectors lose nothing and converge, whatever befalls the nodes.
+# Dotted version vectors lose no writes and converge under any mix of faults.
 sim: 1
 scenario: everything_at_once
 about: >-
-  Five nodes keep each key three times. A minority crashes and loses unsynced writes, links are cut,
-  slow, lossy, doubling and overtaking, nodes are paused, clocks are wrong; all drawn from the seed.
+  Five nodes store three replicas of each key. The seed selects the faults: crashes of a minority
+  that lose unsynced writes, partitions, pauses, clock faults, and message delay, loss, duplication
+  and reordering.
 nodes: {count: 5, run: lww_quorum, settings: {order: siblings}}
 clients: {count: 4, timeout: 1s}
 network: {latency: 1ms..5ms, loss: 2%, duplicate: 2%, reorder: 5%}

@@ -1,9 +1,10 @@
-# A write that "failed" on too few replicas is there, and the next reader's repair spreads it.
+# A write reported as failed for lack of a quorum can be read, and read repair then spreads it.
 sim: 1
 scenario: failed_write_becomes_visible
 about: >-
-  Figure 61 of the book. The rule left out: a client that hears of too few replicas does not know.
-  This one takes it for a failure; a reader finds the value on the one replica that has it.
+  The broken variant omits the rule that a write that reaches too few replicas is indeterminate. The
+  client reports a failure, but a reader finds the value on the one replica that has it. See Raptis,
+  Distributed Systems for Practitioners, figure 61.
 nodes:
   {count: 3, run: lww_quorum, variant: too_few_is_failure, settings: {read_repair: before}}
 clients: {count: 3, timeout: 1s}

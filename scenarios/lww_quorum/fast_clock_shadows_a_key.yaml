@@ -1,10 +1,10 @@
-# A clock that is ahead makes a key deaf to everybody else's writes for as long as it is ahead.
+# A timestamp from a fast clock hides all other writes to a key until real time catches up.
 sim: 1
 scenario: fast_clock_shadows_a_key
 about: >-
-  n1's clock jumps ahead by three seconds for a moment. Whoever writes through n1 then leaves a
-  stamp from the future, and for three seconds all writes through the others are acknowledged in
-  vain; then, as if nothing had been, they are seen again.
+  The clock of n1 briefly jumps three seconds ahead, so a write through n1 gets a future timestamp.
+  For three seconds, all writes through other nodes are acknowledged and discarded. After that, new
+  writes take effect again.
 nodes: {count: 3, run: lww_quorum}
 clients: {count: 3, timeout: 1s}
 workload: {kind: register, rate: 10/s, keys: 1, mix: {read: 60%, write: 40%, cas: 0%}}

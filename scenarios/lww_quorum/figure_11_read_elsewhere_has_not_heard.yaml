@@ -1,9 +1,10 @@
-# Figure 11: a write is over, and a later read at another replica has not heard of it.
+# With R = W = 1, a read on another replica can miss a completed write.
 sim: 1
 scenario: figure_11_read_elsewhere_has_not_heard
 about: >-
-  Rows W11 and W12, R = W = 1. Not linearizable, for the read began after the write had returned.
-  Still eventual: once the messages are through, the same replica answers with the new value.
+  The history is not linearizable, because the read began after the write returned. It is still
+  eventually consistent: after the messages arrive, the same replica returns the new value. See
+  Raptis, Distributed Systems for Practitioners, figure 11 and the section on quorums.
 nodes:
   count: 3
   run: lww_quorum

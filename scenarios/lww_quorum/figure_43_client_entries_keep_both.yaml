@@ -1,9 +1,10 @@
-# Figure 43: version vectors with an entry for each client: two writes stay until one has seen both.
+# Per-client version vectors keep two concurrent writes until a later write has seen both.
 sim: 1
 scenario: figure_43_client_entries_keep_both
 about: >-
-  Row W48. C and D write to one server without having read; both values stay. D reads both and
-  writes Z, which replaces them.
+  Clients C and D write through one server without reading first, and both values are kept. D reads
+  both and writes Z, which replaces them. See Raptis, Distributed Systems for Practitioners, figure
+  43.
 nodes:
   count: 3
   run: lww_quorum

@@ -1,9 +1,10 @@
-# Figure 44: version vectors with an entry for each server: the second write takes the first away.
+# With per-server version vectors, the second of two concurrent writes erases the first.
 sim: 1
 scenario: figure_44_server_entry_loses_one
 about: >-
-  Row W49. C and D write to one server without having read. D's vector has the server's second
-  entry and so seems to have seen the first: V is lost, though it was acknowledged.
+  Clients C and D write through one server without reading first. D's vector has the server's second
+  counter value, so it appears to have seen the first write. C's acknowledged value V is lost. See
+  Raptis, Distributed Systems for Practitioners, figure 44.
 nodes:
   count: 3
   run: lww_quorum

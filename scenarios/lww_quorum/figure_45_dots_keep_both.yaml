@@ -1,9 +1,10 @@
-# Figure 45: dotted version vectors: a write's own dot tells it from what its writer had seen.
+# Dotted version vectors distinguish a write from the versions that its writer had seen.
 sim: 1
 scenario: figure_45_dots_keep_both
 about: >-
-  Row W50. The steps of figure 44 with the dot beside the vector: both values stay, and a write
-  by somebody who has read both replaces them.
+  The steps are those of figure 44, but the dot is kept separately from the vector. Both values are
+  kept, and a client that has read both replaces them. See Raptis, Distributed Systems for
+  Practitioners, figures 44 and 45.
 nodes:
   count: 3
   run: lww_quorum

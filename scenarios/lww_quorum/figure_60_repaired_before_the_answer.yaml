@@ -1,10 +1,10 @@
-# The steps of figure 60 with reads that repair before they answer: the second sees it too.
+# With synchronous read repair, a value that one read returns is also seen by the next read.
 sim: 1
 scenario: figure_60_repaired_before_the_answer
 about: >-
-  Row W69, mended. The first reader does not answer before the replica that was behind has the
-  new value; then any two replicas have one that knows it. This is the second round of ABD's
-  reads.
+  This fixes the anomaly of figure_60_seen_then_unseen. The first read returns only after the
+  lagging replica has the new value, so any two replicas include one that has it. This corresponds
+  to the write-back phase of ABD. See Raptis, Distributed Systems for Practitioners, figure 60.
 nodes:
   count: 3
   run: lww_quorum

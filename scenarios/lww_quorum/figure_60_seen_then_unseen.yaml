@@ -1,10 +1,11 @@
-# Figure 60, step by step: a quorum shows a write that is under way, and the next quorum does not.
+# One quorum read can return an in-flight write that the next quorum read misses.
 sim: 1
 scenario: figure_60_seen_then_unseen
 about: >-
-  Row W69. The write is on n1 and under way to n2 and n3. A reader asks n1 and another: the new
-  value. The next reader asks n2 and n3: the old one. Every rule is kept; R + W > N is not
-  linearizability.
+  The write has reached n1 and is in flight to n2 and n3. A read from n1 and another replica returns
+  the new value. The next read, from n2 and n3, returns the old value. The protocol is unmodified: R
+  + W > N does not imply linearizability. See Raptis, Distributed Systems for Practitioners, figure
+  60.
 nodes:
   count: 3
   run: lww_quorum

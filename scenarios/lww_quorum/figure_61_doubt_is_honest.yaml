@@ -1,9 +1,10 @@
-# The steps of figure 61 once more, with a client that says it does not know: nothing is wrong.
+# If a write without a quorum is reported as indeterminate, reading it later is not an anomaly.
 sim: 1
 scenario: figure_61_doubt_is_honest
 about: >-
-  Row W70, mended. Too few replicas is no failure but doubt, info in a history: it may be read
-  later, and is.
+  This fixes the anomaly of figure_61_failure_becomes_visible. The write is recorded as `info` in
+  the history, so a later read may return it, and one does. See Raptis, Distributed Systems for
+  Practitioners, figure 61.
 nodes:
   count: 3
   run: lww_quorum

@@ -1,10 +1,10 @@
-# Figure 61, step by step: a write that "failed" is read, and repair takes it everywhere.
+# A write that was reported as failed is read, and read repair copies it to the other replicas.
 sim: 1
 scenario: figure_61_failure_becomes_visible
 about: >-
-  Row W70. One replica has the write, the others never hear of it. Who takes that for a failure
-  has told its caller something false: a reader finds the value and repairs the others, and it
-  stays even when the first replica is gone.
+  Only one replica receives the write, and the client wrongly reports a failure. A reader finds the
+  value and repairs the others, so the value survives even when the first replica is unreachable.
+  See Raptis, Distributed Systems for Practitioners, figure 61.
 nodes:
   count: 3
   run: lww_quorum

@@ -1,9 +1,9 @@
-# Figures 8 and 9: the network is cut, both sides go on, and a read depends on whom it asks.
+# If both sides of a partition stay available, the result of a read depends on the replica.
 sim: 1
 scenario: figure_9_available_sides_differ
 about: >-
-  Rows W09 and W08, R = W = 1. Two concurrent writes on two sides of a cut are both acknowledged;
-  the reads that follow differ by node.
+  With R = W = 1, concurrent writes on both sides of the partition are acknowledged, and later reads
+  differ by node. See Raptis, Distributed Systems for Practitioners, figures 8 and 9.
 nodes:
   count: 3
   run: lww_quorum

@@ -1,9 +1,10 @@
-# Figure 9: the network is cut, and who wants one truth refuses on the side that has no quorum.
+# To stay consistent during a partition, the side without a quorum must reject requests.
 sim: 1
 scenario: figure_9_consistent_side_refuses
 about: >-
-  Rows W09 and W08, R = W = 2. The side of n1 has one replica: its write is in doubt and its read
-  an error. The other side goes on. Nobody reads anything wrong.
+  With R = W = 2, the side of n1 has only one replica, so its write is indeterminate and its read
+  fails. The other side continues, and no read returns a wrong value. See Raptis, Distributed
+  Systems for Practitioners, figures 8 and 9.
 nodes:
   count: 3
   run: lww_quorum

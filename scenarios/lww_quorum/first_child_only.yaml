@@ -1,7 +1,8 @@
-# Anti-entropy that goes down only one way of a tree finds only what lies there.
+# Anti-entropy that descends into only one child of a Merkle tree node misses differences.
 sim: 1
 scenario: first_child_only
-about: "The rule left out: every child whose hashes differ is looked into."
+about: >-
+  The broken variant omits the rule that every child with a differing hash is compared.
 nodes:
   count: 3
   run: lww_quorum

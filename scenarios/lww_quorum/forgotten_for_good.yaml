@@ -1,9 +1,10 @@
-# A tombstone that every replica has forgotten is back after no restart, and shadows nothing.
+# A tombstone that all replicas have purged does not reappear after a restart or hide new writes.
 sim: 1
 scenario: forgotten_for_good
 about: >-
-  The key is deleted by a clock that is an hour ahead: whoever still had the tombstone would take
-  every write for one from before it. It is buried, all machines restart, and the key is written.
+  The key is deleted through a node whose clock is an hour ahead, so any replica that kept the
+  tombstone would discard every new write. The tombstone is purged, all nodes restart, and the key
+  is written again.
 nodes: {count: 3, run: lww_quorum, settings: {grace: 2s}}
 clients: {count: 2, timeout: 5s}
 time: {run: 40s, recover: 2s}

@@ -1,9 +1,9 @@
-# A tombstone that others have forgotten may go: what it buried is gone everywhere.
+# A replica may drop a tombstone that others have purged, because the value is gone everywhere.
 sim: 1
 scenario: forgotten_tombstone_is_replaced
 about: >-
-  n1 misses the word that the tombstone of y may be forgotten. Who writes y then sees none, and a
-  later write replaces the tombstone on n1 without having seen it. Nothing is lost.
+  n1 misses the message that allows it to purge the tombstone of y. Writers of y then see no
+  tombstone, and a later write replaces the tombstone on n1 without having seen it. No data is lost.
 nodes:
   count: 3
   run: lww_quorum

@@ -1,9 +1,9 @@
-# A replica that misses a write is handed it, though enough others had acknowledged before.
+# Hinted handoff delivers a write to a replica that missed it, even after a quorum acknowledged it.
 sim: 1
 scenario: hint_for_whoever_is_late
 about: >-
-  The write is ok as soon as two have it; that the third keeps silent is known later. No reads and
-  no comparisons repair anything.
+  The write succeeds as soon as two replicas have it, and the third replica times out only later.
+  Read repair and anti-entropy are disabled.
 nodes:
   count: 3
   run: lww_quorum

@@ -1,7 +1,8 @@
-# Hints that nobody delivers are kept for ever, and the one they are for never hears.
+# Hints that are not retried are kept forever, and the target replica never gets the writes.
 sim: 1
 scenario: hints_never_delivered
-about: "The rule left out: hints are tried again and again."
+about: >-
+  The broken variant omits the rule that the delivery of a hint is retried until it succeeds.
 nodes:
   count: 3
   run: lww_quorum

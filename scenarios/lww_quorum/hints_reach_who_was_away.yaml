@@ -1,7 +1,8 @@
-# Who missed writes is handed them when it is back, by those who coordinated them.
+# When an unreachable replica returns, the coordinators hand off the writes that it missed.
 sim: 1
 scenario: hints_reach_who_was_away
-about: Nothing else is at work here. Neither reads nor comparisons repair anything.
+about: >-
+  Only hinted handoff is active. Read repair and anti-entropy are disabled.
 nodes:
   count: 3
   run: lww_quorum

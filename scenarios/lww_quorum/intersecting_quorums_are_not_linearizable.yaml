@@ -1,10 +1,11 @@
-# R + W > N, and still one reader sees a new value and the next one, later, the old one.
+# Even with R + W > N, one read can return a new value and a later read the old value.
 sim: 1
 scenario: intersecting_quorums_are_not_linearizable
 about: >-
-  Figure 60 of the book: a write is under way and on one replica; a quorum with it shows the new
-  value, a quorum without it, asked afterwards, the old one. Nothing is broken and no clock is
-  wrong: read repair comes after the answer. Compare scenarios/abd.
+  An in-flight write has reached one replica. A quorum that includes this replica returns the new
+  value, and a later quorum without it returns the old value. The protocol is unmodified and the
+  clocks are correct, but read repair runs after the response. Compare scenarios/abd. See Raptis,
+  Distributed Systems for Practitioners, figure 60.
 nodes: {count: 3, run: lww_quorum}
 clients: {count: 5, timeout: 1s}
 workload: {kind: register, rate: 20/s, keys: 1, mix: {read: 80%, write: 20%, cas: 0%}}

@@ -1,7 +1,8 @@
-# A replica that says it has what its disk has not is one fewer than W after a crash.
+# If replicas acknowledge before syncing, a crash leaves a write on fewer than W replicas.
 sim: 1
 scenario: keep_without_sync
-about: "The rule left out: what is acknowledged is durable."
+about: >-
+  The broken variant omits the rule that an acknowledged write is durable.
 nodes: {count: 3, run: lww_quorum, variant: keep_without_sync}
 clients: {count: 3, timeout: 1s}
 workload: {kind: register, rate: 30/s, keys: 2, mix: {read: 30%, write: 70%, cas: 0%}}

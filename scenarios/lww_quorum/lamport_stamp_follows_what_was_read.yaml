@@ -1,9 +1,11 @@
-# The same steps with Lamport stamps: what was written in answer is later than what it answers.
+# With Lamport timestamps, a write is ordered after the value that its client had read.
 sim: 1
 scenario: lamport_stamp_follows_what_was_read
 about: >-
-  Row W10, mended. n1's stamps are well ahead of n2's, which has not heard from it; but the
-  writer says what it has read, and n2 stamps above that.
+  This fixes the anomaly of clock_behind_keeps_the_cause. The counter of n1 is well ahead of that of
+  n2, which has received no writes from n1. The client sends the timestamp that it has read, and n2
+  assigns a greater one. See Raptis, Distributed Systems for Practitioners, on last-write-wins and
+  clock skew.
 nodes:
   count: 3
   run: lww_quorum

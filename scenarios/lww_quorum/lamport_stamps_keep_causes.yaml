@@ -1,9 +1,10 @@
-# By Lamport clock, what was written in answer to something read always replaces it.
+# With Lamport timestamps, a write always replaces the value that its client had read.
 sim: 1
 scenario: lamport_stamps_keep_causes
 about: >-
-  The same clocks as in cause_survives_its_effect, and worse. Concurrent writes are still decided
-  by stamp, and one of them is lost; but never the effect for the cause.
+  The clocks are even worse than in cause_survives_its_effect. Concurrent writes are still resolved
+  by timestamp, and one of them is lost. However, a write never loses to a write that causally
+  precedes it.
 nodes: {count: 3, run: lww_quorum, settings: {order: lamport}}
 clients: {count: 3, timeout: 1s}
 clocks:

@@ -1,9 +1,9 @@
-# Stamps by Lamport's clock converge, and no effect loses to its cause, whatever befalls the nodes.
+# With Lamport timestamps, replicas converge and respect causal order under any mix of faults.
 sim: 1
 scenario: lamport_under_everything
 about: >-
-  As everything_at_once, by stamps instead of siblings: of concurrent writes with the same stamp
-  every replica has to keep the same one.
+  Like everything_at_once, with timestamps instead of siblings. All replicas must break ties between
+  concurrent writes with equal timestamps in the same way.
 nodes: {count: 5, run: lww_quorum, settings: {order: lamport}}
 clients: {count: 4, timeout: 1s}
 network: {latency: 1ms..5ms, loss: 2%, duplicate: 2%, reorder: 5%}

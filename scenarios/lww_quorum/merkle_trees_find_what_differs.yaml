@@ -1,7 +1,9 @@
-# Replicas that compare trees of hashes converge, and send each other only what differs.
+# Replicas that compare Merkle trees converge and transfer only the ranges that differ.
 sim: 1
 scenario: merkle_trees_find_what_differs
-about: Nothing else is at work here, no hints and no read repair. n3 is away, then the rest is cut.
+about: >-
+  Only anti-entropy is active. Hinted handoff and read repair are disabled. n3 is isolated, and then
+  the remaining nodes are partitioned.
 nodes: {count: 5, run: lww_quorum, settings: {order: siblings, handoff: 0s, read_repair: none}}
 clients: {count: 3, timeout: 1s}
 workload: {kind: register, rate: 20/s, keys: 40, mix: {read: 30%, write: 70%, cas: 0%}}

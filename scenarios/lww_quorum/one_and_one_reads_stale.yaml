@@ -1,9 +1,10 @@
-# R = W = ONE: two of three may be down, and a read sees what its replica happens to have.
+# With R = W = ONE, two of three replicas may be down, but reads can be stale.
 sim: 1
 scenario: one_and_one_reads_stale
 about: >-
-  Rows W72 and W12, and erratum E1 of the book: V_r + V_w > V/2, as printed, allows this. The
-  write is acknowledged by n1 alone; n3 answers with the value before.
+  Only n1 acknowledges the write, and n3 returns the previous value. The misprinted condition V_r +
+  V_w > V/2 allows this configuration. See Raptis, Distributed Systems for Practitioners, sections
+  on quorums and Cassandra.
 nodes:
   count: 3
   run: lww_quorum

@@ -1,9 +1,9 @@
-# One comparison is enough for both sides: who asks learns what it lacks, and so does who is asked.
+# A single anti-entropy exchange repairs both the initiator and the responder.
 sim: 1
 scenario: one_comparison_serves_both
 about: >-
-  Each of two replicas has a write that the other missed. Only n1's questions get through; of what
-  n2 asks by itself nothing arrives.
+  Each of two replicas has a write that the other missed. Only the exchanges that n1 initiates get
+  through, and all requests from n2 are dropped.
 nodes:
   count: 2
   run: lww_quorum

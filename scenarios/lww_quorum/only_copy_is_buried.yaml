@@ -1,9 +1,9 @@
-# Where a key has one replica there is nobody to ask, and its tombstones are buried all the same.
+# A tombstone is purged even when its key has a single replica and there is no peer to ask.
 sim: 1
 scenario: only_copy_is_buried
 about: >-
-  N = 1. The key is deleted by a clock that is an hour ahead: as long as the tombstone is kept,
-  every write is acknowledged in vain.
+  With N = 1, the key is deleted while the clock is an hour ahead. As long as the tombstone exists,
+  every write is acknowledged and discarded.
 nodes: {count: 1, run: lww_quorum, settings: {n: 1, r: 1, w: 1, grace: 2s}}
 clients: {count: 1, timeout: 5s}
 time: {run: 30s, recover: 2s}

@@ -1,10 +1,11 @@
-# With one vector per server, of two writes that did not see each other the second erases the first.
+# With per-server version vectors, the second of two concurrent writes erases the first.
 sim: 1
 scenario: per_server_vectors_lose_a_sibling
 about: >-
-  Figure 44 of the book: C writes V and D writes W through B, neither having read; {B: 2} of W
-  covers {B: 1} of V, and V is gone. The rule left out: a version's own dot is kept apart from
-  what its writer had seen.
+  The broken variant omits the rule that a version's dot is kept separately from the versions that
+  its writer had seen. C writes V and D writes W through server B, neither having read. W's vector
+  {B: 2} dominates V's vector {B: 1}, so V is lost. See Raptis, Distributed Systems for
+  Practitioners, figure 44.
 nodes:
   {count: 3, run: lww_quorum, variant: per_server_vectors, settings: {order: siblings}}
 clients: {count: 6, timeout: 1s}

@@ -1,9 +1,10 @@
-# R = 1 and W = 2 of 3 pass the rule as the book prints it, and read stale.
+# R = 1 and W = 2 with three replicas satisfy a misprinted quorum condition, but allow stale reads.
 sim: 1
 scenario: printed_rule_reads_stale
 about: >-
-  Row W12 and erratum E1. V_r + V_w > V/2 holds, V_r + V_w > V does not: the write is on n1 and
-  n2, the read asks n3 alone.
+  The printed condition V_r + V_w > V/2 holds, but the correct condition V_r + V_w > V does not. The
+  write is on n1 and n2, and the read contacts only n3. See Raptis, Distributed Systems for
+  Practitioners, section on quorums.
 nodes:
   count: 3
   run: lww_quorum

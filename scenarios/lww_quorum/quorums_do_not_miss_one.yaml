@@ -1,9 +1,10 @@
-# R = W = QUORUM: what one replica has not heard is read all the same, and one may be down.
+# With R = W = QUORUM, reads see a write that one replica missed, and one replica may be down.
 sim: 1
 scenario: quorums_do_not_miss_one
 about: >-
-  Rows W72, W12 and P33. n3 has not heard of the write; a read through it asks one more, and sees
-  it. With n3 down reads and writes go on.
+  n3 has not received the write, but a read through n3 also contacts another replica and sees it.
+  Reads and writes continue while n3 is down. See Raptis, Distributed Systems for Practitioners,
+  sections on quorums and Cassandra.
 nodes:
   count: 3
   run: lww_quorum

@@ -1,9 +1,9 @@
-# R = ALL, W = ONE: one replica takes a write, and one that is down stops all reads.
+# With R = ALL and W = ONE, a write needs one replica, but one failed replica blocks all reads.
 sim: 1
 scenario: read_all_waits_for_everybody
 about: >-
-  Rows W72, W12 and P32. A write that one replica has is seen by every read, for it asks
-  everybody. With n3 down a read fails.
+  Every read contacts all replicas, so it sees a write that only one replica has. While n3 is down,
+  reads fail. See Raptis, Distributed Systems for Practitioners, sections on quorums and Cassandra.
 nodes:
   count: 3
   run: lww_quorum

@@ -1,8 +1,9 @@
-# Read repair that does not compare what it brings with what is there undoes newer writes.
+# Read repair that overwrites without comparing versions undoes newer writes.
 sim: 1
 scenario: repair_overwrites
 about: >-
-  The rule left out: a repair is merged like any write. Between a read and its repair, time passes.
+  The broken variant omits the rule that a repair is merged like any other write. A newer write can
+  arrive between a read and its repair.
 nodes:
   {count: 3, run: lww_quorum, variant: repair_overwrites, settings: {order: lamport}}
 clients: {count: 3, timeout: 1s}

@@ -1,9 +1,10 @@
-# However the links were cut, replicas that can speak again come to have the same.
+# Replicas converge after partitions heal.
 sim: 1
 scenario: replicas_converge_after_healing
 about: >-
-  Multi-master: every part of a partition takes writes (W = 1), and they differ; after it heals,
-  hints and comparisons bring everything everywhere.
+  This is multi-master replication: with W = 1, every side of a partition accepts writes, and the
+  replicas diverge. After the partition heals, hinted handoff and anti-entropy spread all writes to
+  all replicas.
 nodes: {count: 5, run: lww_quorum, settings: {order: siblings, r: 1, w: 1}}
 clients: {count: 5, timeout: 500ms}
 workload: {kind: register, rate: 10/s, keys: 5, mix: {read: 30%, write: 70%, cas: 0%}}

@@ -1,9 +1,10 @@
-# R + W <= N: a reader may ask exactly those replicas that the write has not reached.
+# With R + W <= N, a read may contact only replicas that the write has not reached.
 sim: 1
 scenario: small_quorums_read_stale
 about: >-
-  One replica acknowledges a write, another answers the read. The book's first printing asks for
-  Vr + Vw > V/2, which one of three and one of three fulfil: the numbers are then as wrong as here.
+  One replica acknowledges a write, and another serves the read. R = W = 1 with three replicas
+  satisfies the misprinted condition Vr + Vw > V/2. See Raptis, Distributed Systems for
+  Practitioners, first printing, section on quorums.
 nodes: {count: 3, run: lww_quorum, settings: {r: 1, w: 1, read_repair: none}}
 clients: {count: 3, timeout: 1s}
 workload: {kind: register, rate: 20/s, keys: 1, mix: {read: 60%, write: 40%, cas: 0%}}

@@ -1,9 +1,10 @@
-# A Lamport clock that does not learn from what clients have read is no Lamport clock.
+# A Lamport clock that ignores the timestamps that clients have read violates causal order.
 sim: 1
 scenario: stamp_ignores_read
 about: >-
-  The rule left out: a stamp is greater than those the client has read. A node that was cut off
-  counts from where it was, and its client's answer to what it read elsewhere loses.
+  The broken variant omits the rule that a new timestamp exceeds all timestamps that the client has
+  read. A node that was partitioned continues from its old counter, so a client's write loses to the
+  value that the client read elsewhere.
 nodes: {count: 3, run: lww_quorum, variant: stamp_ignores_read, settings: {order: lamport}}
 clients: {count: 3, timeout: 1s}
 workload: {kind: register, rate: 20/s, keys: 1, mix: {read: 50%, write: 50%, cas: 0%}}

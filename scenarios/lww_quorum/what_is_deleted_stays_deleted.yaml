@@ -1,9 +1,9 @@
-# A key is deleted while one replica is away, and stays deleted when that one comes back.
+# A key that is deleted while one replica is unreachable stays deleted when that replica returns.
 sim: 1
 scenario: what_is_deleted_stays_deleted
 about: >-
-  Its tombstone is kept until every replica has it, however long that takes: then the replica
-  that was away learns of the deletion instead of teaching the others the old value.
+  The tombstone is kept until every replica has it, however long that takes. The returning replica
+  learns of the deletion instead of spreading the old value.
 nodes: {count: 3, run: lww_quorum, settings: {grace: 2s}}
 clients: {count: 2, timeout: 5s}
 time: {run: 40s, recover: 2s}

@@ -1,9 +1,10 @@
-# W = ALL, R = ONE: any replica alone answers freshly, and one that is down stops all writes.
+# With W = ALL and R = ONE, any replica serves fresh reads, but one failed replica blocks writes.
 sim: 1
 scenario: write_all_waits_for_everybody
 about: >-
-  Rows W72, W12 and P32. A read asks one replica and sees the last write, for everybody has it.
-  With n3 down a write is in doubt.
+  A read contacts one replica and sees the last write, because all replicas have it. While n3 is
+  down, a write is indeterminate. See Raptis, Distributed Systems for Practitioners, sections on
+  quorums and Cassandra.
 nodes:
   count: 3
   run: lww_quorum

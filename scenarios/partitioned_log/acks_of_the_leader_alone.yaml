@@ -1,9 +1,9 @@
-# A leader answers before anybody has a copy, crashes, and the record is lost.
+# With acks=1, an acknowledged record is lost if the leader crashes before a follower fetches it.
 sim: 1
 scenario: acks_of_the_leader_alone
 about: >-
-  No rule is left out: acks=1 asks for that. The next leader gives the same offset to another
-  record. Row W83.
+  The protocol is unmodified: acks=1 permits this loss. The next leader assigns the same offset to
+  another record. See Raptis, Distributed Systems for Practitioners, section on Kafka.
 nodes: {count: 3, run: partitioned_log, settings: {partitions: 1, acks: leader}}
 clients: {count: 3, timeout: 3s}
 time: {run: 20s, recover: 3s}

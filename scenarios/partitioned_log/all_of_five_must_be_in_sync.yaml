@@ -1,8 +1,9 @@
-# All five replicas have to be in sync: one failure stops producers, and four lose no record.
+# If all five replicas must be in sync, one failure blocks producers, but four lose no record.
 sim: 1
 scenario: all_of_five_must_be_in_sync
 about: >-
-  min.insync.replicas=5, acks=all. n5 alone is left, and has what was acknowledged. Row W82.
+  The settings are min.insync.replicas=5 and acks=all. Only n5 survives, and it has the acknowledged
+  record. See Raptis, Distributed Systems for Practitioners, section on Kafka.
 nodes:
   count: 5
   run: partitioned_log

@@ -1,8 +1,8 @@
-# The last replica in sync has lost its log, and one that left earlier with a full log leads.
+# If the last in-sync replica loses its log, an eligible replica with a complete log becomes leader.
 sim: 1
 scenario: eligible_replica_leads
 about: >-
-  The same steps as in last_member_leads, with all rules kept (KIP-966).
+  Same steps as last_member_leads, with the correct protocol (KIP-966).
 nodes: {count: 3, run: partitioned_log, settings: {partitions: 1, min_insync: 2}}
 clients: {count: 3, timeout: 2s}
 time: {run: 20s, recover: 3s}

@@ -1,9 +1,10 @@
-# Records that all in sync have on disk are never lost, whatever befalls a minority of brokers.
+# Records synced by all in-sync replicas survive any mix of faults on a minority of brokers.
 sim: 1
 scenario: everything_at_once
 about: >-
-  Crashes that lose unsynced writes, partitions of every shape, pauses, clock faults, slow, lossy,
-  doubling and reordering links, drawn from the seed, over a network that is never quite good.
+  The seed selects the faults: crashes that lose unsynced writes, partitions of every shape, pauses,
+  clock faults, and message delay, loss, duplication and reordering. The network also loses,
+  duplicates and reorders a few messages throughout the run.
 nodes:
   count: 5
   run: partitioned_log

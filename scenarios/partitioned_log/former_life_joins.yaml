@@ -1,9 +1,10 @@
-# A broker is let in for a log that it has lost since.
+# Ignoring broker incarnations admits a broker to the in-sync set after it has lost its log.
 sim: 1
 scenario: former_life_joins
 about: >-
-  The rule left out: a broker joins only in the life in which it fetched its log (KIP-903). The
-  leader's request is late, and n3 has restarted with an empty log before it arrives.
+  The broken variant omits the rule that a broker joins the in-sync set only in the incarnation in
+  which it fetched the log (KIP-903). The leader's request is delayed, and n3 restarts with an empty
+  log before the request arrives.
 nodes:
   count: 3
   run: partitioned_log

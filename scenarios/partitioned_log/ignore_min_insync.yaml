@@ -1,8 +1,9 @@
-# Two replicas have to be in sync, one is, and it acknowledges all the same.
+# A leader that ignores min.insync.replicas acknowledges a record with one replica instead of two.
 sim: 1
 scenario: ignore_min_insync
 about: >-
-  The rule left out: with fewer in sync than min.insync.replicas nothing is acknowledged.
+  The broken variant omits the rule that no record is acknowledged while fewer than
+  min.insync.replicas replicas are in sync.
 nodes:
   count: 3
   run: partitioned_log

@@ -1,10 +1,10 @@
-# A follower joins without a record that was acknowledged, as its new leader does not know that.
+# A follower that joins at a new leader's stale high watermark can lack an acknowledged record.
 sim: 1
 scenario: join_at_watermark
 about: >-
-  The rule left out: a follower joins only with all that there was when its leader's epoch began
-  (KAFKA-7128). n3 lacks the second record. n2 leads and has it, but has not heard that it was
-  acknowledged.
+  The broken variant omits the rule that a follower joins the in-sync set only after it has reached
+  the start of the leader's epoch (KAFKA-7128). n3 lacks the second record. The new leader n2 has
+  it, but does not know that it was acknowledged.
 nodes:
   count: 4
   run: partitioned_log

@@ -1,9 +1,10 @@
-# A follower is in sync, its leader has not heard of that, and does not wait for it.
+# A leader that does not yet wait for a newly added in-sync follower can lose acknowledged records.
 sim: 1
 scenario: joiner_counts_late
 about: >-
-  The rule left out: a leader waits for a new follower from the moment at which it asks for it.
-  The controller's answer is late, and then only n3 is left.
+  The broken variant omits the rule that a leader waits for a follower as soon as it requests the
+  follower's addition to the in-sync set. The controller's response is delayed, and then only n3
+  survives.
 nodes:
   count: 3
   run: partitioned_log

@@ -1,8 +1,9 @@
-# A follower that lives and does not fetch is put out of sync, and producers are served again.
+# A live follower that stops fetching is removed from the in-sync set, and producers can continue.
 sim: 1
 scenario: laggard_is_left_behind
 about: >-
-  Row W80. Fetches wait at the leader, so the run needs few events.
+  Fetch requests wait at the leader (long polling), so the run needs few events. See Raptis,
+  Distributed Systems for Practitioners, section on Kafka.
 nodes: {count: 3, run: partitioned_log, settings: {partitions: 1}}
 clients: {count: 1, timeout: 2s}
 time: {run: 6s, recover: 0s}

@@ -1,9 +1,10 @@
-# The last replica in sync has lost its log, leads all the same, and the others drop theirs.
+# If the last in-sync replica leads after losing its log, the followers truncate their logs too.
 sim: 1
 scenario: last_member_leads
 about: >-
-  The rule left out: a replica that left when too few were in sync may lead (KIP-966). n2 and n3
-  have the acknowledged record; n1 has lost it.
+  The broken variant omits the rule that a replica stays eligible for leadership if it left the
+  in-sync set when the set was too small (KIP-966). n2 and n3 have the acknowledged record, and n1
+  has lost it.
 nodes:
   count: 3
   run: partitioned_log

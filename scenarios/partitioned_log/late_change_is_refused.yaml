@@ -1,9 +1,9 @@
-# The controller refuses a late request to change who is in sync, though the leader is the same.
+# The controller rejects a stale request to change the in-sync set, even from the same leader.
 sim: 1
 scenario: late_change_is_refused
 about: >-
-  The request names n1 and n2. When it arrives, n2 has fallen behind and lacks what was
-  acknowledged.
+  The request names n1 and n2. By the time it arrives, n2 has fallen behind and lacks acknowledged
+  records.
 nodes: {count: 3, run: partitioned_log, settings: {partitions: 1, flush: always}}
 clients: {count: 1, timeout: 3s}
 time: {run: 10s, recover: 3s}

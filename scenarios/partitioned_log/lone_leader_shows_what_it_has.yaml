@@ -1,8 +1,8 @@
-# A follower that comes to lead alone while its disk is at work shows the record once that is done.
+# A follower that becomes the sole replica during a sync exposes the record when the sync completes.
 sim: 1
 scenario: lone_leader_shows_what_it_has
 about: >-
-  No producer and no follower is left to move its watermark.
+  No producer or follower remains that could trigger an advance of the high watermark.
 nodes: {count: 2, run: partitioned_log, settings: {partitions: 1, replicas: 2, flush: always}}
 clients: {count: 2, timeout: 1s}
 time: {run: 5s, recover: 0s}

@@ -1,4 +1,4 @@
-# While the only broker with every record is away, its partition has no leader.
+# A partition has no leader while the only broker with all its records is unavailable.
 sim: 1
 scenario: nobody_leads_before_a_stale_one
 nodes: {count: 3, run: partitioned_log, settings: {partitions: 1, flush: always}}

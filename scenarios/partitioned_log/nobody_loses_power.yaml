@@ -1,8 +1,8 @@
-# Kafka as it is installed syncs no record first, and loses nothing while no machine loses power.
+# Kafka's default of acknowledging without a sync loses no records unless a machine loses power.
 sim: 1
 scenario: nobody_loses_power
 about: >-
-  Every fault but crashes, and logs that are never synced.
+  The run injects every kind of fault except crashes, and the logs are never synced.
 nodes: {count: 5, run: partitioned_log, settings: {partitions: 2, min_insync: 2}}
 clients: {count: 4, timeout: 1s}
 network: {latency: 1ms..5ms, loss: 1%, duplicate: 1%, reorder: 2%}

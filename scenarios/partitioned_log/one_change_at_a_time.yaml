@@ -1,8 +1,8 @@
-# A leader whose request is not answered repeats it, and begins no second one beside it.
+# A leader retries an unanswered change of the in-sync set without starting a second change.
 sim: 1
 scenario: one_change_at_a_time
 about: >-
-  The run ends after as many events as it should have.
+  The event limit is set to the expected number of events, so extra work fails the run.
 nodes: {count: 3, run: partitioned_log, settings: {partitions: 1}}
 clients: {count: 1, timeout: 1s}
 time: {run: 15s, recover: 0s}

@@ -1,9 +1,9 @@
-# Followers that always have what the leader had at their last fetch stay in sync.
+# A follower stays in sync if it always reaches the leader's log end as of its previous fetch.
 sim: 1
 scenario: one_fetch_behind_is_in_sync
 about: >-
-  Records come so fast that no follower ever has them all. The run is inconclusive because the list
-  of those in sync never shrinks.
+  Records arrive so fast that no follower ever has all of them. The run is expected to be
+  inconclusive, because the in-sync set never shrinks.
 nodes: {count: 3, run: partitioned_log, settings: {partitions: 1, acks: leader, lag_max: 200ms}}
 clients: {count: 8, timeout: 1s}
 network: {latency: 10ms..20ms}

@@ -1,8 +1,9 @@
-# A consumer sees a record that only the leader has, and then its offset holds another one.
+# A consumer that reads past the high watermark sees a record whose offset is later reused.
 sim: 1
 scenario: poll_beyond_watermark
 about: >-
-  The rule left out: consumers see only what is below the high watermark.
+  The broken variant omits the rule that consumers see only records below the high watermark. Only
+  the leader has the record when it crashes.
 nodes:
   count: 3
   run: partitioned_log

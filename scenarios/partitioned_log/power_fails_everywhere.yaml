@@ -1,8 +1,8 @@
-# What was acknowledged is in the memory of three brokers, and all of them lose power.
+# Acknowledged records that are only in memory are lost when all three brokers lose power.
 sim: 1
 scenario: power_fails_everywhere
 about: >-
-  No rule is left out: Kafka leaves it to the operating system when its logs are written to disk.
+  The protocol is unmodified: Kafka lets the operating system decide when to write logs to disk.
 nodes: {count: 3, run: partitioned_log, settings: {partitions: 1, min_insync: 3}}
 clients: {count: 2, timeout: 3s}
 time: {run: 10s, recover: 2s}

@@ -1,8 +1,8 @@
-# Brokers sync a record before they acknowledge it, and have it when the power is back.
+# Brokers that sync a record before acknowledging it keep the record through a total power failure.
 sim: 1
 scenario: power_fails_everywhere_after_a_sync
 about: >-
-  As power_fails_everywhere, with log.flush.interval.messages=1.
+  Same steps as power_fails_everywhere, with log.flush.interval.messages=1.
 nodes:
   count: 3
   run: partitioned_log

@@ -1,8 +1,9 @@
-# Producers send, followers fetch, consumers see every record once and in order.
+# Without faults, consumers see every record once and in order.
 sim: 1
 scenario: quiet_log
 about: >-
-  Row P143. Three brokers, two partitions, no fault.
+  There are three brokers and two partitions. Producers send records, and followers fetch them from
+  the leader. See Raptis, Distributed Systems for Practitioners, section on Kafka.
 nodes: {count: 3, run: partitioned_log, settings: {partitions: 2}}
 clients: {count: 3, timeout: 1s}
 workload: {kind: log, rate: 20/s, keys: 2}

@@ -1,9 +1,10 @@
-# A leader loses power, is back before anybody misses it, and leads with what was on its disk.
+# A leader that stays in sync across a quick power failure loses its unsynced records everywhere.
 sim: 1
 scenario: restart_stays_in_sync
 about: >-
-  The rule left out: a broker that restarts is no longer in sync. Both followers have the record,
-  and drop it because their leader lacks it.
+  The broken variant omits the rule that a restarted broker leaves the in-sync set. The leader
+  restarts before its failure is detected. Both followers have the record, but truncate it because
+  the leader lacks it.
 nodes:
   count: 3
   run: partitioned_log

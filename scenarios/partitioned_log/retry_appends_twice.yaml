@@ -1,9 +1,10 @@
-# A record whose answer was lost is sent again, and is in the log twice.
+# Without an idempotent producer, a record is appended twice when its acknowledgment is lost.
 sim: 1
 scenario: retry_appends_twice
 about: >-
-  The rule left out: a broker remembers the last sequence number of each producer
-  (enable.idempotence=false). Row P146.
+  The broken variant omits the rule that a broker remembers each producer's last sequence number.
+  This corresponds to enable.idempotence=false. See Raptis, Distributed Systems for Practitioners,
+  section on Kafka.
 nodes:
   count: 3
   run: partitioned_log

@@ -1,8 +1,9 @@
-# A record whose answer was lost is sent again, to another leader, and is in the log once.
+# A record that an idempotent producer retries on a new leader is appended only once.
 sim: 1
 scenario: retry_is_recognised
 about: >-
-  Row P146. What brokers know of producers is in the log, so the next leader knows it too.
+  The first acknowledgment is lost. Producer state is stored in the log, so the next leader has it
+  too. See Raptis, Distributed Systems for Practitioners, section on Kafka.
 nodes: {count: 3, run: partitioned_log, settings: {partitions: 1}}
 clients: {count: 2, timeout: 3s}
 time: {run: 20s, recover: 3s}

@@ -1,8 +1,9 @@
-# A broker that leads again has forgotten how far its followers were in its earlier epoch.
+# A broker that becomes leader again discards the follower positions from its earlier epoch.
 sim: 1
 scenario: second_epoch_knows_no_follower
 about: >-
-  n3 had the second record, and dropped it under n2. It never fetches the one that takes its offset.
+  n3 had the second record and truncated it while n2 was leader. n3 never fetches the new record at
+  that offset.
 nodes: {count: 3, run: partitioned_log, settings: {partitions: 1}}
 clients: {count: 2, timeout: 1s, retries: false}
 time: {run: 10s, recover: 3s}

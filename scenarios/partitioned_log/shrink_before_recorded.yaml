@@ -1,9 +1,10 @@
-# A leader no longer waits for a slow follower, and the controller still has it as in sync.
+# A leader that ignores a slow follower before the controller has removed it can lose records.
 sim: 1
 scenario: shrink_before_recorded
 about: >-
-  The rule left out: a leader waits for a slow follower until the controller has recorded that it
-  is out of sync. Then only n3 is left, and leads. Row W80.
+  The broken variant omits the rule that a leader waits for a slow follower until the controller has
+  recorded its removal from the in-sync set. Then only n3 survives, and it becomes leader. See
+  Raptis, Distributed Systems for Practitioners, section on Kafka.
 nodes:
   count: 3
   run: partitioned_log

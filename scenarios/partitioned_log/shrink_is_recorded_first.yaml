@@ -1,9 +1,10 @@
-# A leader waits for a slow follower until the controller has recorded that it is out of sync.
+# A leader waits for a slow follower until the controller has removed it from the in-sync set.
 sim: 1
 scenario: shrink_is_recorded_first
 about: >-
-  The controller does not hear that n3 is slow. So nothing is acknowledged, and nothing is lost
-  when only n3 is left. Row W80.
+  The controller never learns that n3 is slow. The new record is therefore not acknowledged, and no
+  acknowledged record is lost when only n3 survives. See Raptis, Distributed Systems for
+  Practitioners, section on Kafka.
 nodes: {count: 3, run: partitioned_log, settings: {partitions: 1}}
 clients: {count: 2, timeout: 2s}
 time: {run: 20s, recover: 3s}

@@ -1,8 +1,9 @@
-# Three of five replicas have to be in sync: producers survive two failures, and not a third.
+# If three of five replicas must be in sync, producers tolerate two failures but not three.
 sim: 1
 scenario: three_of_five_suffice
 about: >-
-  min.insync.replicas=3, acks=all. Row W81.
+  The settings are min.insync.replicas=3 and acks=all. See Raptis, Distributed Systems for
+  Practitioners, section on Kafka.
 nodes:
   count: 5
   run: partitioned_log

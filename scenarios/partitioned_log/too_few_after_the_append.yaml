@@ -1,8 +1,9 @@
-# A record is not acknowledged if too few are in sync by the time that the leader's disk has it.
+# A record is not acknowledged if too few replicas are in sync when the leader's disk sync ends.
 sim: 1
 scenario: too_few_after_the_append
 about: >-
-  The first sync of n1 is slow, and its second one covers both records. Then n3 leaves.
+  The first disk sync of n1 is slow, and its second covers both records. Then n3 leaves the in-sync
+  set.
 nodes: {count: 3, run: partitioned_log, settings: {partitions: 1, min_insync: 3, flush: always}}
 clients: {count: 2, timeout: 3s, retries: false}
 time: {run: 4s, recover: 3s}

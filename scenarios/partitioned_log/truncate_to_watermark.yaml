@@ -1,9 +1,10 @@
-# A follower drops a record because it has not heard yet that it was acknowledged.
+# A follower that truncates to its stale high watermark discards an acknowledged record.
 sim: 1
 scenario: truncate_to_watermark
 about: >-
-  The rule left out: a follower drops only what its leader never had (KIP-101). n3 drops the
-  record when n2 leads, and leads itself before it has fetched it again.
+  The broken variant omits the rule that a follower truncates only records that its leader never had
+  (KIP-101). n3 truncates the record when n2 becomes leader, and becomes leader itself before it has
+  fetched the record again.
 nodes:
   count: 3
   run: partitioned_log

@@ -1,9 +1,9 @@
-# No replica in sync is up, another one leads, and acknowledged records are gone.
+# An unclean leader election loses acknowledged records when no in-sync replica is available.
 sim: 1
 scenario: unclean_election
 about: >-
-  The rule left out: only a replica in sync may lead. Kafka leaves it out with
-  unclean.leader.election.enable=true, and stays available.
+  The broken variant omits the rule that only an in-sync replica may become leader. With
+  unclean.leader.election.enable=true, Kafka omits this rule in order to stay available.
 nodes:
   count: 3
   run: partitioned_log

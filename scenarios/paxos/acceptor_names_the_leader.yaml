@@ -1,8 +1,8 @@
-# A server that does not lead says that it did nothing, so even a client that never retries asks on.
+# A non-leader rejects a request as not executed, so even a client without retries tries elsewhere.
 sim: 1
 scenario: acceptor_names_the_leader
 about: >-
-  c1 turns to n2 first.
+  c1 contacts n2 first.
 nodes: {count: 3, run: paxos}
 clients: {count: 1, timeout: 1s, retries: false}
 time: {run: 2s, recover: 0s}

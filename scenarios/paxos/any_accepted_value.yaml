@@ -1,9 +1,9 @@
-# A proposer that takes any accepted value, not the latest, replaces what was chosen by an older
-# one.
+# A proposer that adopts an arbitrary accepted value can replace the chosen value with an older one.
 sim: 1
 scenario: any_accepted_value
 about: >-
-  The rule left out: of several accepted proposals the one of the highest ballot counts.
+  The broken variant omits the rule that a proposer adopts the accepted proposal with the highest
+  ballot.
 nodes: {count: 5, run: paxos, variant: any_accepted_value, settings: {proposers: anybody}}
 clients: {count: 5, timeout: 1s}
 network: {latency: 1ms..20ms, loss: 10%}

@@ -1,9 +1,9 @@
-# Whoever is asked proposes: slower, for proposers get in each other's way, and as safe.
+# Paxos stays safe when every server proposes, although competing proposers slow it down.
 sim: 1
 scenario: anybody_proposes
 about: >-
-  No distinguished proposer (section 2.4): every server that a client turns to goes through both
-  phases, under the same faults as with a leader.
+  There is no distinguished proposer (Paxos Made Simple, section 2.4). Each server that receives a
+  request runs both phases, under the same faults as with a leader.
 nodes: {count: 5, run: paxos, settings: {proposers: anybody}}
 clients: {count: 4, timeout: 1s}
 network: {latency: 1ms..5ms, loss: 1%, duplicate: 1%, reorder: 2%}

@@ -1,10 +1,11 @@
-# Proposers whose requests always come too late decide nothing, until one of them is in time.
+# Duelling proposers choose no value until the Accept messages of one proposer arrive in time.
 sim: 1
 scenario: duel_ends_with_luck
 about: >-
-  Rows P75 and P78. An adversary loses no message: it only keeps each Accept until another ballot
-  has been promised. As long as it goes on there is no choice (Fischer, Lynch and Paterson); luck
-  is no adversary.
+  An adversary drops no message, but delays each Accept until another ballot has been promised. No
+  value is chosen while it continues (Fischer, Lynch and Paterson). Random timing is not
+  adversarial, so the duel ends when the adversary stops. See Raptis, Distributed Systems for
+  Practitioners, on FLP impossibility and duelling proposers.
 nodes: {count: 3, run: paxos, settings: {proposers: anybody}}
 clients: {count: 3, timeout: 10s}
 time: {run: 20s, recover: 2s}

@@ -1,9 +1,10 @@
-# Two proposers that try again at once keep each other from phase 2, and nobody is served.
+# Without randomized backoff, two proposers keep preempting each other and no request succeeds.
 sim: 1
 scenario: duel_without_pause
 about: >-
-  Row P78 and the rule left out: who was outranked waits for a time drawn at random. Every message
-  takes as long as every other, so no luck is left that would end the duel.
+  The broken variant omits the rule that a preempted proposer waits for a random time. All messages
+  have the same latency, so no other randomness can end the livelock. See Raptis, Distributed
+  Systems for Practitioners, on duelling proposers.
 nodes: {count: 3, run: paxos, variant: duel_without_pause, settings: {proposers: anybody}}
 clients: {count: 3, timeout: 1s}
 network: {latency: 10ms}

@@ -1,9 +1,10 @@
-# Paxos stays safe under any mix of the faults it claims to tolerate, however they fall.
+# Paxos stays safe under any mix of the faults that it tolerates.
 sim: 1
 scenario: everything_at_once
 about: >-
-  Crashes that lose unsynced writes, partitions of every shape, pauses, clock faults, slow, lossy,
-  doubling and reordering links, drawn from the seed, over a network that is never quite good.
+  The seed selects the faults: crashes that lose unsynced writes, partitions of every shape, pauses,
+  clock faults, and message delay, loss, duplication and reordering. The network also loses,
+  duplicates and reorders a few messages throughout the run.
 nodes: {count: 5, run: paxos}
 clients: {count: 4, timeout: 1s}
 network: {latency: 1ms..5ms, loss: 1%, duplicate: 1%, reorder: 2%}

@@ -1,10 +1,11 @@
-# After five ballots without a choice the sixth still depends on whom it asks: here the second.
+# After five ballots without a choice, the sixth depends on its quorum: here it picks value 2.
 sim: 1
 scenario: figure_30_green
 about: >-
-  Row W38, figure 30. Each ballot asks another three of five servers for promises, and its value
-  reaches its own proposer only. Ballots 4 and 5 have to take over 1 and 2. Now n3 hears of 3, 4
-  and 5, and takes the value of the latest.
+  Each ballot gets promises from a different three of five servers, and only its proposer accepts
+  its value. Ballots 4 and 5 must adopt values 1 and 2. In the sixth, n3 learns of ballots 3, 4 and
+  5 and adopts the value of the highest. See Raptis, Distributed Systems for Practitioners, figure
+  30.
 nodes:
   count: 5
   run: paxos

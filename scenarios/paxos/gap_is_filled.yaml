@@ -1,15 +1,16 @@
-# An instance that a leader left without a value gets a no-op, and what comes after it is applied.
+# A new leader fills an empty instance with a no-op, so that later commands can be applied.
 sim: 1
 scenario: gap_is_filled
 about: >-
-  Row P86. n1 proposes for instances 2 and 3 and crashes; only what is for instance 3 has reached
-  anybody.
+  n1 proposes values for instances 2 and 3 and crashes. Only the proposal for instance 3 has reached
+  another server. See Raptis, Distributed Systems for Practitioners, on state machine replication
+  via consensus.
 nodes: {count: 3, run: paxos, settings: {round_timeout: 5s}}
 clients: {count: 4, timeout: 5s}
 override:
   n1/random/leader_timeout/1: 10ms
-  n1/disk/sync/3/delay: 1m  # of its own votes for instances 2
-  n1/disk/sync/4/delay: 1m  # and 3
+  n1/disk/sync/3/delay: 1m  # sync of n1's own vote for instance 2
+  n1/disk/sync/4/delay: 1m  # sync of n1's own vote for instance 3
   n2/random/leader_timeout/1: 1s
   n3/random/leader_timeout/1: 1h
 time: {run: 20s, recover: 3s}

@@ -1,15 +1,15 @@
-# An instance for which nobody proposes anything keeps all later commands waiting.
+# An instance for which no value is ever proposed blocks all later commands.
 sim: 1
 scenario: gaps_stay_open
 about: >-
-  The rule left out: a new leader fills gaps with no-ops. n1 proposes for instances 2 and 3 and
-  crashes; only what is for instance 3 has reached anybody.
+  The broken variant omits the rule that a new leader fills gaps with no-ops. n1 proposes values for
+  instances 2 and 3 and crashes. Only the proposal for instance 3 has reached another server.
 nodes: {count: 3, run: paxos, variant: gaps_stay_open, settings: {round_timeout: 5s}}
 clients: {count: 4, timeout: 5s}
 override:
   n1/random/leader_timeout/1: 10ms
-  n1/disk/sync/3/delay: 1m  # of its own votes for instances 2
-  n1/disk/sync/4/delay: 1m  # and 3
+  n1/disk/sync/3/delay: 1m  # sync of n1's own vote for instance 2
+  n1/disk/sync/4/delay: 1m  # sync of n1's own vote for instance 3
   n2/random/leader_timeout/1: 1s
   n3/random/leader_timeout/1: 1h
 time: {run: 20s, recover: 3s}

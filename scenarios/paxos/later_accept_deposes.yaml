@@ -1,8 +1,8 @@
-# A leader that is asked to accept in a later ballot leads no more.
+# A leader steps down when it receives an Accept with a higher ballot.
 sim: 1
 scenario: later_accept_deposes
 about: >-
-  No other message tells n1 that n2 has taken over.
+  No other message informs n1 that n2 has taken over.
 nodes: {count: 3, run: paxos}
 clients: {count: 1, timeout: 1s}
 time: {run: 2s, recover: 0s}

@@ -1,10 +1,11 @@
-# Two clients compare and set one key at one time: the later ballot wins, and both know.
+# In a race of two compare-and-sets, the higher ballot wins, and both clients learn the result.
 sim: 1
 scenario: later_compares_first
 about: >-
-  Rows P74 and W71. A lock as a register: 0 is free. Both see it free, through different servers,
-  and each writes its own number if there is 0. What n1 proposes is late, and n2 has not heard of
-  it.
+  The register acts as a lock, where 0 means free. Both clients read 0 through different servers,
+  and each tries to replace 0 with its own number. The proposal of n1 is delayed, so n2 does not see
+  it. See Raptis, Distributed Systems for Practitioners, figure 62, and on distributed locks as
+  consensus.
 nodes: {count: 3, run: paxos, settings: {proposers: anybody, leader_timeout: 1h}}
 clients: {count: 3, timeout: 5s}
 time: {run: 20s, recover: 1s}

@@ -1,4 +1,4 @@
-# A leader that only one of four others hears has no lease, however often that one answers.
+# A leader that reaches only one of four peers has no lease, however often that peer responds.
 sim: 1
 scenario: lease_needs_a_quorum
 nodes: {count: 5, run: paxos, settings: {lease: 500ms}}

@@ -1,9 +1,10 @@
-# A lease is as good as the clocks: a leader whose clock is slow reads after it is over.
+# A leader whose clock runs too slowly serves stale reads after its lease has expired.
 sim: 1
 scenario: lease_of_a_slow_clock
 about: >-
-  Row W144. The right protocol, and a clock beyond what it bears: n1 counts two seconds while four
-  go by.
+  The protocol is unmodified, but the clock drift exceeds the assumed bound: n1 measures two seconds
+  while four seconds pass. See Raptis, Distributed Systems for Practitioners, section on Paxos in
+  real life.
 nodes: {count: 3, run: paxos, settings: {lease: 4s}}
 clients: {count: 2, timeout: 8s}
 override:

@@ -1,9 +1,10 @@
-# While a leader that is cut off has a lease nobody else leads; afterwards it reads nothing.
+# No leader is elected during a partitioned leader's lease, and its reads fail after the lease ends.
 sim: 1
 scenario: lease_outlasts_its_holder
 about: >-
-  Row P82. n1 reads by itself for as long as the others keep it the lead, and no longer. They have
-  crashed in between, and do not know whose lease it was.
+  n1 serves local reads only as long as the other servers honour its lease. They restart in the
+  meantime and no longer know which server held the lease. See Raptis, Distributed Systems for
+  Practitioners, section on Paxos in real life.
 nodes: {count: 3, run: paxos, settings: {lease: 4s}}
 clients: {count: 2, timeout: 8s}
 override:

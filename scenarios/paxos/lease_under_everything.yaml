@@ -1,9 +1,9 @@
-# A leader with a lease answers reads by itself, and none is stale whatever befalls the cluster.
+# A leader with a lease serves local reads that are never stale, given correct clocks.
 sim: 1
 scenario: lease_under_everything
 about: >-
-  Everything but wrong clocks: a lease stands on their speeds. Servers that restart wait for the
-  length of a lease before they help anybody to lead.
+  The run mixes crashes and network faults. It excludes clock faults, because leases depend on clock
+  rates. A restarted server waits for one lease duration before it supports any leader.
 nodes: {count: 5, run: paxos, settings: {lease: 500ms}}
 clients: {count: 4, timeout: 1s}
 network: {latency: 1ms..5ms, loss: 1%, duplicate: 1%, reorder: 2%}

@@ -1,9 +1,10 @@
-# A leader asks for promises once; when it is gone the next one does, and takes over its value.
+# A leader runs phase 1 only once, and its successor runs phase 1 again and adopts its value.
 sim: 1
 scenario: next_leader_needs_phase_one
 about: >-
-  Rows P83 and W143 (but for the list of servers, which does not change here). n1 crashes the
-  moment its command is chosen, before anybody has heard of that.
+  n1 crashes as soon as its command is chosen, before any other server learns of that. Unlike in the
+  source, the membership does not change here. See Raptis, Distributed Systems for Practitioners, on
+  Multi-Paxos.
 nodes: {count: 3, run: paxos}
 clients: {count: 3, timeout: 5s}
 override:

@@ -1,9 +1,9 @@
-# Promises that come when their ballot is over do not count for the proposer's next one.
+# Promises for an earlier ballot do not count toward the proposer's next ballot.
 sim: 1
 scenario: old_promises_make_no_leader
 about: >-
-  n3 promises n1's first ballot, and then helps n2 to have x = 1 chosen. n1 knows nothing of that
-  value, and is at its second ballot when the old promise arrives.
+  n3 promises the first ballot of n1, and then helps n2 to get x = 1 chosen. n1 does not know that
+  value, and has started its second ballot when the old promise arrives.
 nodes: {count: 3, run: paxos, settings: {round_timeout: 5s}}
 clients: {count: 1, timeout: 2s}
 time: {run: 5s, recover: 0s}

@@ -1,9 +1,9 @@
-# Under a leader a command takes one round, and an idle cluster only sends heartbeats.
+# With a stable leader, a command takes one round trip, and an idle cluster sends only heartbeats.
 sim: 1
 scenario: one_round_a_command
 about: >-
-  Links and syncs take 1 ms each. The client gives up after what the protocol should need, and the
-  run after as many events as it should have.
+  Message delivery and disk syncs take 1 ms each. The client timeout and the event limit are set to
+  the expected cost of the protocol, so extra delays or messages fail the run.
 nodes: {count: 3, run: paxos}
 clients: {count: 1, timeout: 6ms, retries: false}
 network: {latency: 1ms}

@@ -1,8 +1,9 @@
-# A proposer that is outranked while its disk is at work asks nobody for a promise.
+# A proposer that is preempted during a disk sync sends no Prepare.
 sim: 1
 scenario: outranked_proposer_asks_nobody
 about: >-
-  The fault is a trap: if n1 asked, the leader would crash, and the last step would fail.
+  The fault acts as an assertion: if n1 sent a Prepare, the leader would crash and the last step
+  would fail.
 nodes: {count: 3, run: paxos}
 clients: {count: 1, timeout: 100ms}
 time: {run: 2s, recover: 0s}

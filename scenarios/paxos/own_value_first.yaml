@@ -1,8 +1,9 @@
-# A proposer that proposes what it likes, whatever has been accepted, gets a second value chosen.
+# A proposer that ignores accepted values and proposes its own gets a second value chosen.
 sim: 1
 scenario: own_value_first
 about: >-
-  The rule left out: P2c. The value is that of the latest proposal that the quorum knows.
+  The broken variant omits rule P2c of Paxos Made Simple: a proposer uses the value of the
+  highest-numbered proposal that its quorum has accepted.
 nodes: {count: 3, run: paxos, variant: own_value_first, settings: {proposers: anybody}}
 clients: {count: 3, timeout: 1s}
 workload: {kind: register, rate: 20/s, keys: 1}

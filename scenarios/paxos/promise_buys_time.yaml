@@ -1,8 +1,8 @@
-# A server that has promised a ballot gives its proposer a whole timeout before it stands itself.
+# A server that has promised a ballot waits for a full timeout before it starts its own ballot.
 sim: 1
 scenario: promise_buys_time
 about: >-
-  n2 would stand at 1.2 s. It hears nothing of n1 but the request for its promise, at 1 s.
+  n2 would start a ballot at 1.2 s. The only message that it receives from n1 is the Prepare at 1 s.
 nodes: {count: 3, run: paxos}
 clients: {count: 1, timeout: 50ms}
 time: {run: 2s, recover: 0s}

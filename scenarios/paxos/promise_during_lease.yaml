@@ -1,9 +1,9 @@
-# Who helps a new leader while the old one has its lease makes the old one's reads stale.
+# A server that supports a new leader during the old leader's lease causes stale reads.
 sim: 1
 scenario: promise_during_lease
 about: >-
-  The rule left out: a server that has granted a lease promises nothing to anybody else until it
-  is over.
+  The broken variant omits the rule that a server that has granted a lease makes no promise to
+  another proposer until the lease expires.
 nodes: {count: 3, run: paxos, variant: promise_during_lease, settings: {lease: 4s}}
 clients: {count: 2, timeout: 8s}
 override:

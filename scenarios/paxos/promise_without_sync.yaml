@@ -1,8 +1,9 @@
-# A promise that is told before it is on disk is forgotten in a crash, and then broken.
+# A promise that is sent before it is synced is lost in a crash and then broken.
 sim: 1
 scenario: promise_without_sync
 about: >-
-  The rule left out: an acceptor records its promise in stable storage before it answers.
+  The broken variant omits the rule that an acceptor records its promise in stable storage before it
+  responds.
 nodes: {count: 3, run: paxos, variant: promise_without_sync, settings: {proposers: anybody}}
 clients: {count: 4, timeout: 1s}
 workload: {kind: register, rate: 20/s, keys: 1, mix: {read: 10%, write: 90%, cas: 0%}}

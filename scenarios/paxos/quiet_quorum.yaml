@@ -1,8 +1,8 @@
-# Five servers that nothing befalls choose one leader, which needs one round for each command.
+# Without faults, five servers elect one leader, which needs one round trip per command.
 sim: 1
 scenario: quiet_quorum
 about: >-
-  No faults. One phase 1, then only phase 2; the run every other scenario is to be compared with.
+  Phase 1 runs once, and after that only phase 2 runs. This is the baseline for the other scenarios.
 nodes: {count: 5, run: paxos}
 clients: {count: 4, timeout: 1s}
 workload: {kind: register, rate: 10/s, keys: 3}

@@ -1,9 +1,9 @@
-# One promise too few, and a new leader hears nothing of what is chosen.
+# If the phase 1 quorum is too small by one, a new leader can miss a chosen value.
 sim: 1
 scenario: quorums_miss_each_other
 about: >-
-  The rule left out: every quorum of promises meets every quorum that accepts. Two and three of
-  five need have nobody in common.
+  The broken variant omits the rule that every phase 1 quorum intersects every phase 2 quorum.
+  Quorums of two and three out of five servers need not intersect.
 nodes: {count: 5, run: paxos, variant: quorums_miss_each_other}
 clients: {count: 5, timeout: 1s}
 workload: {kind: register, rate: 10/s, keys: 1}

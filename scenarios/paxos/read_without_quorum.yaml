@@ -1,9 +1,10 @@
-# A leader that asks nobody answers reads with what has been overwritten elsewhere.
+# A leader that serves reads without a quorum returns values that have been overwritten.
 sim: 1
 scenario: read_without_quorum
 about: >-
-  Rows P81 and W144 and the rule left out. A leader that is cut off with its clients does not know
-  that there is another one.
+  The broken variant omits the rule that a read is confirmed by a quorum. A leader that is
+  partitioned away with its clients does not know that another leader exists. See Raptis,
+  Distributed Systems for Practitioners, section on Paxos in real life.
 nodes: {count: 5, run: paxos, variant: read_without_quorum}
 clients: {count: 5, timeout: 1s}
 workload: {kind: register, rate: 12/s, keys: 2, mix: {read: 60%, write: 40%, cas: 0%}}

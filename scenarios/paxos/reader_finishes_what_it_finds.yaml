@@ -1,9 +1,10 @@
-# A read that finds a value accepted and not chosen has it chosen first, and then returns it.
+# A read that finds an accepted but unchosen value gets that value chosen before returning it.
 sim: 1
 scenario: reader_finishes_what_it_finds
 about: >-
-  Row P130: as in a serial read of Cassandra. Only n1 has accepted its own proposal when n2 asks
-  n1 for a promise. Whatever n2 wants goes behind it.
+  Cassandra's serial reads work the same way. Only n1 has accepted its own proposal when n2 asks n1
+  for a promise. The commands of n2 are ordered after that proposal. See Raptis, Distributed Systems
+  for Practitioners, on lightweight transactions in Cassandra.
 nodes: {count: 3, run: paxos, settings: {proposers: anybody, leader_timeout: 1h}}
 clients: {count: 3, timeout: 5s}
 time: {run: 20s, recover: 1s}

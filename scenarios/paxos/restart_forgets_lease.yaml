@@ -1,9 +1,9 @@
-# A server that restarts has forgotten its lease, and helps a new leader too soon.
+# A restarted server that forgets the lease it granted supports a new leader too early.
 sim: 1
 scenario: restart_forgets_lease
 about: >-
-  The rule left out: who restarts promises nothing for the length of a lease. The leader is cut
-  off from two servers, which crash for a moment and go on without it.
+  The broken variant omits the rule that a restarted server makes no promise for one lease duration.
+  The leader is partitioned from two servers, which restart and continue without it.
 nodes: {count: 3, run: paxos, variant: restart_forgets_lease, settings: {lease: 4s}}
 clients: {count: 2, timeout: 8s}
 override:

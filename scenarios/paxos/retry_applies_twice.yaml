@@ -1,8 +1,8 @@
-# A command that is chosen twice and applied twice undoes what came in between.
+# A retried command that is chosen and applied twice undoes the writes in between.
 sim: 1
 scenario: retry_applies_twice
 about: >-
-  The rule left out: a server remembers the last command of each client.
+  The broken variant omits the rule that a server remembers the last command of each client.
 nodes: {count: 3, run: paxos, variant: retry_applies_twice, settings: {proposers: anybody}}
 clients: {count: 5, timeout: 3s}
 network: {loss: 15%}

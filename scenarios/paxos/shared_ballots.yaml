@@ -1,8 +1,9 @@
-# Two proposers that use the same number each get promises for it, and two values are chosen.
+# Two proposers that use the same ballot number both get promises, and two values can be chosen.
 sim: 1
 scenario: shared_ballots
 about: >-
-  Row P77 and the rule left out: different proposers choose from disjoint sets of numbers.
+  The broken variant omits the rule that different proposers draw their ballot numbers from disjoint
+  sets. See Raptis, Distributed Systems for Practitioners, section on the Paxos algorithm.
 nodes: {count: 3, run: paxos, variant: shared_ballots, settings: {proposers: anybody}}
 clients: {count: 3, timeout: 1s}
 workload: {kind: register, rate: 20/s, keys: 1}

@@ -1,9 +1,9 @@
-# Two of five servers are enough to accept, if four are asked for promises (flexible Paxos).
+# In Flexible Paxos, two of five servers are enough for phase 2 if phase 1 requires four.
 sim: 1
 scenario: two_accept_four_promise
 about: >-
-  A command needs the leader and one other. Three servers may be down while there is a leader; a
-  new one needs four.
+  A command needs the leader and one other server. Three servers may be down while a leader exists,
+  but a new leader needs four servers.
 nodes: {count: 5, run: paxos, settings: {accept_quorum: 2}}
 clients: {count: 4, timeout: 1s}
 network: {latency: 1ms..5ms, loss: 1%, duplicate: 1%, reorder: 2%}

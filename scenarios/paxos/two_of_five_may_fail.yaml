@@ -1,8 +1,9 @@
-# Two of five servers may be down and nobody notices; with three down nothing is chosen, or lost.
+# Paxos tolerates two of five servers being down, and with three down it blocks but loses nothing.
 sim: 1
 scenario: two_of_five_may_fail
 about: >-
-  Row W114. Every server fails at some time, never more than two for long.
+  Every server fails at some point, but more than two are never down for long. See Raptis,
+  Distributed Systems for Practitioners, on Paxos with 2k + 1 servers.
 nodes: {count: 5, run: paxos}
 clients: {count: 2, timeout: 2s}
 time: {run: 60s, recover: 2s}

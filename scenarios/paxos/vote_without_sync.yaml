@@ -1,8 +1,9 @@
-# An acceptor that says yes before its disk has the value may forget what was chosen.
+# An acceptor that responds before syncing the accepted value can lose a chosen value.
 sim: 1
 scenario: vote_without_sync
 about: >-
-  The rule left out: what is accepted is in stable storage before the proposer hears of it.
+  The broken variant omits the rule that an acceptor records an accepted value in stable storage
+  before it responds.
 nodes: {count: 3, run: paxos, variant: vote_without_sync}
 clients: {count: 4, timeout: 1s}
 workload: {kind: register, rate: 20/s, keys: 1, mix: {read: 10%, write: 90%, cas: 0%}}

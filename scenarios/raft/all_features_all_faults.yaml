@@ -1,9 +1,11 @@
-# Raft is safe with any of its features, under all that befalls machines, disks and links.
+# Raft is safe with any combination of features, under all node, disk and network faults.
 sim: 1
 scenario: all_features_all_faults
 about: >-
-  Rows F04, F11, F12, F17 and F30. Each run draws its settings. Leases are left out, since they do
-  not bear these clocks: see leases_outlive_what_they_bear.
+  The faults include crashes, slow nodes, pauses, message corruption and bandwidth limits. The seed
+  selects the settings. Leases are excluded because they do not tolerate these clock faults (see
+  leases_outlive_what_they_bear). See Raptis, Distributed Systems for Practitioners, on failure
+  models.
 nodes:
   count: 5
   run: raft

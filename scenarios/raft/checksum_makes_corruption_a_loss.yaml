@@ -1,8 +1,9 @@
-# With a checksum a corrupted message is a lost one, and Raft bears that.
+# A checksum turns message corruption into message loss, which Raft tolerates.
 sim: 1
 scenario: checksum_makes_corruption_a_loss
 about: >-
-  Row F17.
+  The network corrupts 5% of the messages. See Raptis, Distributed Systems for Practitioners,
+  section on dealing with failure.
 nodes: {count: 3, run: raft}
 clients: {count: 4, timeout: 1s}
 workload: {kind: register, rate: 10/s, keys: 2}

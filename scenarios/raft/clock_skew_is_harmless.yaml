@@ -1,11 +1,10 @@
-# Skewed and drifting clocks do not hurt Raft, for no rule of it compares times of two nodes.
+# Clock skew and drift do not affect Raft's safety, because Raft never compares two nodes' clocks.
 sim: 1
 scenario: clock_skew_is_harmless
 about: >-
-  Clocks differ by minutes, run 5 % fast and slow, and one is set back an hour. Timeouts come
-  early or late,
-  which costs elections; safety rests on terms and logs alone. (Lease reads would be another
-  matter.)
+  Clocks differ by minutes and run 5% fast or slow, and one clock is set back by an hour. Early or
+  late timeouts cause extra elections, but safety depends only on terms and logs. Lease reads, which
+  are disabled here, do depend on clocks.
 nodes: {count: 5, run: raft}
 clients: {count: 4, timeout: 1s}
 clocks:

@@ -1,11 +1,10 @@
-# A leader that counts replicas for entries of earlier terms can commit one that a later leader
-# overwrites.
+# Committing an entry of an earlier term by counting replicas lets a later leader overwrite it.
 sim: 1
 scenario: commit_counts_old_terms
 about: >-
-  The rule left out: only entries of the leader's own term are committed by counting (section 5.4.2,
-  figure 8). Leaders are cut off again and again, so that entries of old terms lie about, some on a
-  majority that a later leader is not part of.
+  The broken variant omits the rule that only entries of the leader's own term are committed by
+  counting replicas (Raft paper, section 5.4.2 and figure 8). Leaders are isolated repeatedly, which
+  leaves entries of old terms behind, some of them on a majority that excludes a later leader.
 nodes: {count: 5, run: raft, variant: commit_counts_old_terms, settings: {batch_max: 1}}
 clients: {count: 3, timeout: 1s}
 network: {latency: 5ms..30ms, loss: 5%}

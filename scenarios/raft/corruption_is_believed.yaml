@@ -1,8 +1,9 @@
-# Raft believes what it is told: without a checksum one flipped bit is a value that nobody wrote.
+# Without checksums, one flipped bit makes Raft return a value that was never written.
 sim: 1
 scenario: corruption_is_believed
 about: >-
-  Row F17. Nobody promised otherwise.
+  Raft does not claim to tolerate corrupted messages. See Raptis, Distributed Systems for
+  Practitioners, section on dealing with failure.
 nodes: {count: 3, run: raft}
 clients: {count: 4, timeout: 1s}
 workload: {kind: register, rate: 10/s, keys: 2}

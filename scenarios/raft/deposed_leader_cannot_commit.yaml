@@ -1,11 +1,10 @@
-# A leader that is cut off from the majority can commit nothing, and what the new leader commits
-# is never lost.
+# A leader in a minority partition commits nothing, and the new leader's commits are never lost.
 sim: 1
 scenario: deposed_leader_cannot_commit
 about: >-
-  The leader and one follower are cut off from three others. Those elect a new leader and go on;
-  the old
-  leader keeps accepting writes that it can never commit, and gives them up when the cut heals.
+  First the leader is isolated, and later two servers are partitioned from the other three. The
+  majority elects a new leader and continues. The old leader keeps accepting writes that it cannot
+  commit, and discards them when the partition heals.
 nodes: {count: 5, run: raft}
 clients: {count: 5, timeout: 1s}
 workload: {kind: register, rate: 8/s, keys: 3, mix: {read: 50%, write: 25%, cas: 25%}}

@@ -1,9 +1,9 @@
-# Disks that stall, are full, and tear what was not synced cost time, and nothing that was promised.
+# Stalled disks, full disks and torn writes delay Raft but lose no acknowledged data.
 sim: 1
 scenario: disks_that_fail
 about: >-
-  A minority of disks finishes no sync for a while, or takes no writes, so that their servers stop;
-  others lose power, and of their unsynced writes some sectors are there and some are not.
+  A minority of disks temporarily stall syncs, or reject writes, which stops their servers. Other
+  servers lose power, and only some sectors of their unsynced writes survive.
 nodes: {count: 5, run: raft, settings: {snapshot_every: 20}}
 clients: {count: 4, timeout: 1s}
 network: {latency: 1ms..5ms, loss: 1%}

@@ -1,9 +1,9 @@
-# Raft bears every crash and every pause at every place that its code marks, alone and in pairs.
+# Raft tolerates a crash or a pause at every failpoint, singly and in pairs.
 sim: 1
 scenario: each_fault_at_each_mark
 about: >-
-  Three servers, each crashed or paused the first three times that anybody reaches a mark, and then
-  two of these in one run. The seed is the number of the combination.
+  Each of three servers is crashed or paused at each of the first three times that a failpoint is
+  reached. Further runs combine two of these faults. The seed is the index of the combination.
 nodes: {count: 3, run: raft}
 clients: {count: 2, timeout: 500ms}
 workload: {kind: register, operations: 8, rate: 20/s, keys: 1}

@@ -1,9 +1,10 @@
-# A follower that acknowledges what is not on its disk can lose what was committed.
+# A follower that acknowledges an entry before syncing it can lose a committed entry.
 sim: 1
 scenario: entry_without_sync
 about: >-
-  The rule left out: a follower has its log on disk before it answers (figure 2). x = 2 is committed
-  by n1 and n2; n2 loses power, and with n3, which never had it, makes a majority.
+  The broken variant omits the rule that a follower syncs its log before it responds (Raft paper,
+  figure 2). n1 and n2 commit x = 2. n2 loses power and then forms a majority with n3, which never
+  had the entry.
 nodes: {count: 3, run: raft, variant: entry_without_sync}
 clients: {count: 2, timeout: 10s}
 time: {run: 30s, recover: 2s}

@@ -1,9 +1,9 @@
-# Raft with all that dissertation and practice add to it stays safe under all faults that it bears.
+# Raft with all its extensions enabled stays safe under all the faults that it tolerates.
 sim: 1
 scenario: every_feature_at_once
 about: >-
-  Snapshots, a pipeline, pre-vote, leaders that step down, reads through followers; what
-  everything_at_once does befalls them, and leadership is handed over in between.
+  Snapshots, pipelining, pre-vote, check-quorum and follower reads are enabled, under the faults of
+  everything_at_once. Leadership is also transferred during the run.
 nodes:
   count: 5
   run: raft

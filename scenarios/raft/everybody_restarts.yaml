@@ -1,9 +1,9 @@
-# Raft loses nothing where all servers crash, one by one or all at once, and come back.
+# Raft loses no data when all servers crash and restart, one by one or all at once.
 sim: 1
 scenario: everybody_restarts
 about: >-
-  What was answered is on the disks of a majority, and nowhere else, for sooner or later nobody
-  remembers it. Leaders are cut off, too, so that logs have to be truncated after a restart.
+  Every server eventually loses its memory, so acknowledged writes survive only on the disks of a
+  majority. Leaders are also isolated, so logs must be truncated after a restart.
 nodes: {count: 3, run: raft}
 clients: {count: 4, timeout: 1s}
 network: {latency: 1ms..5ms, loss: 1%, duplicate: 1%, reorder: 2%}

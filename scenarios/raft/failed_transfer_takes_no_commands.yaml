@@ -1,8 +1,8 @@
-# A leader that has offered its office takes no commands until it knows that the offer was in vain.
+# A leader accepts no commands during a leadership transfer until it knows that the transfer failed.
 sim: 1
 scenario: failed_transfer_takes_no_commands
 about: >-
-  Else its successor would fall behind, and lose the election.
+  Otherwise the transfer target would fall behind and lose the election.
 nodes: {count: 3, run: raft}
 clients: {count: 1, timeout: 50ms}
 network: {latency: 1ms}

@@ -1,9 +1,10 @@
-# A server that takes what it has compacted away for a conflict removes what it promised to keep.
+# A follower that treats a compacted entry as a conflict removes entries that it has acknowledged.
 sim: 1
 scenario: forgotten_is_a_conflict
 about: >-
-  The rule left out: what a log has forgotten is what every leader has. A message to n3 is late;
-  when it arrives, n3 has forgotten the entry that it follows, and has one that only n1 has, too.
+  The broken variant omits the rule that compacted entries match the log of every leader. A message
+  to n3 is delayed. When it arrives, n3 has compacted the preceding entry, and holds a newer entry
+  that it shares only with n1.
 nodes: {count: 3, run: raft, variant: forgotten_is_a_conflict, settings: {snapshot_every: 2}}
 clients: {count: 1, timeout: 3s}
 time: {run: 20s, recover: 2s}

@@ -1,9 +1,10 @@
-# A leader that does not count who answers it holds up a majority that could do without it.
+# Without check-quorum, a leader that can send but not receive blocks a healthy majority.
 sim: 1
 scenario: half_cut_leader_leads_on
 about: >-
-  The rule left out: a leader steps down when no majority answers it (dissertation, 6.2). What n1
-  says arrives, and what it is answered is lost: nobody misses it, and nobody is served.
+  The broken variant omits the rule that a leader steps down when no majority responds (Ongaro's
+  dissertation, section 6.2). Messages from n1 arrive, but the responses are lost. No follower
+  starts an election, and no request succeeds.
 nodes:
   count: 5
   run: raft

@@ -1,10 +1,10 @@
-# A leader whom everybody hears, and who hears nobody, makes room for another.
+# With check-quorum, a leader that can send but not receive steps down.
 sim: 1
 scenario: half_cut_leader_steps_down
 about: >-
-  What n1 says arrives, and what it is answered is lost. So nobody misses it, and it can commit
-  nothing. It steps down, for no majority answers it (dissertation, 6.2), and one of the others
-  serves.
+  Messages from n1 arrive, but the responses are lost, so no follower starts an election and n1
+  cannot commit. n1 steps down because no majority responds (Ongaro's dissertation, section 6.2),
+  and another server takes over.
 nodes:
   count: 5
   run: raft

@@ -1,8 +1,8 @@
-# A follower that has installed a snapshot has it after a crash, with the entries behind it.
+# An installed snapshot and the entries after it survive a follower's crash.
 sim: 1
 scenario: installed_snapshot_is_durable
 about: >-
-  n2 and n3 are left, and only n3 has the last write.
+  In the end only n2 and n3 are running, and only n3 has the last write.
 nodes: {count: 3, run: raft, settings: {snapshot_every: 3}}
 clients: {count: 1, timeout: 3s}
 override: {n1/random/election_timeout/1: 100ms}

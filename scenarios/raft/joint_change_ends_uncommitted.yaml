@@ -1,10 +1,10 @@
-# A joint change that is ended before the old members have its beginning is none.
+# Leaving joint consensus before the joint configuration is committed creates disjoint majorities.
 sim: 1
 scenario: joint_change_ends_uncommitted
 about: >-
-  The rule left out: what begins a joint change is committed by both majorities before the new
-  members decide alone (dissertation, 4.3). n1 has put both entries into its log, n4 has them, and
-  n2 and n3 have never heard of a change.
+  The broken variant omits the rule that both majorities commit the joint configuration before the
+  new members decide alone (Ongaro's dissertation, section 4.3). n1 has appended both configuration
+  entries and n4 has received them, but n2 and n3 know of no change.
 nodes:
   count: 4
   run: raft

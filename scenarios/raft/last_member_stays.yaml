@@ -1,4 +1,4 @@
-# The last member cannot be removed.
+# The last member of a cluster cannot be removed.
 sim: 1
 scenario: last_member_stays
 nodes: {count: 2, run: raft, settings: {members: 1}}

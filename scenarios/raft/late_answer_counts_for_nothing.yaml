@@ -1,9 +1,10 @@
-# What was asked in one term and is answered in a later one says nothing about the log of now.
+# A leader ignores a response to a request that it sent in an earlier term.
 sim: 1
 scenario: late_answer_counts_for_nothing
 about: >-
-  n1 leads, and n2 has its entries; the answer is under way when another leader removes them. n1
-  leads again, and the answer arrives. Were it counted, what two servers have would be committed.
+  n1 is the leader, and n2 has its entries. While the response of n2 is in flight, another leader
+  removes those entries. n1 becomes leader again, and the response arrives. Counting it would commit
+  an entry that only two of five servers have.
 nodes: {count: 5, run: raft, settings: {rpc_timeout: 15s}}
 clients: {count: 4, timeout: 3s, retries: false}
 workload: {kind: register}

@@ -1,18 +1,18 @@
-# A sync that began in one term and ends in a later one says nothing about the log of now.
+# A leader ignores the completion of a sync that it started in an earlier term.
 sim: 1
 scenario: late_sync_counts_for_nothing
 about: >-
-  n1 leads and is cut off; its disk takes three seconds for three entries. Another leader removes
-  them, n1 leads again, with an entry that its disk takes even longer for, and the old sync ends.
-  Were it counted, what n3 alone has on its disk would be committed.
+  n1 is the leader and is isolated, and its disk takes three seconds to sync three entries. Another
+  leader removes them. n1 becomes leader again and appends an entry whose sync takes even longer.
+  Then the old sync completes. Counting it would commit an entry that only n3 has on disk.
 nodes: {count: 3, run: raft}
 clients: {count: 4, timeout: 2s, retries: false}
 override:
   n1/random/election_timeout/1: 10ms
   n3/random/election_timeout/1: 60s
-  n1/disk/sync/4/delay: 50ms  # of the first write
-  n1/disk/sync/5/delay: 3s    # of the two behind it
-  n1/disk/sync/9/delay: 5s    # of the first entry of its next term
+  n1/disk/sync/4/delay: 50ms  # sync of the first write
+  n1/disk/sync/5/delay: 3s    # sync of the next two writes
+  n1/disk/sync/9/delay: 5s    # sync of the first entry of n1's next term
 workload: {kind: register}
 time: {run: 20s, recover: 2s}
 steps:

@@ -1,11 +1,9 @@
-# A leader that crashes with unsynced log entries loses only entries that nobody was told are
-# committed.
+# A leader that crashes with unsynced log entries loses no acknowledged entry.
 sim: 1
 scenario: leader_crash_loses_only_unsynced_entries
 about: >-
-  Syncs are slow, and the leader crashes the moment it has appended entries that it has not
-  synced; every
-  unsynced write is lost. Nothing acknowledged may be.
+  Syncs are slow, so the leader can crash with entries that it has appended but not synced. A crash
+  may lose all unsynced writes, but must not lose an acknowledged write.
 nodes: {count: 3, run: raft}
 clients: {count: 4, timeout: 1s}
 disk: {sync: 2ms..20ms}

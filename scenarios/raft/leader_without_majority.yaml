@@ -1,10 +1,11 @@
-# A leader that never counts who answers goes on leading nobody, and its clients wait.
+# Without check-quorum, an isolated leader never steps down, and its clients keep waiting.
 sim: 1
 scenario: leader_without_majority
 about: >-
-  The rule left out: a leader steps down when an election timeout passes without answers from a
-  majority (dissertation, 6.2). The leader is cut off, and the others elect another one, twice:
-  the property looks at elections, and when the faults end.
+  The broken variant omits the rule that a leader steps down after an election timeout without
+  responses from a majority (Ongaro's dissertation, section 6.2). The leader is isolated, and the
+  other servers elect a new leader twice. The property is evaluated at elections and when the faults
+  end.
 nodes:
   count: 5
   run: raft

@@ -1,9 +1,9 @@
-# A lease that is measured by the wall clock goes on for as long as that is set back.
+# A lease that is measured by the wall clock is extended when the clock is set back.
 sim: 1
 scenario: lease_by_wall_clock
 about: >-
-  The rule left out: leases run by a clock that nobody sets. n1 leads and is cut off; then somebody
-  corrects its wall clock, which was fast by ten seconds.
+  The broken variant omits the rule that leases use a monotonic clock. The leader n1 is partitioned
+  away, and then its wall clock is set back by ten seconds.
 nodes: {count: 3, run: raft, variant: lease_by_wall_clock, settings: {leases: on}}
 clients: {count: 2, timeout: 5s}
 time: {run: 20s, recover: 2s}

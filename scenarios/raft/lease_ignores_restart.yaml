@@ -1,10 +1,10 @@
-# A server that restarts and votes at once breaks the lease of a leader that it heard just before.
+# A server that votes immediately after a restart breaks the current leader's lease.
 sim: 1
 scenario: lease_ignores_restart
 about: >-
-  The rule left out: a restarted server votes for nobody for an election timeout, for it may have
-  heard a leader just before. n3 hears nothing of n1 and asks for votes; n2, whose word n1's lease
-  stands on, crashes, comes back, and votes for it.
+  The broken variant omits the rule that a restarted server does not vote for one election timeout,
+  because it may have just heard from a leader. n3 receives nothing from n1 and requests votes. The
+  lease of n1 depends on n2, which crashes, restarts and votes for n3.
 nodes:
   count: 3
   run: raft

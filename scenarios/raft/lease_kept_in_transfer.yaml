@@ -1,9 +1,10 @@
-# A leader that hands over and trusts its lease reads what its successor has overwritten.
+# A leader that keeps its lease during a leadership transfer serves stale reads.
 sim: 1
 scenario: lease_kept_in_transfer
 about: >-
-  The rule left out: who offers its leadership has no lease any more (dissertation, 6.4.1). n1 has
-  told n2 to stand, and hears nothing of the election.
+  The broken variant omits the rule that a leader gives up its lease when it starts a transfer
+  (Ongaro's dissertation, section 6.4.1). n1 has asked n2 to start an election and receives no
+  messages about the result.
 nodes:
   count: 3
   run: raft

@@ -1,9 +1,9 @@
-# No rule helps a lease whose leader's clock stands still, as while a virtual machine is moved.
+# Lease reads are stale if the leader's clock stops, as during a virtual machine migration.
 sim: 1
 scenario: lease_trusts_the_clock
 about: >-
-  Raft as written, with leases, beyond what they bear. n1 leads and is moved to another host; when
-  it goes on, no time has passed for it.
+  The protocol is unmodified, but the fault violates the clock assumption of leases. The leader n1
+  is migrated to another host. When it resumes, its clock shows that no time has passed.
 nodes: {count: 3, run: raft, settings: {leases: on}}
 clients: {count: 2, timeout: 5s}
 time: {run: 20s, recover: 2s}

@@ -1,9 +1,10 @@
-# Each server sees a majority, and no two the same one. Leases hold, whoever restarts in between.
+# Leases stay safe across restarts in a ring partition, where each server sees a different majority.
 sim: 1
 scenario: leases_in_a_ring
 about: >-
-  Five servers stand in a ring and hear their neighbours only; one after the other crashes for some
-  milliseconds. Who comes back has to wait before it votes, for a neighbour may still read by lease.
+  Five servers form a ring and can reach only their neighbours. One after another, they crash for a
+  few milliseconds. A restarted server must wait before it votes, because a neighbour may still be
+  serving lease reads.
 nodes: {count: 5, run: raft, settings: {leases: on}}
 clients: {count: 4, timeout: 1s}
 network: {latency: 1ms..5ms}

@@ -1,8 +1,9 @@
-# A leader may read by its lease only when every server knows of leases: an old one votes too soon.
+# Lease reads are safe only if every server supports leases, because an old version votes too early.
 sim: 1
 scenario: leases_need_every_server
 about: >-
-  Row F43. Each version is right by itself. n1 and n2 are upgraded already, and n3 is not.
+  Each version is correct on its own. n1 and n2 are already upgraded, and n3 is not. See Raptis,
+  Distributed Systems for Practitioners, section on compatibility patterns.
 nodes:
   count: 3
   run: raft

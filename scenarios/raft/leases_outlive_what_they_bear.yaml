@@ -1,9 +1,9 @@
-# Reads by lease are never stale while clocks are no more wrong than was said.
+# Lease reads are never stale while clock drift stays within the configured bound.
 sim: 1
 scenario: leases_outlive_what_they_bear
 about: >-
-  Two clocks run as wrong as they may, one fast and one slow; wall clocks are set; leaders are cut
-  off, paused and crash, and everybody reads from who believes in its lease.
+  Two clocks drift at the maximum allowed rate, one fast and one slow. Leaders are isolated, paused
+  and crashed, and clients read from any server that believes it has a lease.
 nodes:
   count: 5
   run: raft

@@ -1,9 +1,9 @@
-# A server that cannot win an election, however often it asks, keeps nobody else from winning one.
+# A server that cannot win an election does not stop others from winning, however often it tries.
 sim: 1
 scenario: loser_delays_nobody
 about: >-
-  n3 lacks an entry, and its clock is three times as fast as n2's: it asks for votes before n2's
-  patience is ever at an end. A vote that is refused must not put off the election of who refused.
+  n3 lacks an entry, and its clock runs three times as fast as that of n2, so it always requests
+  votes before n2 times out. Refusing a vote must not reset the voter's election timer.
 nodes: {count: 3, run: raft}
 clients: {count: 2, timeout: 5s}
 clocks:

@@ -1,7 +1,8 @@
-# Raft needs no reliable network: lost, doubled and overtaken messages cost time, never safety.
+# Message loss, duplication and reordering slow Raft down but never violate safety.
 sim: 1
 scenario: lossy_duplicating_network
-about: A tenth of the messages is lost, a tenth arrives twice, a fifth is overtaken by later ones.
+about: >-
+  The network loses 10% of the messages, duplicates 10% and reorders 20%.
 nodes: {count: 5, run: raft}
 clients: {count: 4, timeout: 2s}
 network:

@@ -1,9 +1,9 @@
-# Members take each other's places while everything goes wrong, and nobody notices.
+# Replacing members preserves linearizability under any mix of faults.
 sim: 1
 scenario: members_are_replaced
 about: >-
-  Three of five servers are members. One after the other is replaced by joint consensus, in the
-  midst of all faults that Raft bears, leaders that change among them.
+  Three of five servers are members. They are replaced one by one through joint consensus, during
+  leader changes and all the faults that Raft tolerates.
 nodes:
   count: 5
   run: raft

@@ -1,11 +1,11 @@
-# A leader that changes the members before it has committed anything makes two majorities that know
-# nothing of each other.
+# Changing the membership before committing in the current term can create disjoint majorities.
 sim: 1
 scenario: members_change_before_own_commit
 about: >-
-  The rule left out: a leader commits an entry of its term before it changes the members (found in
-  2015, a year after the dissertation). n1 has begun to add n5, and nobody knows. n2 leads and
-  removes n1: two of three are a majority. n1 comes back: with n4 and n5 it has three of five.
+  The broken variant omits the rule that a leader commits an entry of its own term before it changes
+  the membership (found in 2015, a year after Ongaro's dissertation). n1 starts to add n5, but the
+  entry reaches no other server. n2 becomes leader and removes n1, so two of three servers are a
+  majority. n1 returns and has three of five with n4 and n5.
 nodes:
   count: 5
   run: raft
@@ -25,7 +25,7 @@ steps:
   - {operator: add, server: n5, await: false}
   - {wait: 20ms}
   - {partition: [[n1], [n2, n3, n4, n5]], id: away}
-  - {wait: 2s}  # until the operator has asked n1 again, and heard that it is about it
+  - {wait: 2s}  # until the operator has retried and n1 has reported the change as in progress
   - {end: quiet}
   - {until: {role: leader, node: n2}}
   - {operator: remove, server: n1, await: false}

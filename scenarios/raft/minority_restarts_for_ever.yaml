@@ -1,7 +1,8 @@
-# A minority that restarts again and again costs speed, never safety, and the majority serves on.
+# Repeated restarts of a minority slow Raft down, but it stays safe and available.
 sim: 1
 scenario: minority_restarts_for_ever
-about: Two of five nodes crash every few seconds and come back from their disks.
+about: >-
+  Up to two of five nodes crash every few seconds and recover from their disks.
 nodes: {count: 5, run: raft}
 clients: {count: 4, timeout: 1s}
 workload: {kind: register, rate: 10/s, keys: 3}

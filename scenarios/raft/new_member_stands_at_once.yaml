@@ -1,5 +1,4 @@
-# A server stands for election as soon as its log makes it a member: it may be the only one that can
-# win.
+# A server campaigns as soon as its log makes it a member, because no other may be able to win.
 sim: 1
 scenario: new_member_stands_at_once
 about: >-

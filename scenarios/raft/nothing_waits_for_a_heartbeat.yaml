@@ -1,9 +1,9 @@
-# What a client asks for goes out at once, not with the leader's next heartbeat.
+# A leader replicates a client request immediately instead of waiting for the next heartbeat.
 sim: 1
 scenario: nothing_waits_for_a_heartbeat
 about: >-
-  An idle leader speaks every five seconds, and clients wait for one. Of two servers it takes both,
-  the leader's own disk and the follower's, to commit.
+  An idle leader sends a heartbeat every five seconds, and the client timeout is one second. With
+  two servers, a commit needs both the leader's disk and the follower's disk.
 nodes: {count: 2, run: raft, settings: {heartbeat: 5s, election_timeout: 11s..20s}}
 clients: {count: 2, timeout: 1s}
 time: {run: 120s, recover: 0s}

@@ -1,10 +1,9 @@
-# One link that carries nothing one way may cost elections, never safety.
+# A link that fails in one direction may cause elections but never violates safety.
 sim: 1
 scenario: one_bad_link
 about: >-
-  What n1 says never reaches n2, which hears everybody else; later n2 hears n1 again and n3 does
-  not, and
-  another link is merely slow.
+  Messages from n1 do not reach n2, which still hears from the other server. Later that link heals
+  and the link from n1 to n3 fails. Another link is slow.
 nodes: {count: 3, run: raft}
 clients: {count: 3, timeout: 1s}
 workload: {kind: register, rate: 10/s, keys: 2}

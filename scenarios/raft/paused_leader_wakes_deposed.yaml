@@ -1,11 +1,10 @@
-# A leader that wakes from a garbage collector's pause believes it leads still; its read index
-# finds out.
+# A leader that resumes after a long pause discovers through ReadIndex that it was deposed.
 sim: 1
 scenario: paused_leader_wakes_deposed
 about: >-
-  The leader stops for two seconds while its clocks go on. The others elect a new leader and
-  write; what
-  reached the old one meanwhile is handled on waking, late.
+  The leader stops for two seconds, as in a garbage collection pause, while its clocks keep running.
+  The other servers elect a new leader and accept writes. The old leader processes its queued
+  messages when it resumes.
 nodes: {count: 5, run: raft}
 clients: {count: 5, timeout: 3s}
 workload: {kind: register, rate: 10/s, keys: 2, mix: {read: 60%, write: 40%, cas: 0%}}

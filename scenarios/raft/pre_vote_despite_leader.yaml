@@ -1,9 +1,10 @@
-# Who encourages a candidate although it hears the leader lets whoever was cut off depose it.
+# Granting a pre-vote despite a live leader lets a rejoining server depose that leader.
 sim: 1
 scenario: pre_vote_despite_leader
 about: >-
-  The rule left out: a server that hears a leader would vote for nobody (dissertation, 4.2.3 and
-  9.6). A server that was cut off comes back, has heard nothing for long, and asks.
+  The broken variant omits the rule that a server refuses pre-votes while it hears from a leader
+  (Ongaro's dissertation, sections 4.2.3 and 9.6). A server that was isolated rejoins after its
+  election timeout and requests pre-votes.
 nodes:
   count: 5
   run: raft

@@ -1,8 +1,8 @@
-# Five Raft nodes that nothing befalls elect one leader, keep it, and serve every operation
-# linearizably.
+# Without faults, five Raft nodes elect one stable leader and serve every operation linearizably.
 sim: 1
 scenario: quiet_cluster
-about: No faults. One election, then only work; the run every other scenario is to be compared with.
+about: >-
+  There is one election, followed by normal operation. This is the baseline for the other scenarios.
 nodes: {count: 5, run: raft}
 clients: {count: 4, timeout: 1s}
 workload: {kind: register, rate: 10/s, keys: 3}

@@ -1,10 +1,10 @@
-# A new leader that answers reads before it has committed anything does not know what was committed.
+# A new leader that serves reads before committing in its own term can miss committed writes.
 sim: 1
 scenario: read_before_own_commit
 about: >-
-  The rule left out: a leader commits an entry of its own term before it answers reads
-  (dissertation, 6.4, step 1). Leaders crash when they have committed a write and told only its
-  client; the next one has the entry, and a slow disk.
+  The broken variant omits the rule that a leader commits an entry of its own term before it serves
+  reads (Ongaro's dissertation, section 6.4, step 1). Leaders crash after they have committed a
+  write and notified only the client. The next leader has the entry, but its disk is slow.
 nodes: {count: 3, run: raft, variant: read_before_own_commit}
 clients: {count: 5, timeout: 1s}
 disk: {sync: 1ms..20ms}

@@ -1,10 +1,10 @@
-# An answer that was given before a read began says nothing about who leads when it is read.
+# A response to a heartbeat sent before a read began does not confirm leadership for that read.
 sim: 1
 scenario: read_confirmed_by_late_answer
 about: >-
-  The rule left out: an answer to a heartbeat confirms the reads that came before that heartbeat
-  (dissertation, 6.4, step 3). The answers to n1's last one are held up; there is a new leader and a
-  new value when they arrive.
+  The broken variant omits the rule that a heartbeat response confirms only the reads that arrived
+  before the heartbeat was sent (Ongaro's dissertation, section 6.4, step 3). The responses to the
+  last heartbeat of n1 are delayed. When they arrive, a new leader has written a new value.
 nodes:
   count: 3
   run: raft

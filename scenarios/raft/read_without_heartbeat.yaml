@@ -1,11 +1,10 @@
-# A leader that answers reads from its own state, without asking a majority whether it leads,
-# serves stale reads.
+# A leader that serves reads without confirming its leadership with a majority returns stale values.
 sim: 1
 scenario: read_without_heartbeat
 about: >-
-  The rule left out: a read waits for a round of heartbeats (dissertation, 6.4). A leader that is
-  cut off with
-  its clients goes on answering from a state that the majority has left behind.
+  The broken variant omits the rule that a read waits for a round of heartbeats (Ongaro's
+  dissertation, section 6.4). A leader that is partitioned away with its clients keeps serving reads
+  from a state that the majority has since changed.
 nodes: {count: 5, run: raft, variant: read_without_heartbeat}
 clients: {count: 5, timeout: 1s}
 workload: {kind: register, rate: 12/s, keys: 2, mix: {read: 60%, write: 40%, cas: 0%}}

@@ -1,8 +1,9 @@
-# A leader whose own removal is not committed has to stand again: nobody else can win.
+# A leader whose own removal is uncommitted must campaign again, because no other server can win.
 sim: 1
 scenario: removed_server_still_stands
 about: >-
-  Dissertation, figure 4.6. n2 lacks the entry, so it needs a vote that n1 will not give.
+  n2 lacks the removal entry, so it needs the vote of n1, which n1 refuses. See Ongaro's
+  dissertation, figure 4.6.
 nodes: {count: 2, run: raft}
 clients: {count: 1, timeout: 3s}
 override:

@@ -1,10 +1,10 @@
-# A member that takes another's place at once makes two majorities that know nothing of each other.
+# Replacing a member in one step, without joint consensus, creates two disjoint majorities.
 sim: 1
 scenario: replacement_at_once
 about: >-
-  The rule left out: between two configurations every decision needs a majority of both
-  (dissertation, 4.3). n4 takes the place of n3. For n1 and n4 they are two of three members, and
-  for n2 and n3 so are these.
+  The broken variant omits the rule that every decision during a membership change needs a majority
+  of both configurations (Ongaro's dissertation, section 4.3). n4 replaces n3. n1 and n4 are a
+  majority of the new configuration, and n2 and n3 are a majority of the old one.
 nodes:
   count: 4
   run: raft

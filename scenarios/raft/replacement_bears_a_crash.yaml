@@ -1,10 +1,10 @@
-# While a dead member is replaced, two of three are enough, whatever becomes of the new one.
+# Joint consensus keeps two of three servers available even if a dead member's replacement crashes.
 sim: 1
 scenario: replacement_bears_a_crash
 about: >-
-  n3 is dead, and n4 is to take its place. As soon as the change is in the log n4 is dead too. By
-  joint consensus n1 and n2 are a majority before it and after it. With replacement: one_by_one
-  there are four members in between, and two of four are none.
+  n3 has crashed, and n4 is to replace it. n4 crashes too as soon as the change is in the log. With
+  joint consensus, n1 and n2 are a majority of both configurations. With `replacement: one_by_one`,
+  the intermediate configuration has four members, and two of four are not a majority.
 nodes:
   count: 4
   run: raft

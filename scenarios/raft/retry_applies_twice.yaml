@@ -1,10 +1,10 @@
-# A retried write that is applied twice lets an old value come back after it was overwritten.
+# A retried write that is applied twice restores a value that had been overwritten.
 sim: 1
 scenario: retry_applies_twice
 about: >-
-  The rule left out: the state machine remembers each session's last serial number (dissertation,
-  6.3). A reply
-  is lost, the client asks again, and another client's write in between is undone.
+  The broken variant omits the rule that the state machine remembers the last serial number of each
+  session (Ongaro's dissertation, section 6.3). A response is lost and the client retries, which
+  undoes another client's write in between.
 nodes: {count: 3, run: raft, variant: retry_applies_twice}
 clients: {count: 5, timeout: 3s}
 network: {loss: 15%}

@@ -1,8 +1,9 @@
-# Servers restart one by one into a version with more features, and clients hardly notice.
+# A rolling upgrade to a version with more features causes only brief outages.
 sim: 1
 scenario: rolling_upgrade
 about: >-
-  Row F43.
+  The servers restart into the new version one by one. See Raptis, Distributed Systems for
+  Practitioners, section on compatibility patterns.
 nodes:
   count: 3
   run: raft

@@ -1,9 +1,10 @@
-# A leader that counts what it has sent commits what nobody else has.
+# A leader that counts sent entries as replicated commits entries that no follower has.
 sim: 1
 scenario: sent_counts_as_stored
 about: >-
-  The rule left out: matchIndex is what a follower has answered (figure 2). With several messages
-  under way it is tempting to count them as they leave; the network loses some, and leaders crash.
+  The broken variant omits the rule that matchIndex advances only on a follower's response (Raft
+  paper, figure 2). With pipelining, it is tempting to advance it when a message is sent. Here the
+  network loses some messages, and leaders crash.
 nodes: {count: 3, run: raft, variant: sent_counts_as_stored, settings: {pipeline: 4}}
 clients: {count: 3, timeout: 1s}
 network: {latency: 2ms..10ms, loss: 5%}

@@ -1,9 +1,10 @@
-# A leader that is slow and not dead stays in office, and everybody waits for it.
+# A slow but live leader keeps its leadership and makes the cluster unavailable.
 sim: 1
 scenario: slow_leader_leads_on
 about: >-
-  Rows F09, F11 and F13. Its heartbeats still come in time, and its answers do not. A dead leader
-  would be replaced in a second.
+  This is a gray failure: the leader's heartbeats still arrive in time, but its responses to clients
+  do not. A crashed leader would be replaced in about a second. See Raptis, Distributed Systems for
+  Practitioners, on gray failures, slow nodes and overload.
 nodes: {count: 3, run: raft, settings: {election_timeout: 1s..2s}}
 clients: {count: 8, timeout: 1s}
 workload: {kind: register, rate: 10/s}

@@ -1,11 +1,10 @@
-# A sync that outlasts the leadership in which it began says nothing about the entries of a later
-# one.
+# A sync that outlasts the term in which it began does not count for entries of a later term.
 sim: 1
 scenario: slow_syncs_restless_leaders
 about: >-
-  Leaders come and go within tens of milliseconds, and some syncs take longer than that. A server
-  that leads, is deposed, loses entries to its successor and leads again is still waiting for the
-  disk, which then has written what is no longer in the log.
+  Leaders change within tens of milliseconds, and some syncs take longer than that. A server can be
+  deposed, lose entries to its successor and become leader again while it is still waiting for the
+  disk. The completed sync then covers entries that are no longer in the log.
 nodes:
   count: 3
   run: raft

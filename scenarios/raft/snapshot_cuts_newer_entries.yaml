@@ -1,10 +1,10 @@
-# A snapshot that removes what follows it in a log takes back what that server has promised.
+# A follower that discards the entries after an installed snapshot loses acknowledged entries.
 sim: 1
 scenario: snapshot_cuts_newer_entries
 about: >-
-  The rule left out: entries behind a snapshot's last one stay (figure 13, step 6). n3 was sent one
-  twice, for the first copy is late. When that arrives, n3 has the next entry, and so has n1: it is
-  committed.
+  The broken variant omits the rule that entries after the snapshot's last entry are retained (Raft
+  paper, figure 13, step 6). The snapshot is sent to n3 twice, because the first copy is delayed.
+  When that copy arrives, n1 and n3 have the next entry, so that entry is committed.
 nodes: {count: 3, run: raft, variant: snapshot_cuts_newer_entries, settings: {snapshot_every: 2}}
 clients: {count: 1, timeout: 3s}
 time: {run: 20s, recover: 2s}

@@ -1,9 +1,10 @@
-# A snapshot without the session table lets a retried write happen twice.
+# A snapshot without the session table lets a retried write be applied twice.
 sim: 1
 scenario: snapshot_forgets_sessions
 about: >-
-  The rule left out: a snapshot remembers who was answered what (dissertation, 5.1 and 6.3). A
-  server that restarts, or is sent the snapshot, takes a command that is sent again for a new one.
+  The broken variant omits the rule that a snapshot includes the response last sent to each client
+  (Ongaro's dissertation, sections 5.1 and 6.3). A server that restarts from or installs the
+  snapshot treats a retried command as new.
 nodes: {count: 3, run: raft, variant: snapshot_forgets_sessions, settings: {snapshot_every: 5}}
 clients: {count: 4, timeout: 3s}
 network: {loss: 10%}

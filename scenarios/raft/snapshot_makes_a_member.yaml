@@ -1,8 +1,8 @@
-# A server that hears from a snapshot that it is a member counts itself when it leads.
+# A server that learns of its membership from a snapshot counts itself in quorums as leader.
 sim: 1
 scenario: snapshot_makes_a_member
 about: >-
-  n4 is cut off just before it is added, and gets the change within a snapshot.
+  n4 is isolated just before it is added, and receives the membership change in a snapshot.
 nodes: {count: 4, run: raft, settings: {members: 3, snapshot_every: 1}}
 clients: {count: 1, timeout: 1s}
 override:

@@ -1,10 +1,10 @@
-# Servers that keep only the last few entries, and a snapshot of the rest, lose nothing under any
-# faults.
+# Raft with frequent log compaction loses no data under any mix of faults.
 sim: 1
 scenario: snapshots_stand_for_the_log
 about: >-
-  Everything at once befalls servers that take a snapshot every ten entries. Who was away for longer
-  is sent one, in pieces that come late, twice and out of order.
+  Servers take a snapshot every ten entries, under the faults of everything_at_once. A server that
+  falls further behind receives a snapshot in chunks, which may be delayed, duplicated and
+  reordered.
 nodes: {count: 5, run: raft, settings: {snapshot_every: 10, piece_max: 100}}
 clients: {count: 4, timeout: 1s}
 network: {latency: 1ms..5ms, loss: 1%, duplicate: 2%, reorder: 5%}

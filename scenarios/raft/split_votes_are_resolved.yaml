@@ -1,11 +1,9 @@
-# When candidates tie the term ends leaderless, and randomised timeouts let a later term elect a
-# leader.
+# After a split vote, randomized election timeouts let a later term elect a leader.
 sim: 1
 scenario: split_votes_are_resolved
 about: >-
-  Election timeouts of only 20 ms spread, against 5 to 15 ms of latency, make ties common; the
-  leader is
-  crashed again and again so that there is much to elect.
+  Election timeouts vary by only 20 ms and latency is 5 to 15 ms, so split votes are common. The
+  leader is crashed repeatedly to force many elections.
 nodes: {count: 5, run: raft, settings: {election_timeout: 150ms..170ms}}
 clients: {count: 3, timeout: 1s}
 network: {latency: 5ms..15ms}

@@ -1,9 +1,10 @@
-# A term that a server learned from its leader survives a crash: no earlier leader is obeyed again.
+# A term learned from a leader survives a crash, so the server keeps rejecting earlier leaders.
 sim: 1
 scenario: term_heard_is_not_forgotten
 about: >-
-  n5 did not vote in n2's term; it heard of it with n2's entries, which it took. It crashes, and
-  when it is back only n1 reaches it, which leads an earlier term and has another entry there.
+  n5 did not vote in the term of n2, and learned of that term from entries that it accepted from n2.
+  n5 crashes. After the restart it can reach only n1, the leader of an earlier term, which has a
+  different entry at that index.
 nodes: {count: 5, run: raft}
 clients: {count: 4, timeout: 8s}
 time: {run: 30s, recover: 2s}

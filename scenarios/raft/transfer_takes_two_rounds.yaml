@@ -1,8 +1,8 @@
-# A leader hands over to a server that is up to date at once, and the operator is told so.
+# A leadership transfer to an up-to-date server completes promptly and is reported to the operator.
 sim: 1
 scenario: transfer_takes_two_rounds
 about: >-
-  Within 30 ms the other one leads and serves.
+  The target becomes leader and serves requests within 30 ms.
 nodes: {count: 3, run: raft}
 clients: {count: 1, timeout: 30ms}
 network: {latency: 1ms}

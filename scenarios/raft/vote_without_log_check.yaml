@@ -1,8 +1,9 @@
-# Votes given without looking at the candidate's log elect leaders that lack committed entries.
+# Voting without comparing logs elects leaders that lack committed entries.
 sim: 1
 scenario: vote_without_log_check
 about: >-
-  The rule left out: a voter denies its vote if its own log is more up-to-date (section 5.4.1).
+  The broken variant omits the rule that a voter denies its vote if its own log is more up-to-date
+  than the candidate's (Raft paper, section 5.4.1).
 nodes: {count: 5, run: raft, variant: vote_without_log_check}
 clients: {count: 3, timeout: 1s}
 workload: {kind: register, rate: 20/s, keys: 2}

@@ -1,10 +1,10 @@
-# A node that answers before its vote is on disk can vote twice in one term, and then two nodes lead
-# it.
+# A node that votes before syncing its vote can vote twice in a term, which elects two leaders.
 sim: 1
 scenario: vote_without_sync
 about: >-
-  The rule left out: currentTerm and votedFor are on stable storage before a RequestVote is answered
-  (figure 2). A voter that crashes right after its answer forgets it.
+  The broken variant omits the rule that currentTerm and votedFor are in stable storage before a
+  RequestVote is answered (Raft paper, figure 2). A voter that crashes right after it responds
+  forgets its vote.
 nodes: {count: 3, run: raft, variant: vote_without_sync}
 clients: {count: 2, timeout: 1s}
 workload: {kind: register, rate: 10/s, keys: 1}

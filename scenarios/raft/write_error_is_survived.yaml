@@ -1,9 +1,10 @@
-# A leader that goes on after its disk has failed gives one place in the log to two commands.
+# A leader that continues after a disk write error assigns one log index to two commands.
 sim: 1
 scenario: write_error_is_survived
 about: >-
-  The rule left out: a leader whose disk takes no entries leads no more. n1 removes x = 2, which n3
-  has been sent already; then x = 3 gets its place and its term, and n3 takes it for what it has.
+  The broken variant omits the rule that a leader steps down when it cannot write its log. n1
+  removes x = 2, which it has already sent to n3. Then x = 3 gets the same index and term, and n3
+  mistakes it for the entry that it already has.
 nodes: {count: 3, run: raft, variant: write_error_is_survived}
 clients: {count: 2, timeout: 3s, retries: false}
 time: {run: 20s, recover: 2s}

@@ -1,9 +1,9 @@
-# The tail of a chain has only what all others have, so it may answer reads alone.
+# The tail of a chain has only fully replicated writes, so it can serve reads alone.
 sim: 1
 scenario: chain_is_read_at_its_tail
 about: >-
-  As the paper assumes, servers fail only by stopping, and none is taken for dead that lives. Row
-  P26.
+  As the chain replication paper assumes, servers are fail-stop, and no live server is declared
+  dead. See Raptis, Distributed Systems for Practitioners, section on single-master replication.
 nodes: {count: 4, run: replication, settings: {shape: chain, reads: tail}}
 clients: {count: 4, timeout: 2s}
 workload: {kind: register, rate: 20/s, keys: 1}

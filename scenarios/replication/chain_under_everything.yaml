@@ -1,9 +1,10 @@
-# A chain keeps what it acknowledged, under the same faults as a leader with backups.
+# Chain replication keeps acknowledged writes under the same faults as primary-backup replication.
 sim: 1
 scenario: chain_under_everything
 about: >-
-  Each server passes a write on to the next, and the head answers the client when the tail has it.
-  Row P26.
+  Each server forwards a write to the next, and the head responds to the client when the tail has
+  the write. See Raptis, Distributed Systems for Practitioners, section on single-master
+  replication.
 nodes: {count: 4, run: replication, settings: {shape: chain}}
 clients: {count: 4, timeout: 1s}
 network: {latency: 1ms..5ms, loss: 1%, duplicate: 1%, reorder: 2%}

@@ -1,9 +1,9 @@
-# A write goes down a chain and back without a pause, and a read is sent on to the tail.
+# A write travels down the chain and back without extra delay, and a read is forwarded to the tail.
 sim: 1
 scenario: down_the_chain_and_back
 about: >-
-  Links and syncs take 1 ms each. The client gives up after what the protocol should need, and the
-  run after as many events as it should have.
+  Message delivery and disk syncs take 1 ms each. The client timeout and the event limit are set to
+  the expected cost of the protocol, so extra delays or messages fail the run.
 nodes: {count: 3, run: replication, settings: {shape: chain, reads: tail}}
 clients: {count: 1, timeout: 15ms, retries: false}
 network: {latency: 1ms}

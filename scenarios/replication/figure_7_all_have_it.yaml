@@ -1,9 +1,9 @@
-# A write that all backups have can be read everywhere, and survives its leader.
+# With synchronous replication, a write is readable on every backup and survives a leader crash.
 sim: 1
 scenario: figure_7_all_have_it
 about: >-
-  Figure 7, first half. Every server answers reads from what it has; then the leader crashes. Rows
-  W07 and P22.
+  Every server serves reads from its local state, and then the leader crashes. See Raptis,
+  Distributed Systems for Practitioners, first half of figure 7.
 nodes: {count: 3, run: replication, settings: {reads: anybody}}
 clients: {count: 2, timeout: 3s}
 time: {run: 10s, recover: 2s}

@@ -1,9 +1,10 @@
-# A leader answers first and tells its backups later; when it crashes, the write is gone.
+# With asynchronous replication, an acknowledged write is lost when the leader crashes.
 sim: 1
 scenario: figure_7_nobody_has_it
 about: >-
-  Figure 7, second half. No rule is left out: no backup has to acknowledge. n2 has not heard of
-  the write when it is asked, nor when it leads. Rows W07 and P23.
+  The protocol is unmodified, but it is configured to wait for no backup. n2 lacks the write both
+  when it serves a read as a backup and after it becomes leader. See Raptis, Distributed Systems for
+  Practitioners, second half of figure 7.
 nodes: {count: 3, run: replication, settings: {reads: anybody, acknowledged_by: none}}
 clients: {count: 2, timeout: 3s}
 time: {run: 10s, recover: 2s}

@@ -1,9 +1,9 @@
-# One backup has the last write, and the other one becomes leader.
+# Promoting the first backup instead of the most up-to-date backup loses the last write.
 sim: 1
 scenario: first_in_line_leads
 about: >-
-  The rule left out: the backup with the most updates leads next. Only n3 has the last write when
-  n1 crashes.
+  The broken variant omits the rule that the backup with the most updates becomes the next leader.
+  Only n3 has the last write when n1 crashes.
 nodes:
   count: 3
   run: replication

@@ -1,9 +1,10 @@
-# A new backup is in the view, its leader does not know that yet, and does not wait for it.
+# A leader that does not yet wait for a newly added backup can lose an acknowledged write.
 sim: 1
 scenario: joiner_counts_late
 about: >-
-  The rule left out: a leader waits for a new backup from the moment at which it asks for it. n3
-  lacks the last write, and leads when the others have crashed.
+  The broken variant omits the rule that a leader waits for a new backup as soon as it requests the
+  backup's addition to the view. n3 lacks the last write and becomes leader after the other servers
+  crash.
 nodes: {count: 3, run: replication, variant: joiner_counts_late}
 clients: {count: 2, timeout: 3s}
 time: {run: 20s, recover: 3s}

@@ -1,4 +1,4 @@
-# An update of a leader that was replaced arrives late, and the backup does not apply it.
+# A backup rejects a delayed update from a deposed leader.
 sim: 1
 scenario: late_update_is_refused
 nodes: {count: 3, run: replication, settings: {reads: anybody}}

@@ -1,9 +1,9 @@
-# Backups that still help a leader that was replaced let it acknowledge what is lost.
+# Backups that still acknowledge a deposed leader let it acknowledge a write that is then lost.
 sim: 1
 scenario: obey_old_leader
 about: >-
-  The rule left out: a server that has heard of a later view does not answer the leader of an
-  earlier one. The same steps as in old_leader_wakes_to_nobody.
+  The broken variant omits the rule that a server that knows of a later view ignores the leader of
+  an earlier view. Same steps as old_leader_wakes_to_nobody.
 nodes: {count: 3, run: replication, variant: obey_old_leader}
 clients: {count: 3, timeout: 1s}
 time: {run: 20s, recover: 2s}

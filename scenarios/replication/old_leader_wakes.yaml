@@ -1,10 +1,11 @@
-# A leader was taken for dead, wakes, and acknowledges a write that is then lost.
+# With asynchronous replication, a deposed leader resumes and acknowledges a write that is lost.
 sim: 1
 scenario: old_leader_wakes
 about: >-
-  No rule is left out: no backup has to acknowledge. Redis with Sentinel does the same: a master
-  that wakes after a failover takes writes for ten seconds, and then drops them. Rows P25 and
-  W113.
+  The protocol is unmodified, but it is configured to wait for no backup. Redis with Sentinel
+  behaves the same way: a master that resumes after a failover accepts writes for ten seconds and
+  then discards them. See Raptis, Distributed Systems for Practitioners, section on single-master
+  replication.
 nodes: {count: 3, run: replication, settings: {acknowledged_by: none}}
 clients: {count: 3, timeout: 5s}
 time: {run: 20s, recover: 2s}

@@ -1,9 +1,10 @@
-# A leader was taken for dead, wakes, and no backup answers it.
+# With synchronous replication, a deposed leader that resumes cannot acknowledge any write.
 sim: 1
 scenario: old_leader_wakes_to_nobody
 about: >-
-  There are two leaders for a while. All backups have to acknowledge, and none does so for the old
-  leader: it can acknowledge nothing. Row W113.
+  There are two leaders for a while. Every write needs acknowledgments from all backups, and no
+  backup acknowledges the old leader. See Raptis, Distributed Systems for Practitioners, on failover
+  after a false suspicion.
 nodes: {count: 3, run: replication}
 clients: {count: 3, timeout: 1s}
 time: {run: 20s, recover: 2s}

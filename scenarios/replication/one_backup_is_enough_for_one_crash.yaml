@@ -1,9 +1,9 @@
-# One backup has acknowledged, one server crashes, and nothing is lost.
+# A write that one backup has acknowledged survives one crash.
 sim: 1
 scenario: one_backup_is_enough_for_one_crash
 about: >-
-  Only n3 has the last write when n1 crashes. n2 comes before n3 in the view, but the backup with
-  the most updates leads.
+  Only n3 has the last write when n1 crashes. n2 precedes n3 in the view, but the backup with the
+  most updates becomes leader.
 nodes: {count: 3, run: replication, settings: {acknowledged_by: one}}
 clients: {count: 2, timeout: 3s}
 time: {run: 10s, recover: 3s}

@@ -1,9 +1,10 @@
-# All backups have to acknowledge, and one that is cut off stops all writes.
+# If all backups must acknowledge, one isolated backup blocks all writes.
 sim: 1
 scenario: one_silent_backup_stops_writes
 about: >-
-  The leader would have it removed after a while; here its patience is an hour. So writes are only
-  as available as the least available server. Row P22.
+  The leader would normally have the backup removed after a timeout, but here that timeout is an
+  hour. Writes are then only as available as the least available server. See Raptis, Distributed
+  Systems for Practitioners, section on single-master replication.
 nodes: {count: 3, run: replication, settings: {patience: 1h}}
 clients: {count: 2, timeout: 1s}
 time: {run: 20s, recover: 2s}

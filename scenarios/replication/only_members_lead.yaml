@@ -1,8 +1,8 @@
-# Only a server that was not in the last view is up, and it may not lead.
+# A server outside the last view cannot become leader, even if it is the only server running.
 sim: 1
 scenario: only_members_lead
 about: >-
-  The same steps as in outsider_leads, with all rules kept: nobody answers until n2 is back.
+  Same steps as outsider_leads, with the correct protocol. No request succeeds until n2 restarts.
 nodes: {count: 3, run: replication}
 clients: {count: 2, timeout: 3s}
 time: {run: 20s, recover: 3s}

@@ -1,8 +1,9 @@
-# Without automatic failover nobody writes until an operator has chosen the next leader.
+# With manual failover, no write succeeds until an operator promotes a new leader.
 sim: 1
 scenario: operator_promotes
 about: >-
-  n1 has crashed, and does not come back. After two seconds the operator chooses n3. Row P24.
+  n1 crashes and stays down. After two seconds the operator promotes n3. See Raptis, Distributed
+  Systems for Practitioners, section on single-master replication.
 nodes: {count: 3, run: replication, settings: {failover: manual}}
 clients: {count: 3, timeout: 1s}
 time: {run: 30s, recover: 2s}

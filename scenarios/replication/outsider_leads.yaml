@@ -1,9 +1,9 @@
-# A server that was not in the last view leads, and lacks what was written there.
+# A server outside the last view that becomes leader lacks the writes of that view.
 sim: 1
 scenario: outsider_leads
 about: >-
-  The rule left out: only a member of the last view can lead the next. n3 was cut off, and is now
-  the only one that answers.
+  The broken variant omits the rule that only a member of the last view can lead the next view. n3
+  was isolated, and is now the only server that responds.
 nodes: {count: 3, run: replication, variant: outsider_leads}
 clients: {count: 2, timeout: 3s}
 time: {run: 20s, recover: 3s}

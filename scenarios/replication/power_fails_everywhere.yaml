@@ -1,8 +1,8 @@
-# All servers lose power at once, and nothing that was acknowledged is gone.
+# No acknowledged write is lost when all servers lose power at once.
 sim: 1
 scenario: power_fails_everywhere
 about: >-
-  What is acknowledged is on every disk. The view service does not fail, and remembers the view.
+  Every acknowledged write is on every disk. The view service does not fail and retains the view.
 nodes: {count: 3, run: replication}
 clients: {count: 2, timeout: 3s}
 time: {run: 10s, recover: 2s}

@@ -1,8 +1,9 @@
-# A leader tells all its backups before it answers: without faults everybody has the same.
+# Without faults, all servers agree, because the leader updates every backup before it responds.
 sim: 1
 scenario: quiet_backups
 about: >-
-  Row P22. Three servers, no fault.
+  Three servers use synchronous replication. See Raptis, Distributed Systems for Practitioners,
+  section on single-master replication.
 nodes: {count: 3, run: replication}
 clients: {count: 3, timeout: 1s}
 workload: {kind: register, rate: 20/s, keys: 2}

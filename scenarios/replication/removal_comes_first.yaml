@@ -1,8 +1,8 @@
-# A leader cannot have a silent backup removed, so it acknowledges nothing, and nothing is lost.
+# A leader that cannot get an unresponsive backup removed acknowledges no writes, and loses none.
 sim: 1
 scenario: removal_comes_first
 about: >-
-  The same steps as in skip_the_silent, with all rules kept.
+  Same steps as skip_the_silent, with the correct protocol.
 nodes: {count: 3, run: replication}
 clients: {count: 2, timeout: 3s}
 time: {run: 20s, recover: 3s}

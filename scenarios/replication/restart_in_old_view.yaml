@@ -1,9 +1,9 @@
-# A leader restarts, goes on as if nothing had happened, and gives one position to two updates.
+# A leader that restarts and continues in its old view assigns one position to two updates.
 sim: 1
 scenario: restart_in_old_view
 about: >-
-  The rule left out: a server that restarts takes no part in the view that it was in. n1 restarts
-  before anybody misses it, and has forgotten an update that n2 has.
+  The broken variant omits the rule that a restarted server takes no part in its previous view. n1
+  restarts before its failure is detected, and has lost an update that n2 has.
 nodes: {count: 3, run: replication, variant: restart_in_old_view}
 clients: {count: 4, timeout: 2s}
 workload: {kind: register, rate: 50/s, keys: 1, mix: {read: 20%, write: 80%, cas: 0%}}

@@ -1,8 +1,8 @@
-# A write is sent again because its answer was lost, and undoes a later write.
+# Without deduplication, a write that is retried after a lost response undoes a later write.
 sim: 1
 scenario: retry_applies_twice
 about: >-
-  The rule left out: servers remember the last command of each client.
+  The broken variant omits the rule that servers remember the last command of each client.
 nodes: {count: 3, run: replication, variant: retry_applies_twice}
 clients: {count: 3, timeout: 3s}
 time: {run: 10s, recover: 2s}

@@ -1,9 +1,10 @@
-# A reader sees a write that still waits for its backups, and then the write is gone.
+# A local read can return a write that is still waiting for the backups and is then lost.
 sim: 1
 scenario: seen_and_taken_back
 about: >-
-  No rule is left out: with reads: anybody a server answers from what it has, acknowledged or not.
-  Tarantool does so: others see a row that waits for its quorum and is then rolled back.
+  The protocol is unmodified: with `reads: anybody`, a server returns its local state, acknowledged
+  or not. Tarantool behaves the same way: other clients see a row that is waiting for its quorum and
+  is later rolled back.
 nodes: {count: 3, run: replication, settings: {reads: anybody}}
 clients: {count: 3, timeout: 2s}
 time: {run: 20s, recover: 3s}

@@ -1,9 +1,10 @@
-# One reader sees a write at one backup, and a later reader at the other does not.
+# With local reads, one reader sees a write on one backup, and a later reader misses it on another.
 sim: 1
 scenario: seen_at_one_backup_only
 about: >-
-  No rule is left out: with reads: anybody a server answers from what it has. PostgreSQL with two
-  synchronous standbys does so: a commit that waits for one of them is seen at the other.
+  The protocol is unmodified: with `reads: anybody`, a server returns its local state. PostgreSQL
+  with two synchronous standbys behaves the same way: a commit that is waiting for one standby is
+  visible on the other.
 nodes: {count: 3, run: replication, settings: {reads: anybody, patience: 1h}}
 clients: {count: 3, timeout: 10s}
 time: {run: 20s, recover: 2s}

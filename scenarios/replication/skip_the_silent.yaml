@@ -1,9 +1,10 @@
-# A leader does not wait for a silent backup, which then leads and lacks the last write.
+# If a leader skips an unresponsive backup, that backup can become leader without the last write.
 sim: 1
 scenario: skip_the_silent
 about: >-
-  The rule left out: a leader waits for a backup until there is a view without it. The view
-  service has not heard yet that n3 is to go, and n3 is the only one left.
+  The broken variant omits the rule that a leader waits for a backup until a view without that
+  backup exists. The view service has not received the request to remove n3, and n3 is the only
+  surviving server.
 nodes: {count: 3, run: replication, variant: skip_the_silent}
 clients: {count: 2, timeout: 3s}
 time: {run: 10s, recover: 3s}

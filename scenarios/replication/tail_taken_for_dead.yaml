@@ -1,9 +1,10 @@
-# A tail is taken for dead, lives, and answers a read with an old value.
+# A tail that is wrongly declared dead serves stale reads.
 sim: 1
 scenario: tail_taken_for_dead
 about: >-
-  No rule is left out: chain replication assumes that no server is taken for dead that lives. With
-  reads: in_order the same steps do no harm. Row P26.
+  The protocol is unmodified: chain replication assumes that no live server is declared dead. With
+  `reads: in_order`, the same steps are harmless. See Raptis, Distributed Systems for Practitioners,
+  section on single-master replication.
 nodes: {count: 3, run: replication, settings: {shape: chain, reads: tail}}
 clients: {count: 2, timeout: 3s}
 time: {run: 20s, recover: 3s}

@@ -1,8 +1,9 @@
-# One backup has acknowledged, two servers crash, and the write is lost.
+# A write that only one backup has acknowledged is lost when two servers crash.
 sim: 1
 scenario: two_crashes_lose_what_one_had
 about: >-
-  No rule is left out. Only n1 and n2 have the last write, and both crash. n3 is up and lacks it.
+  The protocol is unmodified. Only n1 and n2 have the last write, and both crash. n3 keeps running
+  but lacks the write.
 nodes: {count: 3, run: replication, settings: {acknowledged_by: one}}
 clients: {count: 2, timeout: 3s}
 time: {run: 10s, recover: 3s}

@@ -1,8 +1,9 @@
-# Servers acknowledge what is only in memory, and lose it when the power fails.
+# Servers that acknowledge writes before syncing them lose those writes in a power failure.
 sim: 1
 scenario: update_without_sync
 about: >-
-  The rule left out: no server acknowledges what is not on its disk. All three lose power at once.
+  The broken variant omits the rule that a server syncs a write before it acknowledges the write.
+  All three servers lose power at once.
 nodes: {count: 3, run: replication, variant: update_without_sync}
 clients: {count: 2, timeout: 3s}
 time: {run: 10s, recover: 2s}

@@ -1,9 +1,9 @@
-# A transaction begins after another one was answered, and by a slower clock comes before it.
+# Without commit wait, a later transaction on a slower clock is ordered before an earlier one.
 sim: 1
 scenario: answer_at_once
 about: >-
-  The rule left out: a commit is answered only when its timestamp is past on every clock. Row
-  P134.
+  The broken variant omits the rule that a commit is acknowledged only after its timestamp has
+  passed on every clock. See Raptis, Distributed Systems for Practitioners, section on Spanner.
 nodes: {count: 4, run: timestamps, variant: answer_at_once}
 clients: {count: 4, timeout: 2s}
 clocks:

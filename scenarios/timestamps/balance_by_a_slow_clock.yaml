@@ -1,9 +1,9 @@
-# Money is drawn, and a reader with a slow clock still sees the old balance.
+# With hybrid clocks, a reader with a slow clock still sees the old balance after a withdrawal.
 sim: 1
 scenario: balance_by_a_slow_clock
 about: >-
-  Hybrid clocks, one of which is half a second slow. There is a serial order, and it is not that
-  of real time. Rows A08 and W19.
+  One clock is half a second behind. A serial order exists, but it contradicts real time. See
+  Raptis, Distributed Systems for Practitioners, figure 16.
 nodes: {count: 3, run: timestamps, settings: {uncertainty: 0ms}}
 clients: {count: 3, timeout: 10s, retries: false}
 clocks:

@@ -1,9 +1,9 @@
-# A clock that is further off than it says breaks the order of all transactions.
+# A clock whose error exceeds its stated uncertainty breaks the real-time order of transactions.
 sim: 1
 scenario: clock_beyond_its_uncertainty
 about: >-
-  No rule of the protocol is left out. The clock of n1 is 200 ms fast, and promises to be right to
-  7 ms. Row P101.
+  The protocol is unmodified. The clock of n1 is 200 ms ahead, but claims an uncertainty of 7 ms.
+  See Raptis, Distributed Systems for Practitioners, on TrueTime in the section on Spanner.
 nodes: {count: 4, run: timestamps}
 clients: {count: 4, timeout: 2s}
 clocks:

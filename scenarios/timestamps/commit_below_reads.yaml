@@ -1,8 +1,10 @@
-# A transaction commits at a time that somebody has read already, and changes the past.
+# A transaction that commits below a timestamp that was already read changes a past snapshot.
 sim: 1
 scenario: commit_below_reads
 about: >-
-  The rule left out: no transaction commits below a time at which its keys were read. Row P135.
+  The broken variant omits the rule that a commit timestamp exceeds every timestamp at which its
+  keys were read. See Raptis, Distributed Systems for Practitioners, on safe time in the section on
+  Spanner.
 nodes: {count: 4, run: timestamps, variant: commit_below_reads, settings: {uncertainty: 0ms}}
 clients: {count: 4, timeout: 2s}
 clocks:

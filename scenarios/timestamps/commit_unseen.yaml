@@ -1,9 +1,9 @@
-# Two read the same list, and what one of them appends is lost.
+# Without read validation, one of two concurrent appends to a list is lost.
 sim: 1
 scenario: commit_unseen
 about: >-
-  A lost update. The rule left out: what a transaction has read must still be the last version
-  when it commits. Row A05.
+  The broken variant omits the rule that the versions that a transaction has read must still be the
+  latest when it commits. See Raptis, Distributed Systems for Practitioners, on lost updates.
 nodes: {count: 4, run: timestamps, variant: commit_unseen}
 clients: {count: 4, timeout: 2s}
 workload: {kind: list-append, rate: 20/s}

@@ -1,9 +1,9 @@
-# A node forgets in a crash what was read, and lets somebody commit before it.
+# A node that loses its read timestamps in a crash lets a transaction commit below them.
 sim: 1
 scenario: crash_forgets_reads
 about: >-
-  The rule left out: the disk knows up to which time keys were read. Hybrid clocks, one of which
-  is two seconds fast.
+  The broken variant omits the rule that a bound on the read timestamps is stored on disk. The run
+  uses hybrid clocks, one of which is two seconds ahead.
 nodes: {count: 4, run: timestamps, variant: crash_forgets_reads, settings: {uncertainty: 0ms}}
 clients: {count: 4, timeout: 2s}
 clocks:

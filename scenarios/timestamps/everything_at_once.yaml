@@ -1,9 +1,10 @@
-# Clocks that know how wrong they are order transactions strictly, under any mix of other faults.
+# Clocks with bounded uncertainty give strict serializability under crashes and network faults.
 sim: 1
 scenario: everything_at_once
 about: >-
-  Crashes that lose unsynced writes, partitions of every shape, slow, lossy, doubling and
-  reordering links, drawn from the seed; clocks that are wrong, and within their uncertainty.
+  The seed selects the faults: crashes that lose unsynced writes, partitions of every shape, and
+  message delay, loss, duplication and reordering. The clocks are skewed, but within their
+  uncertainty.
 nodes: {count: 4, run: timestamps}
 clients: {count: 4, timeout: 2s}
 clocks:

@@ -1,8 +1,8 @@
-# The disk hears far ahead how far reads may come, so a read soon after another waits for no sync.
+# The durable bound on read timestamps is set far ahead, so a second read soon after needs no sync.
 sim: 1
 scenario: few_reads_wait_for_the_disk
 about: >-
-  The run ends before a second sync could.
+  The run ends before a second sync could complete.
 nodes: {count: 1, run: timestamps}
 clients: {count: 1, timeout: 1s}
 network: {latency: 1ms}

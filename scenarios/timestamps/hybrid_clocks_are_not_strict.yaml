@@ -1,9 +1,10 @@
-# A reader whose clock is slow misses what others have been told.
+# With hybrid clocks, a reader with a slow clock misses commits acknowledged to other clients.
 sim: 1
 scenario: hybrid_clocks_are_not_strict
 about: >-
-  The step from strong-session-serializable to strict-serializable. Hybrid clocks do not know how
-  wrong they are, so nobody can wait until they are right. Row A08.
+  This separates strong session serializability from strict serializability. Hybrid clocks have no
+  uncertainty bound, so commit wait is impossible. See Raptis, Distributed Systems for
+  Practitioners, figure 16.
 nodes: {count: 4, run: timestamps, settings: {uncertainty: 0ms}}
 clients: {count: 4, timeout: 2s}
 clocks:

@@ -1,9 +1,9 @@
-# Hybrid clocks keep transactions in a serial order, however wrong they are.
+# Hybrid clocks keep transactions serializable regardless of clock error.
 sim: 1
 scenario: hybrid_under_everything
 about: >-
-  As everything_at_once, with clocks that step, drift and stand still. Nobody waits, and each
-  client sees its own writes.
+  Like everything_at_once, with clocks that also step, drift and stop. There is no commit wait, and
+  each client sees its own writes.
 nodes: {count: 4, run: timestamps, settings: {uncertainty: 0ms}}
 clients: {count: 4, timeout: 2s}
 network: {latency: 1ms..5ms, loss: 1%, duplicate: 2%, reorder: 2%}

@@ -1,9 +1,9 @@
-# A coordinator that has restarted does not commit what its last life began.
+# A restarted coordinator does not commit a transaction that its previous incarnation began.
 sim: 1
 scenario: next_life_begins_nothing_anew
 about: >-
-  n1 tells n2 that it knows nothing of the transaction. While that answer is on its way, the client
-  asks again for the commit.
+  n1 reports to n2 that it does not know the transaction. While that response is in flight, the
+  client retries the commit.
 nodes: {count: 2, run: timestamps}
 clients: {count: 1, timeout: 2s, retries: false}
 workload: {kind: rw-register}

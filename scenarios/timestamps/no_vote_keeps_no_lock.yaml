@@ -1,8 +1,8 @@
-# A participant that votes no gives back the locks that it had taken until then.
+# A participant that votes no releases the locks that it has already acquired.
 sim: 1
 scenario: no_vote_keeps_no_lock
 about: >-
-  n1 has x and z. It locks x, and then finds that z was replaced.
+  n1 stores x and z. It locks x and then finds that z has been overwritten.
 nodes: {count: 2, run: timestamps, settings: {answer_timeout: 500ms}}
 clients: {count: 2, timeout: 2s, retries: false}
 workload: {kind: rw-register}

@@ -1,9 +1,9 @@
-# A transaction waits for twice the uncertainty, and for nothing else.
+# The only extra delay of a transaction is the commit wait of twice the clock uncertainty.
 sim: 1
 scenario: only_the_commit_waits
 about: >-
-  Links and syncs take 1 ms each. The client gives up after what the protocol should need, and the
-  run after as many events as it should have.
+  Message delivery and disk syncs take 1 ms each. The client timeout and the event limit are set to
+  the expected cost of the protocol, so extra delays or messages fail the run.
 nodes: {count: 4, run: timestamps}
 clients: {count: 1, timeout: 25ms, retries: false}
 network: {latency: 1ms}

@@ -1,8 +1,9 @@
-# A commit waits until its timestamp is past on every clock, and so keeps the order of real time.
+# Commit wait preserves real-time order by waiting until the timestamp has passed on every clock.
 sim: 1
 scenario: quiet_clocks
 about: >-
-  No faults, and clocks that are wrong by up to 5 ms. Rows P101 and P134.
+  There are no faults, and the clocks are off by up to 5 ms. See Raptis, Distributed Systems for
+  Practitioners, section on Spanner.
 nodes: {count: 4, run: timestamps}
 clients: {count: 4, timeout: 2s}
 clocks:

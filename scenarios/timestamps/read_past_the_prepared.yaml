@@ -1,9 +1,10 @@
-# A reader sees one half of a transaction and misses the other.
+# A reader that ignores prepared transactions sees only part of a transaction.
 sim: 1
 scenario: read_past_the_prepared
 about: >-
-  The rule left out: a reader waits for a transaction that may still commit below the time at
-  which it reads. Row P135.
+  The broken variant omits the rule that a read waits for any prepared transaction that may still
+  commit below the read timestamp. See Raptis, Distributed Systems for Practitioners, on safe time
+  in the section on Spanner.
 nodes: {count: 4, run: timestamps, variant: read_past_the_prepared}
 clients: {count: 4, timeout: 2s}
 workload: {kind: list-append, rate: 20/s}

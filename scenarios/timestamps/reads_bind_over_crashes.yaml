@@ -1,8 +1,8 @@
-# A moment that was read stays closed to commits, though its node crashes.
+# No transaction commits below a timestamp that was read, even after the node crashes.
 sim: 1
 scenario: reads_bind_over_crashes
 about: >-
-  The faults of crash_forgets_reads, with every rule.
+  Same faults as crash_forgets_reads, with the correct protocol.
 nodes: {count: 4, run: timestamps, settings: {uncertainty: 0ms}}
 clients: {count: 4, timeout: 2s}
 clocks:

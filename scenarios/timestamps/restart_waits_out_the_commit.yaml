@@ -1,4 +1,4 @@
-# A coordinator that restarts during its commit wait waits on: no slow clock misses the commit.
+# A coordinator that restarts during commit wait keeps waiting, so no slow clock misses the commit.
 sim: 1
 scenario: restart_waits_out_the_commit
 nodes: {count: 1, run: timestamps, settings: {uncertainty: 200ms}}

@@ -1,9 +1,10 @@
-# A participant that has voted yes and aborts alone does not do what the others do.
+# A participant that aborts unilaterally after voting yes violates atomicity.
 sim: 1
 scenario: abort_alone_in_doubt
 about: >-
-  The rule left out: from the yes to the outcome a participant waits, for as long as it takes. The
-  coordinator is away for a while; one participant has heard of the commit, the other gives up.
+  The broken variant omits the rule that a participant that has voted yes waits for the outcome
+  indefinitely. The coordinator is unavailable for a while. One participant has received the commit,
+  and the other times out and aborts.
 nodes: {count: 3, run: two_phase_commit, variant: abort_alone_in_doubt, settings: {roles: apart}}
 clients: {count: 3, timeout: 1s}
 workload: {kind: list-append, rate: 10/s}

@@ -1,9 +1,10 @@
-# Alice and Bob are on call; each sees that both are, and goes: nobody is (figure 14).
+# Without read locks, write skew lets both doctors go off call.
 sim: 1
 scenario: both_doctors_leave
 about: >-
-  Row W15 and the rule left out: reads take locks. Both have read before either has written, and
-  what they write are two keys.
+  The broken variant omits the rule that reads take locks. Alice and Bob both read before either
+  writes, and they write different keys. See Raptis, Distributed Systems for Practitioners, figure
+  14.
 nodes: {count: 3, run: two_phase_commit, variant: read_without_lock, settings: {roles: apart}}
 clients: {count: 2, timeout: 10s}
 workload: {kind: rw-register}

@@ -1,9 +1,10 @@
-# The coordinator fails after all have voted yes and before it has decided: all are blocked.
+# Participants block if the coordinator crashes after all have voted yes but before it decides.
 sim: 1
 scenario: coordinator_fails_after_prepare
 about: >-
-  Row W29. Nobody may decide alone; locks are held until the coordinator is back. Its log has no
-  decision, and what was not decided was aborted.
+  No participant may decide alone, so the locks are held until the coordinator restarts. Its log
+  contains no decision, so the transaction is presumed aborted. See Raptis, Distributed Systems for
+  Practitioners, section on two-phase commit.
 nodes: {count: 3, run: two_phase_commit, settings: {roles: apart}}
 clients: {count: 2, timeout: 1s}
 workload: {kind: rw-register}

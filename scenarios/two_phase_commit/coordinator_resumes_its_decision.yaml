@@ -1,8 +1,9 @@
-# The coordinator fails when it has decided and told nobody: it reads its log, and resumes.
+# A coordinator that crashes after deciding, but before announcing it, resumes from its log.
 sim: 1
 scenario: coordinator_resumes_its_decision
 about: >-
-  Row W29. The decision is on its disk before anybody hears of it; that is what the log is for.
+  The decision is synced to the write-ahead log before any participant is notified. See Raptis,
+  Distributed Systems for Practitioners, section on two-phase commit.
 nodes: {count: 3, run: two_phase_commit, settings: {roles: apart}}
 clients: {count: 2, timeout: 1s}
 workload: {kind: rw-register}

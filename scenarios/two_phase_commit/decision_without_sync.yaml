@@ -1,9 +1,10 @@
-# A coordinator that tells a commit before it is on disk denies it after a crash.
+# A coordinator that announces a commit before syncing it reports an abort after a crash.
 sim: 1
 scenario: decision_without_sync
 about: >-
-  The rule left out: the commit record is forced before anybody hears of it. One participant has
-  committed; another missed it and asks the restarted coordinator, which knows nothing of it.
+  The broken variant omits the rule that the commit record is synced before it is announced. One
+  participant has committed. Another missed the message and asks the restarted coordinator, which
+  has no record of the transaction.
 nodes: {count: 3, run: two_phase_commit, variant: decision_without_sync, settings: {roles: apart}}
 clients: {count: 3, timeout: 1s}
 network: {loss: 5%}

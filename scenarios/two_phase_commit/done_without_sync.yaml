@@ -1,9 +1,10 @@
-# A participant that acknowledges a commit before it is on disk asks for it in vain after a crash.
+# A participant that acknowledges a commit before syncing it cannot recover it after a crash.
 sim: 1
 scenario: done_without_sync
 about: >-
-  The rule left out: the commit record is forced before it is acknowledged. All have acknowledged,
-  the coordinator has forgotten, and the restarted participant is in doubt again.
+  The broken variant omits the rule that the commit record is synced before it is acknowledged.
+  After all acknowledgments the coordinator forgets the transaction, but the restarted participant
+  is in doubt again.
 nodes: {count: 3, run: two_phase_commit, variant: done_without_sync}
 clients: {count: 4, timeout: 1s}
 workload: {kind: list-append, rate: 10/s}

@@ -1,9 +1,10 @@
-# A coordinator that takes the echo of a transaction for another one moves its money twice.
+# A coordinator that treats a duplicated request as a new transaction executes it twice.
 sim: 1
 scenario: execute_twice
 about: >-
-  The rule left out: a transaction is executed under a name that its coordinator gave, and once.
-  Links double messages, and the copy of Execute is executed, too.
+  The broken variant omits the rule that a transaction is executed once, under an identifier that
+  its coordinator assigned. The network duplicates messages, and the duplicate of Execute is
+  executed too.
 nodes: {count: 3, run: two_phase_commit, variant: execute_twice}
 clients: {count: 3, timeout: 2s, retries: false}
 network: {duplicate: 5%}

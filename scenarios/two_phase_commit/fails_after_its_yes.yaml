@@ -1,9 +1,10 @@
-# A participant fails after its yes: it wakes up in doubt, asks, and commits.
+# A participant that crashes after voting yes recovers in doubt, asks for the outcome, and commits.
 sim: 1
 scenario: fails_after_its_yes
 about: >-
-  Row W28. The decision was commit and never reached it. After the restart its log says that it
-  voted yes; it may not abort, so it asks the coordinator.
+  The commit decision never reached the participant. After the restart its log shows a yes vote, so
+  it may not abort and asks the coordinator. See Raptis, Distributed Systems for Practitioners,
+  section on two-phase commit.
 nodes: {count: 3, run: two_phase_commit, settings: {roles: apart}}
 clients: {count: 2, timeout: 10s}
 workload: {kind: rw-register}

@@ -1,8 +1,9 @@
-# A participant fails before it has voted: the coordinator waits in vain, and all abort.
+# If a participant crashes before it votes, the coordinator times out and the transaction aborts.
 sim: 1
 scenario: fails_before_its_vote
 about: >-
-  Row W27. Nothing was promised, so silence is a no, and nobody has to ask anybody.
+  The participant has promised nothing, so the timeout counts as a no, and no node needs to ask for
+  the outcome. See Raptis, Distributed Systems for Practitioners, section on two-phase commit.
 nodes: {count: 3, run: two_phase_commit, settings: {roles: apart}}
 clients: {count: 2, timeout: 10s, retries: false}
 workload: {kind: rw-register}

@@ -1,9 +1,10 @@
-# A coordinator that forgets a commit before every writer has it answers that it was aborted.
+# A coordinator that forgets a commit before all writers have acknowledged it reports an abort.
 sim: 1
 scenario: forget_at_once
 about: >-
-  The rule left out: a decision is remembered, and told again and again, until all have
-  acknowledged it. Links lose a few messages; who missed the commit asks, and hears of an abort.
+  The broken variant omits the rule that the coordinator keeps and resends a decision until all
+  participants have acknowledged it. The network loses a few messages. A participant that missed the
+  commit asks for the outcome and is instructed to abort.
 nodes: {count: 3, run: two_phase_commit, variant: forget_at_once}
 clients: {count: 3, timeout: 2s}
 network: {loss: 3%}

@@ -1,10 +1,10 @@
-# A log has the places that its disk has, over a restart as well: what finds none is refused.
+# The log capacity is enforced across restarts, and transactions that do not fit are rejected.
 sim: 1
 scenario: full_disk_takes_no_more
 about: >-
-  Four records fit on a disk. A transaction takes two of them at its coordinator, for the decision
-  and its end, and two at each participant, for the vote and the outcome. Two fit; a third does not,
-  not even when all machines have been without power. Reads take no place.
+  Each disk holds four records. A transaction needs two at the coordinator (decision and end) and
+  two at each participant (vote and outcome). Two transactions fit. A third does not, even after all
+  machines have lost power. Reads need no log space.
 nodes: {count: 3, run: two_phase_commit, settings: {roles: apart, log_max: 4}}
 clients: {count: 2, timeout: 1s, retries: false}
 workload: {kind: rw-register}

@@ -1,9 +1,9 @@
-# On a full disk a participant votes no; what it has promised it can still do.
+# A participant with a full disk votes no, but can still complete the transactions it has prepared.
 sim: 1
 scenario: full_disk_votes_no
 about: >-
-  Places on the disk are set aside with every yes. When the logs of sixty records are full, nobody
-  writes any more; everybody still reads, and nothing is broken.
+  Every yes vote reserves log space. When the logs reach their limit of sixty records, writes stop,
+  but reads continue and no property is violated.
 nodes: {count: 3, run: two_phase_commit, settings: {log_max: 60}}
 clients: {count: 4, timeout: 2s}
 network: {loss: 1%}

@@ -1,10 +1,10 @@
-# A coordinator that keeps the places it set aside for commits that became aborts fills its disk
-# with nothing.
+# A coordinator that keeps the log space reserved for aborted transactions leaks disk space.
 sim: 1
 scenario: keep_places
 about: >-
-  The rule left out: who aborts gives back what a commit would have needed in the log. Links lose a
-  few messages, so votes do not come in time, and transactions are aborted after all the work.
+  The broken variant omits the rule that an abort releases the log space reserved for the commit.
+  The network loses a few messages, so votes time out and transactions abort after they have done
+  all their work.
 nodes: {count: 3, run: two_phase_commit, variant: keep_places}
 clients: {count: 3, timeout: 2s}
 network: {loss: 3%}

@@ -1,9 +1,10 @@
-# Who has heard the outcome does not care what others say of it later.
+# A participant that knows the outcome ignores later responses that contradict it.
 sim: 1
 scenario: late_answer_is_no_damage
 about: >-
-  The commit is late, so n2 asks everybody. Then it arrives, n1 hears that it is done and forgets
-  the transaction, and only now answers n2's question: what it does not know was aborted.
+  The commit is delayed, so n2 asks all other nodes for the outcome. Then the commit arrives, and n1
+  receives the acknowledgment and forgets the transaction. Only then does n1 answer the inquiry,
+  with a presumed abort.
 nodes: {count: 2, run: two_phase_commit}
 clients: {count: 1, timeout: 5s}
 workload: {kind: rw-register}

@@ -1,10 +1,9 @@
-# Whoever waits for a lock has it as soon as it is free: for reading with the vote, for writing with
-# the outcome.
+# A waiter gets a lock as soon as it is freed: a read lock at the vote, a write lock at the outcome.
 sim: 1
 scenario: lock_is_passed_on_at_once
 about: >-
-  Nobody would ask again for ten seconds, and clients have three. c1 has read x and written y; c2
-  wants to write x and can when c1's participant has voted, c3 wants to read y and can when it has
+  A retry would take ten seconds, and the client timeout is three seconds. c1 has read x and written
+  y. c2 can write x as soon as the participant of c1 has voted, and c3 can read y as soon as it has
   committed.
 nodes:
   count: 2

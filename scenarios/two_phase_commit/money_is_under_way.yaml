@@ -1,9 +1,10 @@
-# A transfer is committed on one node and not yet on the other: a reader without locks misses it.
+# A reader without locks sees a transfer that has committed on one node but not yet on the other.
 sim: 1
 scenario: money_is_under_way
 about: >-
-  Row W17 and the rule left out: reads take locks. 50 have left x and not reached y; the total is
-  50 short.
+  The broken variant omits the rule that reads take locks. An amount of 50 has left x but not
+  reached y, so the total is 50 short. See Raptis, Distributed Systems for Practitioners, on dirty
+  reads.
 nodes: {count: 3, run: two_phase_commit, variant: read_without_lock, settings: {roles: apart}}
 clients: {count: 2, timeout: 10s}
 workload: {kind: rw-register}

@@ -1,9 +1,10 @@
-# Wound-wait: the older of two transactions in a circle has the younger given up, and commits.
+# With wound-wait, the older of two conflicting transactions aborts the younger and commits.
 sim: 1
 scenario: older_wounds_younger
 about: >-
-  Rows P42 and W23. Nobody looks for circles: an older transaction does not wait for a younger one
-  that has not voted yet, and a younger one waits for an older. So no circle closes.
+  No deadlock detection is needed. An older transaction never waits for a younger transaction that
+  has not yet voted, and a younger transaction waits for an older one, so no cycle forms. See
+  Raptis, Distributed Systems for Practitioners, sections on two-phase locking and Spanner.
 nodes:
   count: 3
   run: two_phase_commit

@@ -1,9 +1,9 @@
-# Alice and Bob are on call, and both want to go: read locks let one of them.
+# Read locks prevent write skew: only one of two doctors can go off call.
 sim: 1
 scenario: one_doctor_stays
 about: >-
-  Row W15 with the rule in place. Each would wait for the other's read lock; the circle is
-  broken, and whoever is left commits alone.
+  Each transaction would wait for the other's read lock. The deadlock is broken, and only the
+  surviving transaction commits. See Raptis, Distributed Systems for Practitioners, figure 14.
 nodes: {count: 3, run: two_phase_commit, settings: {roles: apart}}
 clients: {count: 2, timeout: 10s}
 workload: {kind: rw-register}

@@ -1,9 +1,9 @@
-# What the operator ends while the vote is still being written gets a no, and no damage is done.
+# An operator's abort while the vote is still being synced turns the vote into a no and is safe.
 sim: 1
 scenario: operator_decides_before_the_vote
 about: >-
-  n3 is about to vote yes, and its disk takes half a second; the operator says abort meanwhile. The
-  yes was told to nobody yet, so it need not be: then all abort.
+  n3 is about to vote yes, and the operator aborts the transaction during its half-second sync. The
+  yes vote has not been sent, so n3 can still vote no, and all nodes abort.
 nodes: {count: 3, run: two_phase_commit, settings: {roles: apart, answer_timeout: 5s}}
 clients: {count: 2, timeout: 10s, retries: false}
 disk: {sync: 500ms}

@@ -1,9 +1,10 @@
-# The coordinator does not come back, and the operator ends what is in doubt at each participant.
+# While the coordinator is down, an operator resolves the in-doubt transaction on each participant.
 sim: 1
 scenario: operator_decides_in_doubt
 about: >-
-  Row W29: its log is lost, so somebody has to say. He says the same everywhere, and the locks
-  are free; who said commit at one and abort at the other would do damage.
+  If the coordinator's log is lost, the outcome must be decided manually. The operator gives every
+  participant the same outcome, which frees the locks. Different outcomes would violate atomicity.
+  See Raptis, Distributed Systems for Practitioners, section on two-phase commit.
 nodes: {count: 3, run: two_phase_commit, settings: {roles: apart}}
 clients: {count: 2, timeout: 1s}
 workload: {kind: rw-register}

@@ -1,9 +1,9 @@
-# The operator does not wait, says abort where commit was decided, and half of it is done.
+# An operator's heuristic abort of a committed transaction leaves it half applied.
 sim: 1
 scenario: operator_decides_otherwise
 about: >-
-  Row W29, and the heuristic decision. n2 has committed; the Commit to n3 is under way when the
-  operator loses patience.
+  n2 has committed, and the Commit to n3 is still in flight when the operator aborts the transaction
+  on n3. See Raptis, Distributed Systems for Practitioners, section on two-phase commit.
 nodes: {count: 3, run: two_phase_commit, settings: {roles: apart}}
 clients: {count: 2, timeout: 10s}
 workload: {kind: rw-register}

@@ -1,9 +1,10 @@
-# Locks taken in the order of keys, under any mix of faults: nobody ever waits in a circle.
+# Acquiring locks in key order prevents deadlocks under any mix of faults.
 sim: 1
 scenario: ordered_under_everything
 about: >-
-  Row P40. As everything_at_once, with more transactions than keys can serve, so that many meet. No
-  one looks for circles.
+  Like everything_at_once, with more transactions on fewer keys to raise contention. There is no
+  deadlock detection. See Raptis, Distributed Systems for Practitioners, section on two-phase
+  locking.
 nodes: {count: 4, run: two_phase_commit, settings: {deadlocks: ordered}}
 clients: {count: 6, timeout: 2s}
 network: {latency: 1ms..5ms, loss: 1%, duplicate: 2%, reorder: 2%}

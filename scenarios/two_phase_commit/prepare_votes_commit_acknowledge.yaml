@@ -1,9 +1,10 @@
-# Two-phase commit, step by step (figure 24): prepare, votes, decision, commit, acknowledgments.
+# Two-phase commit proceeds through prepare, votes, decision, commit and acknowledgments.
 sim: 1
 scenario: prepare_votes_commit_acknowledge
 about: >-
-  Row W26. n1 coordinates, n2 has x and n3 has y. Both have voted yes when the coordinator
-  decides; it is decided before anybody has heard of it.
+  n1 is the coordinator, n2 stores x, and n3 stores y. The coordinator decides after both have voted
+  yes, and the decision is final before any participant learns of it. See Raptis, Distributed
+  Systems for Practitioners, figure 24.
 nodes: {count: 3, run: two_phase_commit, settings: {roles: apart}}
 clients: {count: 2, timeout: 10s}
 workload: {kind: rw-register}

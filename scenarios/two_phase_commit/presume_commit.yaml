@@ -1,9 +1,10 @@
-# A coordinator that presumes a commit where it knows nothing commits what was aborted.
+# A coordinator that presumes commit for unknown transactions commits an aborted transaction.
 sim: 1
 scenario: presume_commit
 about: >-
-  The rule left out: what is not known was aborted. An abort leaves no record, and its message is
-  lost; the participant that voted yes asks, and is told to commit.
+  The broken variant omits the rule that an unknown transaction is presumed aborted. An abort leaves
+  no log record, and its message is lost. The participant that voted yes asks for the outcome and is
+  instructed to commit.
 nodes: {count: 3, run: two_phase_commit, variant: presume_commit}
 clients: {count: 3, timeout: 2s}
 network: {loss: 8%}

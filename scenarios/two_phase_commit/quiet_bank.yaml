@@ -1,7 +1,9 @@
-# Money that moves between accounts of several nodes is never made or lost.
+# Transfers between accounts on different nodes conserve the total amount of money.
 sim: 1
 scenario: quiet_bank
-about: No faults. Five accounts on three nodes; every node coordinates and keeps accounts.
+about: >-
+  There are no faults. Five accounts are spread over three nodes, and every node is both a
+  coordinator and a participant.
 nodes: {count: 3, run: two_phase_commit}
 clients: {count: 4, timeout: 5s}
 workload: {kind: bank, rate: 10/s}

@@ -1,10 +1,9 @@
-# Transactions over many nodes, each all or nothing and under strict locks, are strictly
-# serializable.
+# Two-phase commit with strict two-phase locking is strictly serializable.
 sim: 1
 scenario: quiet_transactions
 about: >-
-  No faults. Lists are appended to and read in transactions of up to four parts; who waits in a
-  circle is found, and the youngest is given up.
+  There are no faults. Transactions of up to four operations append to and read lists. Deadlocks are
+  detected, and the youngest transaction in the cycle is aborted.
 nodes: {count: 3, run: two_phase_commit}
 clients: {count: 5, timeout: 5s}
 workload: {kind: list-append, rate: 10/s, keys: 4}

@@ -1,10 +1,9 @@
-# A transaction that reads without locks sees half of a transfer: one account before it and one
-# after it.
+# A transaction that reads without locks sees one account before a transfer and the other after it.
 sim: 1
 scenario: read_without_lock
 about: >-
-  The rule left out: a read, too, takes a lock and keeps it. Nobody fails; the order of lock points
-  is no serial order any more, and the sum of all accounts is wrong for who reads them.
+  The broken variant omits the rule that a read also takes and holds a lock. Even without faults,
+  the order of lock points is no longer a serial order, and readers see a wrong total.
 nodes: {count: 3, run: two_phase_commit, variant: read_without_lock}
 clients: {count: 4, timeout: 2s}
 workload: {kind: bank, rate: 10/s}

@@ -1,8 +1,9 @@
-# A participant that has only read gives back its locks when it votes, and needs no outcome.
+# A read-only participant releases its locks when it votes and does not need the outcome.
 sim: 1
 scenario: reader_is_done_with_its_vote
 about: >-
-  The second client gives up long before anybody would ask what became of the first transaction.
+  The second client would time out long before any node asked for the outcome of the first
+  transaction.
 nodes: {count: 3, run: two_phase_commit}
 clients: {count: 2, timeout: 30ms, retries: false}
 network: {latency: 1ms}

@@ -1,8 +1,9 @@
-# A transfer is committed on one node and not yet on the other: a reader waits for the lock.
+# A reader waits for the lock when a transfer has committed on one node but not yet on the other.
 sim: 1
 scenario: reader_waits_for_money
 about: >-
-  Row W17 with the rule in place. y is locked until its Commit is there; then the total is whole.
+  y stays locked until its Commit arrives, so the reader sees the correct total. See Raptis,
+  Distributed Systems for Practitioners, on dirty reads.
 nodes: {count: 3, run: two_phase_commit, settings: {roles: apart, answer_timeout: 5s}}
 clients: {count: 2, timeout: 10s, retries: false}
 workload: {kind: rw-register}

@@ -1,9 +1,10 @@
-# A coordinator that remembers commits for ever goes on doing so when everybody has them.
+# A coordinator that never forgets acknowledged commits leaks memory.
 sim: 1
 scenario: remember_for_ever
 about: >-
-  The rule left out: a commit that every writer has acknowledged is forgotten, and its end written
-  down. Nothing is wrong with what anybody reads; the coordinators' memories only grow.
+  The broken variant omits the rule that the coordinator forgets a commit and logs its end after all
+  writers have acknowledged it. All reads are correct, but the coordinators' memory use keeps
+  growing.
 nodes: {count: 3, run: two_phase_commit, variant: remember_for_ever}
 clients: {count: 3, timeout: 2s}
 workload: {kind: list-append, rate: 5/s}

@@ -1,8 +1,9 @@
-# The same two transactions take their locks in one order: the second waits, and no circle forms.
+# Two transactions that acquire locks in the same order do not deadlock: the second one waits.
 sim: 1
 scenario: same_order_no_circle
 about: >-
-  Row W23. All locks are known in advance and taken in the order of their keys.
+  The transactions are those of two_in_a_circle. All locks are known in advance and acquired in key
+  order. See Raptis, Distributed Systems for Practitioners, section on two-phase locking.
 nodes:
   count: 3
   run: two_phase_commit

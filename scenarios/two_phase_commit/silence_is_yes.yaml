@@ -1,9 +1,9 @@
-# A coordinator that counts silence as a yes commits what a participant has lost.
+# A coordinator that counts a timeout as a yes commits work that a participant has lost.
 sim: 1
 scenario: silence_is_yes
 about: >-
-  The rule left out: a vote that does not come in time is a no. Links lose a few messages, and the
-  participant whose vote is missing may have nothing to commit.
+  The broken variant omits the rule that a vote that does not arrive in time is a no. The network
+  loses a few messages, and the participant whose vote is missing may have nothing to commit.
 nodes: {count: 3, run: two_phase_commit, variant: silence_is_yes}
 clients: {count: 3, timeout: 2s}
 network: {loss: 3%}

@@ -1,9 +1,11 @@
-# One has heard of the commit and is gone with the coordinator; the others take over, and guess.
+# Survivors that guess the outcome abort a transaction that a crashed participant has committed.
 sim: 1
 scenario: survivors_guess
 about: >-
-  Row W30 and the rule left out: that all who answer are in doubt means nothing. They abort what
-  n2 has committed.
+  The broken variant omits the rule that participants keep waiting if all reachable participants are
+  in doubt. Only n2 has received the commit, and it crashes together with the coordinator. The
+  others take over and abort. See Raptis, Distributed Systems for Practitioners, on coordinator
+  takeover in two-phase commit.
 nodes: {count: 4, run: two_phase_commit, variant: take_over_by_guess, settings: {roles: apart}}
 clients: {count: 2, timeout: 1s}
 workload: {kind: rw-register}

@@ -1,9 +1,10 @@
-# One has heard of the commit and is gone with the coordinator; the others wait for them.
+# Survivors block when the coordinator and the only participant that knows the outcome have crashed.
 sim: 1
 scenario: survivors_wait
 about: >-
-  Row W30 with the rule in place: in doubt among themselves they know nothing, and learn it when
-  one who knows is back.
+  All remaining participants are in doubt, so they cannot decide. They learn the outcome when a node
+  that knows it restarts. See Raptis, Distributed Systems for Practitioners, on coordinator takeover
+  in two-phase commit.
 nodes: {count: 4, run: two_phase_commit, settings: {roles: apart}}
 clients: {count: 2, timeout: 1s}
 workload: {kind: rw-register}

@@ -1,10 +1,9 @@
-# Participants that take over and guess, because none of them has heard, abort what another
-# has committed.
+# In-doubt participants that take over and guess can abort a transaction that another has committed.
 sim: 1
 scenario: take_over_by_guess
 about: >-
-  The rule left out: that all who answer are in doubt means nothing. The coordinator and a
-  participant that has heard of the commit are both away.
+  The broken variant omits the rule that participants keep waiting if all reachable participants are
+  in doubt. The coordinator and a participant that has received the commit are both unreachable.
 nodes: {count: 4, run: two_phase_commit, variant: take_over_by_guess, settings: {roles: apart}}
 clients: {count: 3, timeout: 1s}
 network: {latency: 1ms..20ms}

@@ -1,8 +1,9 @@
-# Each of two transactions holds what the other wants: one is given up, the other commits.
+# When two transactions deadlock, one is aborted and the other commits.
 sim: 1
 scenario: two_in_a_circle
 about: >-
-  Row W23. The wait-for graph has a circle; the younger transaction of it is the victim.
+  The wait-for graph has a cycle, and the younger transaction is the victim. See Raptis, Distributed
+  Systems for Practitioners, section on two-phase locking.
 nodes: {count: 3, run: two_phase_commit, settings: {roles: apart, answer_timeout: 5s}}
 clients: {count: 2, timeout: 10s, retries: false}
 workload: {kind: rw-register}

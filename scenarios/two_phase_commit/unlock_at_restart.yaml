@@ -1,9 +1,9 @@
-# A restarted participant that does not lock again what it is in doubt about lets others replace it.
+# A restarted participant that does not relock in-doubt keys lets other transactions overwrite them.
 sim: 1
 scenario: unlock_at_restart
 about: >-
-  The rule left out: recovery takes the locks of every transaction in doubt before anything else.
-  The participant crashes after its yes and comes back; the outcome is still to come.
+  The broken variant omits the rule that recovery first reacquires the locks of every in-doubt
+  transaction. The participant crashes after voting yes and restarts before the outcome arrives.
 nodes: {count: 3, run: two_phase_commit, variant: unlock_at_restart}
 clients: {count: 4, timeout: 1s}
 network: {latency: 1ms..5ms}

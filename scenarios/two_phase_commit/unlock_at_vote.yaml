@@ -1,9 +1,9 @@
-# A participant that unlocks with its vote lets others replace what is not committed yet.
+# A participant that releases write locks when it votes lets others overwrite uncommitted data.
 sim: 1
 scenario: unlock_at_vote
 about: >-
-  The rule left out: what a transaction writes stays locked from the vote to the outcome. Nobody
-  fails, and clients see it.
+  The broken variant omits the rule that write locks are held from the vote until the outcome.
+  Clients observe the anomaly even without faults.
 nodes: {count: 3, run: two_phase_commit, variant: unlock_at_vote}
 clients: {count: 4, timeout: 2s}
 workload: {kind: list-append, rate: 10/s}

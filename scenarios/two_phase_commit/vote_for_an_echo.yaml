@@ -1,9 +1,10 @@
-# A participant that votes for an echo of lost work commits half of a transaction.
+# A participant that votes for a branch recreated by a duplicate message commits half a transaction.
 sim: 1
 scenario: vote_for_an_echo
 about: >-
-  The rule left out: a vote is for the branch that did the work, by its number. The branch is lost
-  in a crash; the copy of its first message arrives late, and passes for all of it.
+  The broken variant omits the rule that a vote applies to the numbered branch that did the work.
+  The branch is lost in a crash. A delayed duplicate of its first message creates a new branch,
+  which is mistaken for the complete one.
 nodes: {count: 3, run: two_phase_commit, variant: vote_for_an_echo,
         settings: {answer_timeout: 2s, inquiry_interval: 5s}}
 clients: {count: 4, timeout: 20s}

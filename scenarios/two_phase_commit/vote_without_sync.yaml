@@ -1,9 +1,9 @@
-# A participant that votes yes before its vote is on disk forgets in a crash what it promised.
+# A participant that votes yes before syncing its vote forgets the transaction in a crash.
 sim: 1
 scenario: vote_without_sync
 about: >-
-  The rule left out: the prepare record is forced before a yes is told. The coordinator commits,
-  and the restarted participant has nothing to commit.
+  The broken variant omits the rule that the prepare record is synced before a yes vote is sent. The
+  coordinator commits, and the restarted participant has nothing to commit.
 nodes: {count: 3, run: two_phase_commit, variant: vote_without_sync}
 clients: {count: 4, timeout: 1s}
 workload: {kind: list-append, rate: 20/s}

@@ -1,9 +1,9 @@
-# Where nobody looks for circles of waiting transactions, one that has formed waits for ever.
+# Without deadlock detection, deadlocked transactions wait forever.
 sim: 1
 scenario: wait_for_ever
 about: >-
-  The rule left out: a circle in the wait-for graph loses its youngest. Nobody fails, all messages
-  arrive, and in the end nothing moves any more.
+  The broken variant omits the rule that the youngest transaction in a wait-for cycle is aborted. No
+  node fails and all messages arrive, but eventually all progress stops.
 nodes: {count: 3, run: two_phase_commit, variant: wait_for_ever}
 clients: {count: 4, timeout: 2s}
 workload: {kind: bank, rate: 10/s}

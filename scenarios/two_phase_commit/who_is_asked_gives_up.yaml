@@ -1,10 +1,10 @@
-# Who has not voted and is asked what became of a transaction gives it up, and does not vote later.
+# A participant that is asked for the outcome before it has voted aborts, and never votes yes later.
 sim: 1
 scenario: who_is_asked_gives_up
 about: >-
-  The coordinator n1 stands still while its request for n3's vote is on the way. n2, in doubt, asks
-  n3, hears that it will not vote, and aborts. The request comes then, and must get a no.
-  (n2 was down for a moment, so that the two do not ask at the same time.)
+  The coordinator n1 is paused while its vote request to n3 is in flight. n2 is in doubt and asks
+  n3, learns that n3 will not vote yes, and aborts. The delayed request must then get a no. (n2
+  restarts earlier in the run so that the two participants do not inquire at the same time.)
 nodes: {count: 3, run: two_phase_commit, settings: {roles: apart}}
 clients: {count: 2, timeout: 5s, retries: false}
 workload: {kind: rw-register}

@@ -1,9 +1,10 @@
-# With the coordinator down, what is in doubt stays locked, and whoever wants it waits.
+# While the coordinator is down, in-doubt keys stay locked and block other transactions.
 sim: 1
 scenario: who_waits_for_the_coordinator
 about: >-
-  Rows P53 and W29: the blocking window, told on the run's page. n2 has y and n3 has z; both have
-  voted yes for a coordinator that is gone. A reader of y, through another one, waits in vain.
+  The report of the run shows the blocking window. n2 stores y and n3 stores z, and both have voted
+  yes when the coordinator crashes. A read of y through another coordinator waits and fails. See
+  Raptis, Distributed Systems for Practitioners, section on two-phase commit.
 nodes: {count: 3, run: two_phase_commit}
 clients: {count: 2, timeout: 1s}
 workload: {kind: rw-register}

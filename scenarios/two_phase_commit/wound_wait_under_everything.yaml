@@ -1,8 +1,9 @@
-# Wound-wait under any mix of faults: atomic, serializable, and no circle of waiting transactions.
+# With wound-wait, transactions are atomic, serializable and deadlock-free under any mix of faults.
 sim: 1
 scenario: wound_wait_under_everything
 about: >-
-  Row P42. As everything_at_once, with more transactions than keys can serve, so that many meet.
+  Like everything_at_once, with more transactions on fewer keys to raise contention. See Raptis,
+  Distributed Systems for Practitioners, on wound-wait in the section on Spanner.
 nodes: {count: 4, run: two_phase_commit, settings: {deadlocks: wound_wait}}
 clients: {count: 6, timeout: 2s}
 network: {latency: 1ms..5ms, loss: 1%, duplicate: 2%, reorder: 2%}
