@@ -1,4 +1,4 @@
-# Programs that link an installed Ordeal. keeper/ is a project by itself, too: `sim new` copies it.
+# Example programs that link an installed Ordeal. keeper/ is also a standalone project, which `sim new` copies.
 cmake_minimum_required(VERSION 3.25)
 project(ordeal_examples LANGUAGES CXX)
 enable_testing()
@@ -7,7 +7,7 @@ find_package(ordeal REQUIRED)
 add_executable(keeper keeper/src/keeper.cpp)
 target_link_libraries(keeper PRIVATE ordeal::tools)
 ordeal_add_scenarios(keeper keeper/scenarios)
-set_tests_properties(keeper/scenarios/crashes PROPERTIES WILL_FAIL TRUE)  # its bug is found
+set_tests_properties(keeper/scenarios/crashes PROPERTIES WILL_FAIL TRUE)  # the scenario must find the bug
 
 add_executable(lock lock/lock.cpp)
 target_link_libraries(lock PRIVATE ordeal::tools)

@@ -1,6 +1,6 @@
 #pragma once
-// A node of a distributed system: it reads messages from standard input and writes them to standard
-// output, one JSON object a line, as Maelstrom's protocol has it.
+// A node library for Maelstrom's protocol. It reads messages from standard input and writes
+// messages to standard output, one JSON object per line.
 //
 //   int main() {
 //     Node node;
@@ -10,7 +10,7 @@
 //     node.run();
 //   }
 //
-// Handlers run one after the other. Logs go to standard error.
+// Handlers run one at a time. Logs go to standard error.
 
 #include <cmath>
 #include <functional>
@@ -26,8 +26,8 @@ class Node {
  public:
   using Handler = std::function<void(const Json& message)>;
 
-  std::string id;                // "n1", known once the node has been initialised
-  std::vector<std::string> ids;  // of all nodes, this one too
+  std::string id;                // e.g. "n1"; set when the node is initialised
+  std::vector<std::string> ids;  // all node ids, including this node's
 
   Node() {
     on("init", [this](const Json& message) {
@@ -38,37 +38,37 @@ class Node {
     });
   }
 
-  /// Says who handles messages of that type.
+  /// Registers the handler for messages of type `type`.
   void on(const std::string& type, Handler handler) { handlers_[type] = std::move(handler); }
-  /// Calls `action` once, when the node knows who it is.
+  /// Calls `action` once, after the node has been initialised and `id` is set.
   void on_start(std::function<void()> action) { starts_.push_back(std::move(action)); }
 
-  /// Sends a message and forgets it. It may be lost, late, or overtaken.
+  /// Sends a message without waiting for a reply. It may be lost, delayed or reordered.
   void send(const std::string& to, const Json& body) {
     std::cout << Json{{"src", id}, {"dest", to}, {"body", body}}.dump() << std::endl;
   }
-  /// Answers a request.
+  /// Sends `body` as the reply to `request`.
   void reply(const Json& request, Json body) {
     if (request["body"].contains("msg_id")) body["in_reply_to"] = request["body"]["msg_id"];
     send(request["src"], body);
   }
-  /// Refuses a request: 11 not now, 20 no such key, 22 another value, 30 conflict.
+  /// Sends an error reply. Codes: 11 unavailable, 20 no such key, 22 value mismatch, 30 conflict.
   void error(const Json& request, int code, const std::string& text) {
     reply(request, {{"type", "error"}, {"code", code}, {"text", text}});
   }
-  /// Sends a request; `then` is given the answer, if there ever is one.
+  /// Sends a request and calls `then` with the reply, which may never arrive.
   void ask(const std::string& to, Json body, Handler then) {
     body["msg_id"] = ++last_number_;
     waiting_[last_number_] = std::move(then);
     send(to, body);
   }
-  /// Calls `action` once, when so much time has passed: in a simulation, of its time.
+  /// Calls `action` once after `seconds`. In a simulation this is simulated time.
   void after(double seconds, std::function<void()> action) {
     ask("clock", {{"type", "sleep"}, {"ms", std::llround(seconds * 1000)}},
         [action = std::move(action)](const Json&) { action(); });
   }
 
-  /// Handles messages until there are no more.
+  /// Handles messages until standard input ends.
   void run() {
     for (std::string line; std::getline(std::cin, line);) handle(Json::parse(line));
   }
@@ -91,6 +91,6 @@ class Node {
 
   std::map<std::string, Handler> handlers_;
   std::vector<std::function<void()>> starts_;
-  std::map<long, Handler> waiting_;  // by the number of the request
+  std::map<long, Handler> waiting_;  // reply callbacks, by request msg_id
   long last_number_ = 0;
 };

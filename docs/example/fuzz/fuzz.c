@@ -1,4 +1,4 @@
-/* libFuzzer drives a cluster: it keeps the bytes that led to something new, and goes on from them. */
+/* libFuzzer drives a cluster: it keeps inputs that reach new coverage and mutates them. */
 #include <ordeal.h>
 #include <stdio.h>
 #include <stdlib.h>

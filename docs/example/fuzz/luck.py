@@ -1,4 +1,4 @@
-"""Python drives a cluster: any bytes are a run, and the first that breaks a promise is written down."""
+"""Drives a cluster with random bytes and saves the first run that violates a property."""
 import ctypes
 import random
 

@@ -1,7 +1,7 @@
-# A leader that answers reads from its own state, in runs so short that thousands fit into a second.
+# The leader serves reads from its local state. Runs are short enough for thousands per second.
 sim: 1
 scenario: short
-about: For fuzzers. Two seconds, whatever befalls the three nodes; nothing here says what to strike.
+about: For fuzzers. Three nodes run for two seconds; the scenario does not specify which faults to inject.
 nodes: {count: 3, run: raft, variant: read_without_heartbeat}
 clients: {count: 3, timeout: 200ms}
 network: {latency: 1ms..5ms}

@@ -1,6 +1,6 @@
 #!/usr/bin/env node
-// A counter that many add to. Each node counts what it was told itself, and tells the others how
-// much that is; whoever knows the counts of all nodes knows the sum.
+// A replicated counter. Each node sums the additions from its own clients and sends that count to
+// the other nodes. The counter's value is the sum of the counts of all nodes.
 'use strict';
 
 const { Node } = require('./node.js');
@@ -26,7 +26,7 @@ node.on('read', (message) => {
   node.reply(message, { type: 'read_ok', value });
 });
 
-// Again and again, until it is known or no longer true.
+// Resends `count` until it is acknowledged or out of date.
 async function tell(other, count) {
   let isKnown = false;
   while (!isKnown && count === counts[node.id]) {

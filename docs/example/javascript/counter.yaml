@@ -1,5 +1,5 @@
-# Five nodes in JavaScript that count together, through partitions. A counter that nobody waits for is
-# late now and then, so it is read in the end.
+# Five JavaScript nodes maintain a counter under network partitions. The counter is only eventually
+# consistent, so it is read at the end of the run.
 sim: 1
 nodes: {count: 5, exec: [node, counter.js]}
 clients: {count: 5}

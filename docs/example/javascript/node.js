@@ -1,5 +1,5 @@
-// A node of a distributed system: it reads messages from standard input and writes them to standard
-// output, one JSON object a line, as Maelstrom's protocol has it.
+// A node library for Maelstrom's protocol. It reads messages from standard input and writes
+// messages to standard output, one JSON object per line.
 //
 //   const { Node } = require('./node.js');
 //   const node = new Node();
@@ -14,33 +14,33 @@ const fs = require('node:fs');
 const readline = require('node:readline');
 
 class Node {
-  id = null; // "n1", known once the node has been initialised
-  ids = []; // of all nodes, this one too
+  id = null; // e.g. "n1"; set when the node is initialised
+  ids = []; // all node ids, including this node's
   #handlers = new Map([['init', (message) => this.#init(message)]]);
-  #callbacks = new Map(); // by the number of the request that is to be answered
+  #callbacks = new Map(); // reply callbacks, by request msg_id
   #lastNumber = 0;
 
-  // Says who handles messages of that type: a function that is given the whole message.
+  // Registers the handler for messages of type `type`. The handler receives the whole message.
   on(type, handler) {
     this.#handlers.set(type, handler);
   }
 
-  // Sends a message and forgets it. It may be lost, late, or overtaken.
+  // Sends a message without waiting for a reply. It may be lost, delayed or reordered.
   send(dest, body) {
     fs.writeSync(1, JSON.stringify({ src: this.id, dest, body }) + '\n');
   }
 
-  // Answers a request.
+  // Sends `body` as the reply to `request`.
   reply(request, body) {
     this.send(request.src, { ...body, in_reply_to: request.body.msg_id });
   }
 
-  // Refuses a request: 11 not now, 20 no such key, 22 another value, 30 conflict.
+  // Sends an error reply. Codes: 11 unavailable, 20 no such key, 22 value mismatch, 30 conflict.
   error(request, code, text) {
     this.reply(request, { type: 'error', code, text });
   }
 
-  // Sends a request. The promise is the answer; it may never come.
+  // Sends a request. Returns a promise of the reply, which may never arrive.
   ask(dest, body) {
     return new Promise((resolve) => {
       this.#callbacks.set(++this.#lastNumber, resolve);
@@ -48,8 +48,8 @@ class Node {
     });
   }
 
-  // The promise is kept when so much time has passed. In a simulation time is simulated, too: who
-  // sleeps there is woken by a message.
+  // Returns a promise that resolves after `ms` milliseconds. In a simulation this is simulated
+  // time: the simulator wakes the node with a message.
   sleep(ms) {
     if (process.env.SIM_SEED) return this.ask('clock', { type: 'sleep', ms });
     return new Promise((resolve) => setTimeout(resolve, ms));
@@ -59,7 +59,7 @@ class Node {
     console.error(...words);
   }
 
-  // Handles messages until there are no more.
+  // Handles messages until standard input ends.
   run() {
     readline
       .createInterface({ input: process.stdin })

@@ -1,5 +1,5 @@
-// A lock service with leases, and its clients, in less than a hundred lines. Whoever gets the lock
-// has it for a second; `./lock run` shows two holders at once, after a pause that outlasts a lease.
+// A lease-based lock service and its clients in under a hundred lines. A lease lasts one second.
+// `./lock run` shows two simultaneous holders after a pause that outlasts a lease.
 #include <map>
 
 #include "ordeal/protocols/common/simple_room.hpp"

@@ -1,4 +1,4 @@
-# A pause that outlasts a lease gives the lock two holders.
+# A pause longer than the lease results in two lock holders.
 sim: 1
 nodes: {count: 1, run: lock}
 clients: {count: 2, timeout: 100ms}

@@ -1,4 +1,4 @@
-// A model of one's own: a number that only grows. The program has every command of sim; try
+// A custom model: a register whose value only grows. The program has all commands of sim; try
 //   ./max_register check grown.edn --model max-register
 #include <algorithm>
 #include <array>
@@ -11,8 +11,8 @@ namespace {
 
 using namespace ordeal;
 
-// What it would do if its operations came one at a time. A write raises it, a read returns the
-// greatest number that was written.
+// The sequential specification. A write can only raise the value, and a read returns the largest
+// value written so far.
 struct MaxRegister {
   using State = std::int64_t;
   State initial() const { return 0; }

@@ -1,17 +1,17 @@
 #!/usr/bin/env python3
-"""Tells every node what any of them was told. What a node has not acknowledged, it is told again."""
+"""Broadcasts every value to all nodes, and resends it until each node has acknowledged it."""
 
 from node import Node
 
 node = Node()
-values = []  # in the order in which they came
+values = []  # in order of arrival
 known = set()
-untold = {}  # for each other node: what it has not acknowledged
+untold = {}  # for each peer: the values it has not acknowledged
 
 
 @node.on("topology")
 def topology(message):
-    node.reply(message, type="topology_ok")  # we tell everybody ourselves
+    node.reply(message, type="topology_ok")  # ignore the topology and send to all nodes
 
 
 @node.on("broadcast")

@@ -1,4 +1,4 @@
-# Five nodes in Python that tell each other what they hear, through partitions.
+# Five Python nodes broadcast values under network partitions.
 sim: 1
 nodes: {count: 5, exec: [python3, broadcast.py]}
 clients: {count: 5}

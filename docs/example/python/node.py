@@ -1,5 +1,5 @@
-"""A node of a distributed system: it reads messages from standard input and writes them to standard
-output, one JSON object a line, as Maelstrom's protocol has it.
+"""A node library for Maelstrom's protocol. It reads messages from standard input and writes
+messages to standard output, one JSON object per line.
 
     node = Node()
 
@@ -9,7 +9,7 @@ output, one JSON object a line, as Maelstrom's protocol has it.
 
     node.run()
 
-Handlers run one after the other. Logs go to standard error: node.log("...").
+Handlers run one at a time. Logs go to standard error: node.log("...").
 """
 
 import json
@@ -20,18 +20,18 @@ import threading
 
 class Node:
     def __init__(self):
-        self.id = None  # "n1", known once the node has been initialised
-        self.ids = []  # of all nodes, this one too
+        self.id = None  # e.g. "n1"; set when the node is initialised
+        self.ids = []  # all node ids, including this node's
         self._handlers = {"init": self._init}
         self._starts = []
-        self._callbacks = {}  # by the number of the request that is to be answered
+        self._callbacks = {}  # reply callbacks, by request msg_id
         self._last_number = 0
-        self._lock = threading.RLock()  # for timers that are threads
-        # In a simulation time is simulated, too: who sleeps there is woken by a message.
+        self._lock = threading.RLock()  # needed when timers run on threads
+        # A simulation uses simulated time: the simulator fires each timer by sending a message.
         self._has_clock = "SIM_SEED" in os.environ
 
     def on(self, type):
-        """Says who handles messages of that type: a function that is given the whole message."""
+        """Registers the handler for a message type. The handler receives the whole message."""
 
         def register(handler):
             self._handlers[type] = handler
@@ -40,32 +40,32 @@ class Node:
         return register
 
     def on_start(self, action):
-        """Calls `action` once, when the node knows who it is."""
+        """Calls `action` once, after the node has been initialised and `id` is set."""
         self._starts.append(action)
         return action
 
     def send(self, dest, **body):
-        """Sends a message and forgets it. It may be lost, late, or overtaken."""
+        """Sends a message without waiting for a reply. It may be lost, delayed or reordered."""
         line = json.dumps({"src": self.id, "dest": dest, "body": body})
         sys.stdout.write(line + "\n")
         sys.stdout.flush()
 
     def reply(self, request, **body):
-        """Answers a request."""
+        """Sends `body` as the reply to `request`."""
         self.send(request["src"], in_reply_to=request["body"].get("msg_id"), **body)
 
     def error(self, request, code, text):
-        """Refuses a request: 11 not now, 20 no such key, 22 another value, 30 conflict."""
+        """Sends an error: 11 unavailable, 20 no such key, 22 value mismatch, 30 conflict."""
         self.reply(request, type="error", code=code, text=text)
 
     def ask(self, dest, then, **body):
-        """Sends a request; `then` is given the answer, if there ever is one."""
+        """Sends a request and calls `then` with the reply, which may never arrive."""
         self._last_number += 1
         self._callbacks[self._last_number] = then
         self.send(dest, msg_id=self._last_number, **body)
 
     def after(self, seconds, action):
-        """Calls `action` once, when so much time has passed."""
+        """Calls `action` once after `seconds`."""
         if self._has_clock:
             self.ask("clock", lambda _: action(), type="sleep", ms=round(seconds * 1000))
         else:
@@ -77,7 +77,7 @@ class Node:
         print(*words, file=sys.stderr, flush=True)
 
     def run(self):
-        """Handles messages until there are no more."""
+        """Handles messages until standard input ends."""
         for line in sys.stdin:
             self._locked(self._handle, json.loads(line))
 

@@ -1,4 +1,4 @@
-# Whatever befalls the office, every seat is sold once, and who was told so has it.
+# Under faults, no seat is sold twice and no confirmed reservation is lost.
 sim: 1
 nodes: {count: 3, run: tickets}
 clients: {count: 4, timeout: 300ms}

@@ -1,4 +1,4 @@
-# A seat that is marked as sold only after its sale was copied is sold twice.
+# A seat is sold twice if it is marked as sold only after the sale has been replicated.
 sim: 1
 nodes: {count: 3, run: tickets, variant: mark_after_copy}
 clients: {count: 4, timeout: 300ms}

@@ -1,6 +1,6 @@
-// tickets: an office that sells every seat once, with an operation of its own, "reserve". Three
-// machines in a chain: n1 sells, each sale is copied to n2 and from there to n3, and only then is
-// the customer told. n3 says who has a seat.
+// tickets: a ticket office that sells each seat once, with a custom operation, "reserve". It uses
+// chain replication: n1 sells a seat, the sale is copied to n2 and then to n3, and only then does
+// the customer get a response. n3 serves reads of a seat's owner.
 #include <array>
 #include <map>
 #include <set>
@@ -19,12 +19,12 @@ using protocols::Function;
 using protocols::Outcome;
 
 struct Owner {
-  std::optional<std::int64_t> customer;  // none: the seat is free
+  std::optional<std::int64_t> customer;  // empty if the seat is free
 };
 BOOST_DESCRIBE_STRUCT(Owner, (), (customer))
 
 struct Reserve {
-  using Reply = Owner;  // who has the seat now: whoever asked, or who was there before
+  using Reply = Owner;  // the seat's owner: this customer or an earlier buyer
   std::string seat;
   std::int64_t customer = 0;
 };
@@ -61,11 +61,11 @@ class Office {
     const auto known = sold_.find(asked.seat);
     const Sale sale{asked.seat, known == sold_.end() ? asked.customer : known->second};
     if (!marks_late_) keep(sale);
-    // Even "it is sold" may be told only when n3 knows it, or who asks there hears otherwise.
+    // Even "already sold" must wait until n3 has the sale, or a read at n3 could contradict it.
     if (!told_.contains(sale.seat)) {
-      file_.sync();  // n1 must not forget what n3 knows
+      file_.sync();  // n1 must not lose a sale that n3 has
       while (!pass_on(sale)) node_.sleep(20ms);
-      if (marks_late_) keep(sale);  // the seat was free before the wait; is it still?
+      if (marks_late_) keep(sale);  // bug: the seat may have been sold during the wait
       told_.insert(sale.seat);
     }
     file_.sync();
@@ -100,7 +100,7 @@ class Office {
   std::optional<sim::NodeId> next_;
   protocols::RecordFile<Sale> file_;
   std::map<std::string, std::int64_t> sold_;
-  std::set<std::string> told_;  // whose sales n3 has
+  std::set<std::string> told_;  // seats whose sale has reached n3
 };
 
 Outcome perform(const protocols::Request& request) {
@@ -115,7 +115,7 @@ Outcome perform(const protocols::Request& request) {
   return Outcome::ok(answer->customer);
 }
 
-// What customers do: they reserve seats of the show that is on sale, or ask who has one.
+// The workload: customers reserve seats for the show on sale, or read a seat's owner.
 class Customers final : public tools::Generator {
  public:
   Customers(const tools::Workload& workload, std::size_t clients)
@@ -148,9 +148,9 @@ class Customers final : public tools::Generator {
   std::set<std::string> seats_;
 };
 
-// What a seat would do if its customers came one at a time.
+// The sequential specification of one seat.
 struct Seat {
-  using State = checkers::Value;  // who has it
+  using State = checkers::Value;  // the seat's owner
   State initial() const { return {}; }
   bool step(State& owner, const checkers::Operation& operation) const {
     if (operation.function == checkers::Function::kRead) {
@@ -159,7 +159,7 @@ struct Seat {
     if (owner.is_nil()) owner = operation.input;
     return !operation.is_ok() || operation.output == owner;
   }
-  // Whose answer shows whose reservation: so witnesses get small.
+  // Links a response to the reservation it observed, which keeps witnesses small.
   std::optional<checkers::Value> observed(const checkers::Operation& operation) const {
     if (!operation.is_ok() || operation.output.is_nil()) return std::nullopt;
     if (operation.output == operation.input) return std::nullopt;
@@ -173,7 +173,7 @@ struct Seat {
     return owner.is_nil() ? "free" : "sold to " + pool.text(owner);
   }
 };
-// The first function of one's own is kOther; the next ones are numbered as the mix has them.
+// The first custom function is kOther; further custom functions are numbered in mix order.
 constexpr std::array kModelFunctions = {checkers::Function::kRead, checkers::Function::kOther};
 
 constexpr std::array kFunctions = {Function::read, Function::other};

@@ -1,4 +1,4 @@
-# One node answers everybody, with what each request brought.
+# One node echoes the payload of every request.
 sim: 1
 nodes: {count: 1, exec: [python3, server.py]}
 clients: {count: 2, timeout: 1s}

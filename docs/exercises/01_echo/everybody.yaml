@@ -1,4 +1,4 @@
-# Each of three nodes answers, whoever asks.
+# Each of three nodes replies to requests from any client.
 sim: 1
 nodes: {count: 3, exec: [python3, server.py]}
 clients: {count: 2, timeout: 1s}

@@ -1,15 +1,15 @@
 title: Echo
-question: What does a node see of the world, and what does the world see of it?
+question: How does a node communicate with the outside world?
 checks:
   - name: answers
-    about: every request is answered, with what it brought
+    about: every request gets a reply with the same payload
     scenario: answers.yaml
     hints:
-      - Whoever asks waits for an answer that names the number of the request, in_reply_to.
-      - node.reply(message, ...) adds that number. What has to be in the answer besides its type?
-      - 'node.reply(message, type="echo_ok", echo=message["body"]["echo"])'
+      - The client waits for a reply whose in_reply_to field holds the msg_id of its request.
+      - node.reply(message, ...) sets in_reply_to for you. What else must the reply contain besides its type?
+      - node.reply(message, type="echo_ok", echo=message["body"]["echo"])
   - name: everybody
-    about: each of three nodes answers, however slow the network is
+    about: each of three nodes replies, however slow the network is
     scenario: everybody.yaml
     hints:
-      - Does your program remember something of an earlier request, or of another client?
+      - Does your program keep state from an earlier request or from another client?

@@ -1,36 +1,38 @@
 title: Unique ids
-question: How can nodes that never speak to each other not say the same?
+question: How can nodes generate unique ids without communicating?
 checks:
   - name: one node
-    about: a node gives no id twice, whoever asks
+    about: a node never returns the same id twice, even to different clients
     scenario: one_node.yaml
     hints:
-      - Two requests look the same. So something in your node has to be different when the second one comes.
-      - Keep a number outside of the function, and make it greater by one with each request.
-      - 'count = 0 stands above the function; in it, global count and then count += 1'
+      - Two requests look the same, so the state of your node must change between them.
+      - Keep a counter outside the function, and increment it on each request.
+      - Put count = 0 above the function. Inside it, write global count and then count += 1.
   - name: many nodes
-    about: no two nodes give the same id
+    about: no two nodes return the same id
     scenario: many_nodes.yaml
     hints:
-      - All nodes run the same program. What does n1 know that n2 does not?
-      - An id may be text. Make it of two parts, the name of the node, node.id, and its number.
-      - 'The 11th id of n1 and the first of n11: are they different? Put something between the parts: f"{node.id}-{count}"'
+      - All nodes run the same program. What does n1 know that differs from what n2 knows?
+      - 'An id may be a string. Build it from two parts: the node''s name, node.id, and the counter.'
+      - 'Are the 11th id of n1 and the first id of n11 different? Put a separator between the parts: f"{node.id}-{count}"'
   - name: many ids
-    about: nor do they when each has given a thousand
+    about: ids stay unique after each node has generated a thousand
     scenario: many_ids.yaml
     hints:
-      - Does every node have a range of numbers? What does it do when they are used up?
-      - The name of the node as a part of the id needs no range.
+      - Does each node have a fixed range of numbers? What happens when the range is used up?
+      - If the node's name is part of the id, you need no ranges.
   - name: restart
-    about: a node that was restarted gives no id of an earlier life
+    about: a restarted node does not repeat an id from before the restart
     scenario: restart.yaml
     hints:
-      - The program starts again from its first line. What is your number then?
-      - Give each life of a node a name of its own, as a third part of the id. It must come from something that is not the same at the next start.
-      - 'Draw a long random number when the program starts: life = os.urandom(8).hex(). Or count the lives in a file.'
+      - The program starts again from its first line. What is the value of your counter then?
+      - >-
+        Give each incarnation of the node its own name, and use it as a third part of the id. The name must come from
+        something that differs at the next start.
+      - 'Draw a long random number when the program starts: life = os.urandom(8).hex(). Or count the restarts in a file.'
   - name: restarts
-    about: of none, however often it is restarted
+    about: ids stay unique across several restarts
     scenario: restarts.yaml
     hints:
-      - It worked once. What distinguishes the third life of a node from its first, and from its second?
-      - If you keep something in a file, look at what is in it after each start.
+      - One restart works. What distinguishes the third incarnation of a node from the first and the second?
+      - If you keep state in a file, look at the file's contents after each start.

@@ -1,4 +1,4 @@
-# Two nodes give more than a thousand ids each.
+# Two nodes generate more than a thousand ids each.
 sim: 1
 nodes: {count: 2, exec: [python3, server.py]}
 clients: {count: 2, timeout: 1s}

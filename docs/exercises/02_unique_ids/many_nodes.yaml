@@ -1,4 +1,4 @@
-# Three nodes, n1, n2 and n11, give ids, each to a client of its own.
+# Three nodes, n1, n2 and n11, generate ids. Each node has its own client.
 sim: 1
 nodes: {ids: [n1, n2, n11], exec: [python3, server.py]}
 clients: {count: 3, timeout: 1s}

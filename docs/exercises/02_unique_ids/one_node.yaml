@@ -1,4 +1,4 @@
-# One node gives ids to two clients, and none twice.
+# One node generates ids for two clients, without duplicates.
 sim: 1
 nodes: {count: 1, exec: [python3, server.py]}
 clients: {count: 2, timeout: 1s}

@@ -1,4 +1,4 @@
-# The node crashes and begins anew: its program starts again and has forgotten everything.
+# The node crashes and restarts. Its program loses all in-memory state.
 sim: 1
 nodes: {count: 1, exec: [python3, server.py]}
 clients: {count: 2, timeout: 200ms}

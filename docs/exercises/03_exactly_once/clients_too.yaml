@@ -1,4 +1,4 @@
-# What clients send comes twice as well.
+# Client requests are duplicated as well.
 sim: 1
 nodes: {count: 3, exec: [python3, server.py]}
 clients: {count: 2, timeout: 30s}

@@ -1,36 +1,46 @@
 title: Exactly once
-question: No answer came. Was the request lost, or the answer?
+question: When no reply arrives, was the request lost or the reply?
 checks:
   - name: passed on
-    about: the keeper hears of every addition
+    about: every addition reaches the keeper
     scenario: passed_on.yaml
     hints:
-      - The keeper has a handler for "count" already. Who sends it that message?
-      - node.ask(keeper(), then, type="count", delta=...) sends it, and calls then(answer) when the answer comes. When may the client be told that its addition is done?
+      - The keeper already has a handler for "count". Which node should send that message?
+      - >-
+        node.ask(keeper(), then, type="count", delta=...) sends it, and calls then(answer) when the reply arrives. When
+        is it safe to acknowledge the addition to the client?
       - 'def counted(answer): node.reply(message, type="add_ok")'
   - name: lost requests
-    about: an addition counts although every second message to the keeper is lost
+    about: an addition is counted even if half of the messages to the keeper are lost
     scenario: lost_requests.yaml
     hints:
-      - If your question is lost, its answer never comes, and the client waits for ever. Who could notice?
-      - node.after(0.1, action) calls action a tenth of a second later. If there is no answer by then, ask again. And then?
-      - 'Write a function ask() that does nothing if there was an answer; otherwise it sends the question and ends with node.after(0.1, ask)'
+      - If your request is lost, no reply ever arrives and the client waits forever. Which node could notice?
+      - >-
+        node.after(0.1, action) calls action a tenth of a second later. If there is no reply by then, retry. What if the
+        retry is lost too?
+      - >-
+        Write a function ask() that does nothing if a reply has arrived. Otherwise it sends the request and ends with
+        node.after(0.1, ask).
   - name: lost answers
-    about: an addition that had to be asked for again counts once
+    about: a retried addition is counted once
     scenario: lost_answers.yaml
     hints:
-      - The keeper has counted, and its answer is lost. What comes next, and how does it look to the keeper?
-      - Give each addition a name that is the same at every try, and that no other addition has. The msg_id that node.ask sends is new each time.
-      - The keeper remembers the names of what it has counted. What it knows it does not count again, but it answers. Who asks again has not heard the answer.
+      - The keeper counts an addition, and its reply is lost. What happens next, and how does that look to the keeper?
+      - Give each addition a unique id that stays the same on every retry. The msg_id that node.ask sends is new each time.
+      - >-
+        The keeper remembers the ids it has counted. It does not count a duplicate, but it must still reply, because a
+        retry means that the sender has not received the reply.
   - name: late
-    about: also when an old request comes two seconds after the newer ones
+    about: an addition is counted once even if a duplicate arrives two seconds after newer requests
     scenario: late.yaml
     hints:
-      - How many requests of a client does the keeper remember, and for how long?
-      - A client sends one request after the other, and gives them greater and greater numbers. What is a request whose number is smaller than the last one that was counted?
+      - How many requests per client does the keeper remember, and for how long?
+      - >-
+        A client sends one request at a time, with increasing numbers. What do you know about a request whose number is
+        lower than the last number counted?
   - name: clients too
-    about: also when it was the client's own message that came twice
+    about: an addition is counted once even if the client's own request is duplicated
     scenario: clients_too.yaml
     hints:
-      - Who gives the addition its name? If your node does it when a message comes, one that comes twice gets two names.
-      - The client has named its request already. message["src"] and message["body"]["msg_id"] are the same in both copies.
+      - Where does an addition get its id? If your node assigns the id on arrival, a duplicated request gets two ids.
+      - 'The client has already identified its request: message["src"] and message["body"]["msg_id"] are the same in both copies.'

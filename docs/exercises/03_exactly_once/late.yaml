@@ -1,4 +1,4 @@
-# Some messages come twice, and the second time up to two seconds late.
+# Some messages are duplicated, and the duplicate arrives up to two seconds late.
 sim: 1
 nodes: {count: 3, exec: [python3, server.py]}
 clients: {count: 2, timeout: 30s}

@@ -1,4 +1,4 @@
-# The keeper's answers get lost, too, and nobody can tell that from a lost question.
+# The keeper's replies are lost too. The sender cannot distinguish a lost reply from a lost request.
 sim: 1
 nodes: {count: 3, exec: [python3, server.py]}
 clients: {count: 2, timeout: 30s}

@@ -1,4 +1,4 @@
-# Half of what is sent to the keeper gets lost. Every answer arrives.
+# Half of the requests to the keeper are lost. Every reply arrives.
 sim: 1
 nodes: {count: 3, exec: [python3, server.py]}
 clients: {count: 2, timeout: 30s}

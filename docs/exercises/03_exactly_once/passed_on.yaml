@@ -1,4 +1,4 @@
-# The network works, and the keeper hears of every addition.
+# The network is reliable, and every addition must reach the keeper.
 sim: 1
 nodes: {count: 3, exec: [python3, server.py]}
 clients: {count: 2, timeout: 30s}

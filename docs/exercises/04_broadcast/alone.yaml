@@ -1,4 +1,4 @@
-# One node is told values, and says all of them when it is asked.
+# One node receives values and returns all of them on a read.
 sim: 1
 nodes: {count: 1, exec: [python3, server.py]}
 clients: {count: 2, timeout: 1s}

@@ -1,4 +1,4 @@
-# The network is cut in two, and later in other places. Five seconds after the last cut all nodes say the same.
+# The network is partitioned, and later partitioned differently. Five seconds after the last partition, all nodes must agree.
 sim: 1
 nodes: {count: 5, exec: [python3, server.py]}
 clients: {count: 5, timeout: 1s}

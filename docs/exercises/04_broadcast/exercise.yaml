@@ -1,30 +1,30 @@
 title: Broadcast
-question: How does everybody hear of everything, when messages get lost?
+question: How can every value reach every node when messages are lost?
 checks:
   - name: alone
-    about: one node says all that it was told
+    about: a single node returns every value it has received
     scenario: alone.yaml
     hints:
-      - What does read answer after two values came?
-      - A read takes nothing away. Whoever asks again wants to see all of it again.
+      - What does read return after two values have arrived?
+      - A read must not remove values. A second read must return all of them again.
       - 'In broadcast: values.append(message["body"]["message"])'
   - name: several
-    about: what one node was told, all five say in the end
+    about: a value sent to one node eventually reaches all five
     scenario: several.yaml
     hints:
-      - Nodes may send each other messages of any type that you invent. Which handler receives yours?
+      - Nodes can send each other messages of any type you define. Which handler receives your message?
       - >-
-        node.send(other, type="tell", value=value) needs @node.on("tell"). If you follow the topology, a node has to pass on
-        what it hears. If you tell everybody, it has not.
-      - Does it "never end"? Then two nodes tell each other the same for ever. Pass on only what was new to you.
+        node.send(other, type="tell", value=value) needs a handler, @node.on("tell"). If you follow the topology, nodes
+        must forward the values they receive. If you send to all nodes directly, they need not.
+      - Does sim report that the run never ends? Then two nodes keep sending each other the same value. Forward only new values.
   - name: cut
-    about: nothing is forgotten while the network is cut, and all have heard of it five seconds after
+    about: no value is lost in a partition, and all nodes have it five seconds after the network heals
     scenario: cut.yaml
     hints:
-      - Who sends a message does not learn that it was lost. What would the other node have to do, so that silence means something?
+      - The sender is not notified when a message is lost. What must the receiver do so that the sender can detect a loss?
       - >-
-        Let it answer, and remember for each other node what it has not answered yet. Go through that again and again:
-        node.after(1, tell_again) calls a function one second later, and the function can ask for the next second itself.
+        Have the receiver acknowledge, and track the unacknowledged values for each peer. Resend them periodically:
+        node.after(1, tell_again) calls a function one second later, and that function can schedule its own next call.
       - >-
-        A lost answer looks like a lost message. So a node is told things that it knows; is each in its list once?
-        And an answer is about what was in that message, not about what has come since.
+        A lost acknowledgement looks like a lost message, so a node will receive values it already has. Is each value
+        stored only once? Also, an acknowledgement covers only the values in that message, not values added since.

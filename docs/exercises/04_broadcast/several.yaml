@@ -1,4 +1,4 @@
-# Five nodes, each with a client that tells it something. Five seconds later all five say the same. No message is lost.
+# Five nodes receive values, each from its own client. Five seconds later, all five must agree. No messages are lost.
 sim: 1
 nodes: {count: 5, exec: [python3, server.py]}
 clients: {count: 5, timeout: 1s}

@@ -1,4 +1,4 @@
-# One node adds up what its two clients tell it.
+# One node sums the additions of its two clients.
 sim: 1
 nodes: {count: 1, exec: [python3, server.py]}
 clients: {count: 2, timeout: 1s}

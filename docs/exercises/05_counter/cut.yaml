@@ -1,4 +1,4 @@
-# Each node is cut off from the others for a while. Five seconds after the last cut all know the sum.
+# Each node is isolated for a while. Five seconds after the last partition, all nodes must return the correct sum.
 sim: 1
 nodes: {count: 3, exec: [python3, server.py]}
 clients: {count: 3, timeout: 1s}

@@ -1,4 +1,4 @@
-# Clients take away, too, and the network is cut meanwhile.
+# Clients also subtract, while the network is partitioned.
 sim: 1
 nodes: {count: 3, exec: [python3, server.py]}
 clients: {count: 3, timeout: 1s}

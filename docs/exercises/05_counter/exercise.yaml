@@ -1,40 +1,42 @@
-title: A counter that merges
-question: How can everybody add at the same time, and all come to the same sum?
+title: A CRDT counter
+question: How can all nodes accept additions concurrently and still converge on the same sum?
 checks:
   - name: alone
-    about: one node adds up what it is told
+    about: a single node sums the additions it receives
     scenario: alone.yaml
     hints:
-      - What does read answer? It says 0 until you change it.
-      - Add message["body"]["delta"] to a variable of the whole program. A Python function needs "global total" to change it.
+      - What does read return? It returns 0 until you change it.
+      - Add message["body"]["delta"] to a global variable. A Python function needs "global total" to modify it.
   - name: several
-    about: three nodes add by themselves, and all know the sum in the end
+    about: three nodes accept additions independently and converge on the sum
     scenario: several.yaml
     hints:
       - >-
-        n1 was told 3 and n2 was told 4. They tell each other "3" and "4", and then again. What has each to remember, so that
-        the sum is 7, and stays 7?
-      - Too high? Then something was added twice. Too low? Then a number took the place of another one.
-      - Keep one count for each node, of what that node was told by clients. Only the node itself changes its own. A read adds all of them up.
+        A client adds 3 at n1, and another adds 4 at n2. The nodes send each other "3" and "4", and later send them
+        again. What must each node store so that the sum is 7 and stays 7?
+      - If the sum is too high, something was added twice. If it is too low, one number overwrote another.
+      - >-
+        Keep one count per node, for the additions from that node's clients. Each node increments only its own count. A
+        read returns the sum of all counts.
   - name: twice
-    about: the sum is right although messages come twice and overtake one another
+    about: the sum is correct when messages are duplicated and reordered
     scenario: twice.yaml
     hints:
-      - '"Add 3" means something else when it comes twice. Which message means the same however often it comes?'
-      - '"n1 has 12 by now" can come twice. But what if "n1 has 9" comes after it?'
-      - As long as a count only grows, the greater of two counts is the newer one.
+      - '"Add 3" has a different effect when it arrives twice. Which message is idempotent, with the same effect however often it arrives?'
+      - '"n1''s count is 12" can safely arrive twice. But what if "n1''s count is 9" arrives after it?'
+      - As long as a count only grows, the larger of two values is the newer.
   - name: cut
-    about: the sum is right five seconds after the network was cut
+    about: the sum is correct five seconds after a partition
     scenario: cut.yaml
     hints:
-      - The last message before a silence may be the one that was lost. Who will ever send it again?
+      - The last message a node sends may be lost. What would cause it to be sent again?
       - >-
-        Nobody has to know what was lost. Tell all that you know, again and again: node.after(0.5, gossip), and node.on_start(gossip)
-        for the first time.
+        You do not need to know which messages were lost. Send your whole state periodically with node.after(0.5,
+        gossip), and start with node.on_start(gossip).
   - name: down
-    about: the sum goes down, too
+    about: the counter also supports negative deltas
     scenario: down.yaml
     hints:
-      - The greater count was the newer one because counts only grew. What if one goes from 12 to 9?
-      - Can you say "12, and 3 of it taken away" with numbers that only grow?
-      - Two counts for each node, one of what was added and one of what was taken away. Merge each as before; a read subtracts.
+      - The larger count was the newer only because counts never decreased. What if a count goes from 12 to 9?
+      - Can you represent "12 added, 3 subtracted" with numbers that only grow?
+      - Keep two counts per node, one for increments and one for decrements. Merge each as before. A read returns the difference.

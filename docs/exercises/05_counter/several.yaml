@@ -1,4 +1,4 @@
-# Three nodes, each with a client that adds, often at the same time. Five seconds later all know the sum. No message is lost.
+# Three nodes take concurrent additions, each from its own client. Five seconds later, all must return the correct sum. No messages are lost.
 sim: 1
 nodes: {count: 3, exec: [python3, server.py]}
 clients: {count: 3, timeout: 1s}

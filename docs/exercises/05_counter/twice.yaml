@@ -1,4 +1,4 @@
-# Between nodes every second message comes twice, and messages overtake one another. Those of clients do not.
+# Messages between nodes are reordered, and half of them are duplicated. Client messages are not affected.
 sim: 1
 nodes: {count: 3, exec: [python3, server.py]}
 clients: {count: 6, timeout: 1s}

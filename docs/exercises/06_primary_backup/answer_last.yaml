@@ -1,4 +1,4 @@
-# n1 can reach nobody but its client when it is asked for a write. Then it crashes.
+# n1 receives a write while it can reach only its client. Then it crashes.
 sim: 1
 nodes: {count: 3, exec: [python3, server.py]}
 clients: {count: 2, timeout: 500ms}

@@ -1,4 +1,4 @@
-# The network falls apart in one way after the other, and heals again.
+# The network is partitioned in a series of different ways, and heals again.
 sim: 1
 nodes: {count: 3, exec: [python3, server.py]}
 clients: {count: 4, timeout: 500ms}

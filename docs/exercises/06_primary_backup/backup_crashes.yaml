@@ -1,4 +1,4 @@
-# n2 crashes and never comes back. n1 goes on without it.
+# n2 crashes permanently. n1 must continue without it.
 sim: 1
 nodes: {count: 3, exec: [python3, server.py]}
 clients: {count: 2, timeout: 500ms}

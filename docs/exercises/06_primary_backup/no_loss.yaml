@@ -1,4 +1,4 @@
-# n1 answers a write and crashes. n2 has to know of it.
+# n1 acknowledges a write and crashes. n2 must have the write.
 sim: 1
 nodes: {count: 3, exec: [python3, server.py]}
 clients: {count: 2, timeout: 500ms}

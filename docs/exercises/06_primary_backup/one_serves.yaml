@@ -1,4 +1,4 @@
-# Nothing goes wrong. n1 serves its clients, and n2 and n3 refuse theirs.
+# No faults. n1 serves its clients, and n2 and n3 reject requests.
 sim: 1
 nodes: {count: 3, exec: [python3, server.py]}
 clients: {count: 4, timeout: 500ms}

@@ -1,4 +1,4 @@
-# n2 is cut off from n1 and n3, and clients ask all of them.
+# n2 is partitioned from n1 and n3. Clients send requests to all three nodes.
 sim: 1
 nodes: {count: 3, exec: [python3, server.py]}
 clients: {count: 4, timeout: 500ms}

@@ -1,4 +1,4 @@
-# What n1 tells n2 about the first write is slow, and comes after what it tells about the second. Then n1 crashes.
+# The copy of the first write is delayed and reaches n2 after the copy of the second. Then n1 crashes.
 sim: 1
 nodes: {count: 3, exec: [python3, server.py]}
 clients: {count: 2, timeout: 500ms}

@@ -1,4 +1,4 @@
-# n1 is cut off from n2 and n3, and clients ask all of them.
+# n1 is partitioned from n2 and n3. Clients send requests to all three nodes.
 sim: 1
 nodes: {count: 3, exec: [python3, server.py]}
 clients: {count: 4, timeout: 500ms}

@@ -1,4 +1,4 @@
-# n1 crashes and never comes back. Two seconds later n2 serves, and n3 does not.
+# n1 crashes permanently. Two seconds later, n2 must serve and n3 must not.
 sim: 1
 nodes: {count: 3, exec: [python3, server.py]}
 clients: {count: 2, timeout: 500ms}

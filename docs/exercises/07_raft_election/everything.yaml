@@ -1,4 +1,4 @@
-# Five nodes, a slow network that falls apart in one way after the other, and nodes that are paused.
+# Five nodes on a slow network, with a series of different partitions and with process pauses.
 sim: 1
 nodes: {count: 5, exec: [python3, server.py]}
 clients: {count: 5, timeout: 300ms}

@@ -1,55 +1,55 @@
-title: 'Raft: the election'
-question: How do nodes agree on who leads, when each of them may be cut off or dead?
+title: 'Raft: leader election'
+question: How do nodes agree on a leader when any node may crash or be partitioned?
 checks:
   - name: leader
-    about: the first who asks for votes gets them, and leads
+    about: the first candidate gets the votes and becomes leader
     scenario: leader.yaml
     hints:
-      - Who hears of no leader wants to be one. It asks all others for their votes, and says in which term.
-      - 'Send it with node.ask(other, count_vote, type="RequestVote", term=term). count_vote is called with each answer.'
-      - Its own vote counts, too. With three nodes, one more is a majority; len(node.ids) says how many there are.
+      - A node that hears from no leader becomes a candidate. It requests votes from all other nodes, and includes its term.
+      - Send the request with node.ask(other, count_vote, type="RequestVote", term=term). count_vote is called with each reply.
+      - The candidate's own vote counts too. With three nodes, one more vote makes a majority; len(node.ids) is the number of nodes.
   - name: stays
-    about: while nothing goes wrong, the leader stays the same
+    about: without faults, the leader does not change
     scenario: stays.yaml
     hints:
-      - The others cannot see that the leader lives. It has to say so before they lose patience.
-      - Every 50 milliseconds the leader sends AppendEntries to all. Who gets it waits from the beginning.
-      - An alarm that was set cannot be stopped. Give each a number; one that is not the last does nothing.
+      - Followers cannot see that the leader is alive. It must send a heartbeat before their election timeouts expire.
+      - The leader sends AppendEntries to all nodes every 50 milliseconds. Each receiver resets its election timer.
+      - A timer cannot be cancelled. Number the timers, and make every timer except the latest do nothing.
   - name: split vote
-    about: when each has voted for itself, they try again
+    about: after a split vote, the candidates try again
     scenario: split_vote.yaml
     hints:
-      - Nobody has a majority now, and nobody will. What does a candidate do that has waited for some time?
-      - It begins a new term and asks again. If all do so at the same moment, what have they gained?
-      - Draw the time anew for each attempt, between 0.15 and 0.3 seconds.
+      - No candidate has a majority, and none can get one in this term. What should a candidate do after waiting for a while?
+      - It starts a new term and requests votes again. What happens if all candidates do so at the same time?
+      - Choose a new random timeout for each attempt, between 0.15 and 0.3 seconds.
   - name: one a term
-    about: no two nodes lead in the same term
+    about: there is at most one leader per term
     scenario: one_a_term.yaml
     hints:
-      - An id has the term in it. Two leaders of one term give the same ids. How can both have a majority?
-      - A node has one vote in each term. It has to remember whom it gave it to.
-      - A candidate has given its vote away, to itself.
+      - An id contains the term, so two leaders in one term generate the same ids. How could both have won a majority?
+      - A node has one vote per term. It must remember which candidate it voted for.
+      - 'A candidate has already used its vote: it voted for itself.'
   - name: takes over
-    about: when the leader has crashed, another one leads soon
+    about: after the leader crashes, a new leader is elected soon
     scenario: takes_over.yaml
     hints:
-      - Two of three are a majority. Whose answer does your candidate wait for?
-      - A new term is a new election. What of the last one must be forgotten?
+      - Two of three nodes are a majority. Which replies does your candidate wait for?
+      - A new term is a new election. Which state from the previous election must be reset?
   - name: old leader
-    about: a leader that was cut off does not go on when it hears of the next one
+    about: a partitioned leader steps down when it learns of a newer leader
     scenario: old_leader.yaml
     hints:
-      - Each message has the term of its sender in it. What does a leader know when that is later than its own?
-      - Whoever hears of a later term is a follower in it, whatever it was before.
-      - A follower needs an alarm. Does one that was the leader have one?
+      - Every message carries the sender's term. What can a leader conclude if that term is later than its own?
+      - A node that sees a later term becomes a follower in that term, regardless of its role.
+      - A follower needs an election timer. Does a former leader have one running?
   - name: late votes
-    about: a vote counts in the term in which it was given
+    about: a vote counts only in the term in which it was cast
     scenario: late_votes.yaml
     hints:
-      - An answer may come when its question is no longer of interest. What has happened to n1 since it asked?
-      - Say in the answer in which term the vote was given. Count it only in that one.
+      - A reply may arrive after its request has become obsolete. What has happened to n1 since it sent the request?
+      - Include the term of the vote in the reply, and count the vote only in that term.
   - name: everything
     about: five nodes, a slow network, and every kind of partition
     scenario: everything.yaml
     hints:
-      - sim open draws the run. Look for the term in the id that was given twice, and for who voted in that term.
+      - sim open draws the run. Find the term in the duplicated id, and see which nodes voted in that term.

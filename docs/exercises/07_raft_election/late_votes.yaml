@@ -1,4 +1,4 @@
-# What n1 is told comes a third of a second late. When it hears of its votes, it is in another term.
+# Messages to n1 are delayed by a third of a second, so its votes arrive when it is already in another term.
 sim: 1
 nodes: {count: 3, exec: [python3, server.py]}
 clients: {count: 3, timeout: 300ms}

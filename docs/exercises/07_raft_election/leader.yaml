@@ -1,4 +1,4 @@
-# n2 and n3 begin a little late. So n1 is the first who wants to lead, and they vote for it.
+# n2 and n3 start slightly late, so n1 is the first candidate and gets their votes.
 sim: 1
 nodes: {count: 3, exec: [python3, server.py]}
 clients: {count: 1, timeout: 300ms}

@@ -1,4 +1,4 @@
-# n1 leads, and is cut off from the others, which elect another leader. When it hears them again, it leads no more.
+# The leader n1 is isolated, and the other nodes elect a new leader. After the partition heals, n1 must step down.
 sim: 1
 nodes: {count: 3, exec: [python3, server.py]}
 clients: {count: 1, timeout: 300ms}

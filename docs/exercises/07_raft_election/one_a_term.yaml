@@ -1,4 +1,4 @@
-# All three nodes want to lead before they hear of each other. Then votes arrive, but nobody hears of a leader for a while.
+# All three nodes become candidates before any message arrives. Then votes are delivered, but heartbeats are held back for a while.
 sim: 1
 nodes: {count: 3, exec: [python3, server.py]}
 clients: {count: 3, timeout: 300ms}

@@ -1,4 +1,4 @@
-# All three nodes want to lead before they hear of each other, and each votes for itself. Later one of them leads.
+# All three nodes become candidates before any message arrives, and each votes for itself. A leader must be elected later.
 sim: 1
 nodes: {count: 3, exec: [python3, server.py]}
 clients: {count: 3, timeout: 300ms}

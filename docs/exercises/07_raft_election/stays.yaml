@@ -1,4 +1,4 @@
-# n2 and n3 begin a little late, so n1 leads first. Nothing goes wrong, and it still leads two seconds later.
+# n2 and n3 start slightly late, so n1 is the first leader. Without faults, it must still be leader two seconds later.
 sim: 1
 nodes: {count: 3, exec: [python3, server.py]}
 clients: {count: 1, timeout: 300ms}

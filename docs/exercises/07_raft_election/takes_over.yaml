@@ -1,4 +1,4 @@
-# n1 leads first, and crashes. One of the others leads soon, though n1 never votes again.
+# The first leader, n1, crashes. Another node must be elected soon, without n1's vote.
 sim: 1
 nodes: {count: 3, exec: [python3, server.py]}
 clients: {count: 3, timeout: 300ms}

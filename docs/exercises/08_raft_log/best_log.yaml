@@ -1,4 +1,4 @@
-# n3 misses a write. n1, the leader, crashes, and n3 is the first who wants to be the next.
+# n3 misses a write. The leader n1 crashes, and n3 is the first candidate to replace it.
 sim: 1
 nodes: {count: 3, exec: [python3, server.py]}
 clients: {count: 2, timeout: 500ms}

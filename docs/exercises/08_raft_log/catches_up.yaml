@@ -1,4 +1,4 @@
-# n3 misses two writes, and n1, which could tell it, crashes. n2 leads next, and needs n3 for a majority.
+# n3 misses two writes, and n1 crashes before it can resend them. The next leader, n2, needs n3 for a majority.
 sim: 1
 nodes: {count: 3, exec: [python3, server.py]}
 clients: {count: 2, timeout: 500ms}

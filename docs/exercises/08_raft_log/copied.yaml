@@ -1,4 +1,4 @@
-# n1 leads, writes and crashes. n2 is the next leader, and has to know what was written.
+# The leader n1 performs a write and crashes. The next leader, n2, must have the write.
 sim: 1
 nodes: {count: 3, exec: [python3, server.py]}
 clients: {count: 2, timeout: 500ms}

@@ -1,4 +1,4 @@
-# The network falls apart in one way after the other, and nodes are paused.
+# A series of different network partitions, and process pauses.
 sim: 1
 nodes: {count: 3, exec: [python3, server.py]}
 clients: {count: 4, timeout: 500ms}

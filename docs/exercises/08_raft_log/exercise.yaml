@@ -1,72 +1,76 @@
-title: 'Raft: the log'
-question: How does a group of nodes do the same things in the same order, whoever leads it?
+title: 'Raft: log replication'
+question: How do nodes apply the same operations in the same order when leaders change?
 checks:
   - name: copied
-    about: when the leader has crashed, the next one knows what was written
+    about: after the leader crashes, the next leader has the written values
     scenario: copied.yaml
     hints:
-      - Each node keeps values of its own, and they are the same if all carry out the same requests in the same order. That order is the log.
-      - The leader appends a request to its log and sends AppendEntries with it. When do the others carry it out?
-      - The leader says in leader_commit how far the log is decided. Everybody carries out the entries up to there.
+      - >-
+        Each node has its own copy of the values. The copies stay equal if all nodes apply the same requests in the same
+        order. The log defines that order.
+      - The leader appends a request to its log and sends it in AppendEntries. When do the followers apply it?
+      - The leader sends its commit index in leader_commit. Every node applies the entries up to that index.
   - name: majority
-    about: a leader that is cut off answers no write
+    about: an isolated leader acknowledges no writes
     scenario: majority.yaml
     hints:
-      - What does the next leader know of a write that only n1 has? And what has the client been told?
-      - Answer when the entry is carried out, and carry it out when a majority has it.
-      - For each other node, remember in match_index the last entry that it has confirmed. The leader has its entries, too.
+      - Does the next leader know about a write that only n1 has? What response has the client received?
+      - Reply when the entry is applied, and apply it when a majority has stored it.
+      - For each peer, record the last acknowledged entry in match_index. The leader's own copy counts too.
   - name: old leader
-    about: nor does it answer reads
+    about: an isolated leader serves no reads
     scenario: old_leader.yaml
     hints:
-      - n1 believes that it leads. How could it find out that there is a newer leader, and newer values?
-      - A read may go through the log like a write.
+      - n1 believes that it is still the leader. How could it find out that there is a newer leader with newer values?
+      - A read can go through the log like a write.
   - name: catches up
-    about: who has missed something is told by the next leader
+    about: the next leader sends a lagging follower the entries it missed
     scenario: catches_up.yaml
     hints:
-      - The next leader does not know what n3 has. It can only try.
-      - If n3 does not have the entry before the new ones, it refuses them. Then the leader tries one entry earlier.
-      - next_index is per node, and begins anew with each leader. What do you do with it when the answer is a refusal?
+      - The new leader does not know which entries n3 has. It can only find out by trying.
+      - If n3 lacks the entry that precedes the new entries, it rejects them. The leader then retries from one entry earlier.
+      - next_index is kept per peer and is reset by each new leader. How should it change after a rejection?
   - name: no holes
-    about: and it is told everything, in its place
+    about: a lagging follower stores every entry at the correct index
     scenario: no_holes.yaml
     hints:
-      - An entry has a place in the log, and it must be the same on all nodes. What comes before it has to be there.
-      - AppendEntries says which entry comes before the new ones, by its index and its term. Who does not have that one refuses.
+      - An entry must have the same index on all nodes, so all earlier entries must be present first.
+      - AppendEntries identifies the preceding entry by its index and term. A follower that lacks that entry rejects the request.
   - name: overwritten
-    about: an entry that was never decided gives way to one that was
+    about: a committed entry replaces a conflicting uncommitted entry
     scenario: overwritten.yaml
     hints:
-      - Two entries have the same index and different terms. Which one goes, and what about those behind it?
-      - A client of n1 still waits for the entry that is gone. What do you tell it when another one is carried out in its place?
+      - Two entries have the same index but different terms. Which is deleted, and what happens to the entries after it?
+      - A client of n1 is still waiting for the deleted entry. How do you respond when a different entry is applied at that index?
   - name: late message
-    about: a message that comes late takes nothing away
+    about: a delayed message does not truncate the log
     scenario: late.yaml
     hints:
-      - n2 has two entries, and an old message brings only the first. Is the second one wrong?
-      - Delete an entry only if another one with the same index and another term comes.
+      - n2 has two entries, and an old message contains only the first. Does that make the second entry wrong?
+      - Delete an entry only if you receive an entry with the same index and a different term.
   - name: best log
-    about: nobody leads who has missed a write that was answered
+    about: a node that lacks an acknowledged write cannot become leader
     scenario: best_log.yaml
     hints:
-      - A write that was answered is in the logs of a majority, and a leader needs the votes of a majority. So somebody knows.
-      - Whoever votes compares its own log with that of the candidate, and refuses if its own has more.
+      - An acknowledged write is in the logs of a majority, and a leader needs votes from a majority. So at least one voter has the write.
+      - A voter compares its own log with the candidate's, and denies the vote if its own log is more up to date.
   - name: newest log
-    about: a log with a later term is better than a longer one
+    about: a log with a later last term is more up to date than a longer log
     scenario: newest_log.yaml
     hints:
-      - n1 has three entries of the first term, which nobody confirmed. n3 has one that was answered. Which log is better?
-      - Compare the terms of the last entries first, and the lengths only if the terms are the same.
+      - >-
+        n1 has three unacknowledged entries from the first term. n3 has one entry whose write was acknowledged to a
+        client. Which log should win?
+      - Compare the terms of the last entries first. Compare the lengths only if the terms are equal.
   - name: old terms
-    about: an entry of an earlier term is not decided by counting its copies
+    about: an entry from an earlier term is not committed by counting replicas
     scenario: old_terms.yaml
     hints:
-      - n1 and n2 have the entry, and that is a majority. n3 does not have it, and leads next. Why do n1 or n2 vote for it?
-      - Figure 8 of the paper is about this. What does a leader commit, and what comes along with it?
+      - n1 and n2 have the entry, which is a majority. n3 lacks it but becomes the next leader. Why would n1 or n2 vote for n3?
+      - Figure 8 of the Raft paper shows this case. Which entries does a leader commit directly, and which are committed along with them?
   - name: everything
-    about: whatever becomes of the network
+    about: the history is linearizable under any network faults
     scenario: everything.yaml
     hints:
-      - sim open draws the run. Look for the operation that is impossible, and for who led before it and after.
-      - After each answer, ask again whether you still lead, and in which term.
+      - sim open draws the run. Find the impossible operation, and see which nodes were leader before and after it.
+      - After each reply from a peer, check again that this node is still leader, and in which term.

@@ -1,4 +1,4 @@
-# n2 is told of two writes, and then gets a late message that knows only of the first. n1 crashes, and n2 leads next.
+# n2 receives two writes, and then a delayed message that contains only the first. n1 crashes, and n2 becomes leader.
 sim: 1
 nodes: {count: 3, exec: [python3, server.py]}
 clients: {count: 2, timeout: 500ms}

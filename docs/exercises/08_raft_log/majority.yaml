@@ -1,4 +1,4 @@
-# n1 leads, and can reach nobody but its client when it is asked for a write. n2 leads next.
+# The leader n1 receives a write while it can reach only its client. Then n2 becomes leader.
 sim: 1
 nodes: {count: 3, exec: [python3, server.py]}
 clients: {count: 2, timeout: 500ms}

@@ -1,4 +1,4 @@
-# n1 is cut off with three writes that nobody else has. n2 leads next, and writes once. Then it crashes, and n1 is back.
+# n1 is isolated with three unreplicated writes. n2 becomes leader and performs one write. Then n2 crashes and n1 rejoins.
 sim: 1
 nodes: {count: 3, exec: [python3, server.py]}
 clients: {count: 4, timeout: 500ms}

@@ -1,4 +1,4 @@
-# n3 misses two writes, and hears of a third. Then it leads, and has to know all of them.
+# n3 misses two writes and receives a third. Then it becomes leader and must have all three.
 sim: 1
 nodes: {count: 3, exec: [python3, server.py]}
 clients: {count: 2, timeout: 500ms}

@@ -1,4 +1,4 @@
-# n1 leads, and is cut off. n2 leads next, and writes. Then n1 is asked what it knows.
+# The leader n1 is isolated. n2 becomes leader and performs a write. Then a client reads from n1.
 sim: 1
 nodes: {count: 3, exec: [python3, server.py]}
 clients: {count: 2, timeout: 500ms}

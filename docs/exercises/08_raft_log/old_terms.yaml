@@ -1,4 +1,4 @@
-# n1 has a write of an old term, and copies it to n2. n3 has one of a later term, and leads next.
+# n1 replicates an entry from an old term to n2. n3 has an entry from a later term and becomes the next leader.
 sim: 1
 nodes: {count: 3, exec: [python3, server.py]}
 clients: {count: 2, timeout: 5s}

@@ -1,4 +1,4 @@
-# n1 is cut off with a write that nobody else has. n2 leads next, and writes something else in its place. Then n1 leads again.
+# n1 is isolated with an unreplicated write. n2 becomes leader and writes a different entry at that index. Then n1 becomes leader again.
 sim: 1
 nodes: {count: 3, exec: [python3, server.py]}
 clients: {count: 2, timeout: 3s}

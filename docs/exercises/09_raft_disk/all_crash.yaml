@@ -1,4 +1,4 @@
-# All three nodes crash at once. When they are back, they know what was written.
+# All three nodes crash at once. After restarting, they must still have the written values.
 sim: 1
 nodes: {count: 3, exec: [python3, server.py]}
 clients: {count: 2, timeout: 500ms}

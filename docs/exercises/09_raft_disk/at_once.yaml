@@ -1,4 +1,4 @@
-# n1 and n2 have a write, and n3 misses it. n2 crashes in the moment in which it confirms it. The client is answered, n1 crashes for good, and n2 is back.
+# n1 and n2 have a write that n3 misses. n2 crashes just as it acknowledges the entry. The client gets its reply, n1 crashes permanently, and n2 restarts.
 sim: 1
 nodes: {count: 3, exec: [python3, server.py]}
 clients: {count: 2, timeout: 500ms}

@@ -1,4 +1,4 @@
-# Nodes crash and come back, all of them at once, too, and the network falls apart.
+# Nodes crash and restart, sometimes all at once, and the network is partitioned.
 sim: 1
 nodes: {count: 3, exec: [python3, server.py]}
 clients: {count: 4, timeout: 500ms}

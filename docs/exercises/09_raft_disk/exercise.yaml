@@ -1,32 +1,32 @@
-title: 'Raft: crash and disk'
-question: What must a node remember, so that its crash is no more than a pause?
+title: 'Raft: persistence'
+question: Which state must a node persist so that a crash is no worse than a pause?
 checks:
   - name: all crash
-    about: when all nodes were down, they still know what was written
+    about: written values survive a crash of all nodes
     scenario: all_crash.yaml
     hints:
-      - After a crash your program starts from its first line. What is in the log then?
-      - Files stay. Write the log to one with json.dump when it changes, and read it when the program starts.
-      - The values need no file. They come from carrying out the log again, from its beginning, once it is known how far it is decided.
+      - After a crash, your program starts from its first line. What does the log contain then?
+      - Files survive a crash. Write the log to a file with json.dump whenever it changes, and read it at startup.
+      - The values need not be saved. The node rebuilds them by replaying the log from the start, once it learns the commit index.
   - name: at once
-    about: what a node has confirmed is on its disk
+    about: a node persists an entry before acknowledging it
     scenario: at_once.yaml
     hints:
-      - The leader answers its client because n2 has the entry, too. What if n2 loses it a moment later?
-      - Write the file first, and answer then. That goes for the leader and for those who copy its log.
+      - The leader replies to its client because n2 also has the entry. What if n2 loses the entry a moment later?
+      - Write the file first, then reply. This applies to both the leader and the followers.
   - name: one vote
-    about: a node that was restarted does not vote again in the same term
+    about: a restarted node does not vote twice in one term
     scenario: one_vote.yaml
     hints:
-      - n2 has voted for n1. What does it know of that after its crash, when n3 asks?
-      - Two things decide whether it may vote. Both have to be in the file before the vote is on its way.
+      - n2 has voted for n1. After its crash, does it remember that vote when n3 requests one?
+      - Two variables determine whether a node may vote. Both must be in the file before the vote is sent.
   - name: other entry
-    about: an entry that gave way to another one does not come back
+    about: an overwritten entry does not reappear after a crash
     scenario: other_entry.yaml
     hints:
-      - The log of n1 is as long as before, but it is not the same. Is it in the file?
+      - n1's log has the same length as before, but different contents. Was the change saved to the file?
   - name: everything
     about: crashes and partitions, in any order
     scenario: everything.yaml
     hints:
-      - Go through all places where the term, the vote or the log changes. Is each of them followed by a write to the file, before any message?
+      - Find every place where the term, the vote or the log changes. Is the file written after each change, before any message is sent?

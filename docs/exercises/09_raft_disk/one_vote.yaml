@@ -1,4 +1,4 @@
-# n1 and n3 want to lead in the same term. n2 crashes in the moment in which it votes for n1, comes back, and is asked by n3.
+# n1 and n3 are candidates in the same term. n2 crashes just as it votes for n1, restarts, and receives n3's vote request.
 sim: 1
 nodes: {count: 3, exec: [python3, server.py]}
 clients: {count: 2, timeout: 100ms}
@@ -25,7 +25,7 @@ steps:
   - {await: c2, result: any}
   - {begin: read y, client: c1, through: n1}
   - {await: c1, result: any}
-  # With bad luck nobody was elected so far, and a run in which nothing succeeds says nothing.
+  # With some seeds no leader has been elected yet, and a run without a successful operation is inconclusive.
   - {end: n1_asks}
   - {end: n1_tells}
   - {end: n3_tells}

@@ -1,4 +1,4 @@
-# n1 has a write that nobody confirmed, and n2 puts another one in its place. Then both crash, and only n1 is back.
+# n1 has an unacknowledged entry, which n2 overwrites. Then both crash, and only n1 restarts.
 sim: 1
 nodes: {count: 3, exec: [python3, server.py]}
 clients: {count: 2, timeout: 300ms}

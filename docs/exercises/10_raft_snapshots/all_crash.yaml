@@ -1,4 +1,4 @@
-# What was written first is only in the snapshots when all nodes crash. They come back, and still know it.
+# All nodes crash when the earliest writes exist only in snapshots. After restarting, they must still have those writes.
 sim: 1
 nodes: {count: 3, exec: [python3, server.py]}
 clients: {count: 1, timeout: 500ms}

@@ -1,42 +1,50 @@
 title: 'Raft: snapshots'
-question: How does a log that only grows fit on a disk that does not?
+question: How can an ever-growing log fit on a finite disk?
 checks:
   - name: sent
-    about: who lacks entries that are gone is sent a snapshot
+    about: a follower that needs discarded entries is sent a snapshot
     scenario: sent.yaml
     hints:
-      - After more than 20 entries were carried out, what they have made of the values says as much as they do. Keep that, and forget them.
-      - Keep the last of the forgotten entries as the first of the log. The one after it needs something to come before it.
-      - n3 needs the entry at next_index. What if that is before log_begins? Send InstallSnapshot instead, and go on behind it.
+      - Once more than 20 entries have been applied, the resulting values can replace them. Save the values and discard the entries.
+      - >-
+        Keep the last entry covered by the snapshot as the first element of the log. The next entry needs a predecessor
+        for the consistency check.
+      - >-
+        n3 needs the entry at next_index. What if that index is before log_begins? Send InstallSnapshot instead, and
+        continue with the entries after the snapshot.
   - name: received
-    about: and who gets one knows what was written
+    about: a follower that installs a snapshot has all written values
     scenario: received.yaml
     hints:
-      - A snapshot takes the place of the log up to its index. Which of your variables say something about that part?
-      - There are values, commit_index, log, log_begins, and the snapshot itself, which may be sent on.
-      - The keys are numbers, and a JSON object has strings for keys. A list of pairs keeps them as they are.
-      - An index counts from the beginning of time, and a position in the list from log_begins. Look for a len(log) that should be last_index().
+      - A snapshot replaces the log up to its index. Which of your variables describe that part of the log?
+      - They are values, commit_index, log, log_begins, and the snapshot itself, which this node may later send to others.
+      - The keys are numbers, but the keys of a JSON object are strings. A list of pairs preserves their type.
+      - >-
+        A log index counts from the first entry ever, but a list position counts from log_begins. Look for a len(log)
+        that should be last_index().
   - name: all crash
-    about: after a crash a node goes on from its snapshot
+    about: after a crash, a node recovers from its snapshot
     scenario: all_crash.yaml
     hints:
-      - The file has the log. What else is needed now to know the values?
-      - What are values and commit_index when a program has just started, and the log in its file begins at 40?
-      - 'The keys of a JSON object are strings: {4: 7} comes back from the file as {"4": 7}. Write a list of pairs.'
+      - The file contains the log. What else do you now need to rebuild the values?
+      - What should values and commit_index be at startup if the saved log begins at index 40?
+      - 'The keys of a JSON object are strings: {4: 7} is read back from the file as {"4": 7}. Write a list of pairs.'
   - name: once
-    about: no request is carried out a second time
+    about: no request is applied twice
     scenario: once.yaml
     hints:
-      - After a crash all entries behind the snapshot are carried out again. On which values?
-      - The snapshot is what the values were at log_begins. They have changed since. Keep a copy.
+      - After a crash, all entries after the snapshot are replayed. To which values are they applied?
+      - The snapshot must hold the values as of log_begins, but the current values have changed since then. Keep a separate copy.
   - name: late snapshot
-    about: a snapshot that comes late takes nothing away
+    about: a delayed snapshot does not discard newer entries
     scenario: late.yaml
     hints:
-      - n3 has confirmed entries behind the snapshot, and the leader counts on them. What is left of them when it comes again?
-      - A snapshot is of use only to a node that has carried out less.
+      - >-
+        n3 has acknowledged entries after the snapshot, and the leader relies on that. What happens to those entries
+        when the snapshot arrives again?
+      - A snapshot is useful only to a node that has applied fewer entries than the snapshot covers.
   - name: everything
     about: crashes and partitions, in any order
     scenario: everything.yaml
     hints:
-      - All that is in a snapshot was decided. What does your program do with AppendEntries that begin before log_begins?
+      - Everything in a snapshot is committed. What does your program do with an AppendEntries whose entries start before log_begins?

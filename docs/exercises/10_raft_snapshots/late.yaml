@@ -1,4 +1,4 @@
-# n3 gets a snapshot twice, and the second time is late: it has confirmed newer entries since. Then n1 crashes.
+# n3 receives a snapshot twice. The duplicate arrives after n3 has acknowledged newer entries. Then n1 crashes.
 sim: 1
 nodes: {count: 3, exec: [python3, server.py]}
 clients: {count: 1, timeout: 500ms}

@@ -1,4 +1,4 @@
-# All nodes crash when some requests have come since the last snapshot. Each of them counts once.
+# All nodes crash a few requests after the last snapshot. Each request must take effect once.
 sim: 1
 nodes: {count: 3, exec: [python3, server.py]}
 clients: {count: 1, timeout: 500ms}

@@ -1,4 +1,4 @@
-# n3 is down for a while, and gets a snapshot when it is back. Then it leads, and has to know all of it.
+# n3 is down for a while and receives a snapshot after restarting. Then it becomes leader and must have all values.
 sim: 1
 nodes: {count: 3, exec: [python3, server.py]}
 clients: {count: 1, timeout: 500ms}

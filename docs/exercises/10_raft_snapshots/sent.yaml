@@ -1,4 +1,4 @@
-# n3 is down while n1 and n2 do more than a log may keep. What it lacks is gone then, and n1 has to send a snapshot.
+# n3 is down while n1 and n2 apply more entries than a log may keep. The entries that n3 lacks are discarded, so n1 must send a snapshot.
 sim: 1
 nodes: {count: 3, exec: [python3, server.py]}
 clients: {count: 1, timeout: 500ms}

@@ -1,4 +1,4 @@
-# A transaction has a part on n2 and one on n3, and n3 is cut off. When it is back, there is nothing of the transaction on n2.
+# A transaction spans n2 and n3 while n3 is isolated. After the partition heals, the transaction must have had no effect on n2.
 sim: 1
 nodes: {count: 3, exec: [python3, server.py]}
 clients: {count: 2, timeout: 500ms}

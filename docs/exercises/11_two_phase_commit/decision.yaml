@@ -1,4 +1,4 @@
-# n1 has decided, and crashes when n2 knows it and n3 does not.
+# n1 crashes after its decision has reached n2 but not n3.
 sim: 1
 nodes: {count: 3, exec: [python3, server.py]}
 clients: {count: 2, timeout: 500ms}

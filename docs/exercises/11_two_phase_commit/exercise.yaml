@@ -1,59 +1,59 @@
 title: Two-phase commit
-question: How do several nodes do something together, or not at all?
+question: How can several nodes commit a transaction atomically?
 checks:
   - name: all or nothing
-    about: a transaction that cannot be done everywhere is done nowhere
+    about: a transaction that cannot commit on every shard commits on none
     scenario: all_or_nothing.yaml
     hints:
-      - n2 has done its part when n1 finds out that n3 is not there. Could n2 have waited?
-      - Ask first, and do it when all have said yes. With prepare, a node only remembers its parts; it carries them out at commit.
-      - What if one does not answer at all? After some time n1 has to decide without it.
+      - n2 has already applied its part when n1 finds that n3 is unreachable. Could n2 have waited?
+      - Collect votes first, and commit when all votes are yes. On prepare, a node only records its operations; it applies them on commit.
+      - What if a shard never replies? After a timeout, n1 must decide without it.
   - name: refused
-    about: one no is enough
+    about: a single no vote aborts the transaction
     scenario: refused.yaml
     hints:
-      - An answer is not always a yes. Who refuses, and why?
-      - A node that has promised to append to a list cannot promise somebody else something about the same list. It says no.
+      - A reply is not always a yes. Which node votes no, and why?
+      - A node that has prepared an append to a list cannot prepare another transaction on the same list. It votes no.
   - name: half seen
-    about: nobody sees one half of a transaction
+    about: no client observes a partial transaction
     scenario: half_seen.yaml
     hints:
-      - n2 has carried out its part, and n3 will do so in a moment. What does somebody see who reads both lists now?
-      - From its yes until it knows the outcome, a node must let nobody else read or change these lists.
+      - n2 has applied its part, and n3 is about to. What does a client see if it reads both lists now?
+      - From its yes vote until it learns the outcome, a node must not let other transactions read or modify these lists.
   - name: late vote
-    about: what was decided stays decided
+    about: a decision never changes
     scenario: late_vote.yaml
     hints:
-      - n1 has waited long enough, and told its client that nothing has happened. Now the last yes comes.
-      - A transaction is decided once. Remember which ones still wait for votes, and look there before you decide.
+      - n1 has timed out and reported to its client that the transaction aborted. Now the last yes vote arrives.
+      - A transaction is decided only once. Track the transactions that are still waiting for votes, and check that set before deciding.
   - name: in doubt
-    about: who has said yes keeps its promise until it knows the outcome
+    about: a node that voted yes stays prepared until it learns the outcome
     scenario: in_doubt.yaml
     hints:
-      - The message with the outcome was lost. May n3 decide by itself? What does it know of n2?
-      - n1 knows. Either n3 asks for what it does not know, again and again, or n1 says it until n3 has confirmed it.
-      - 'node.after(0.1, ask_again) calls a function that asks for all outcomes that are missing, and then sets the next alarm.'
+      - The message with the outcome was lost. May n3 decide unilaterally? What does it know about n2?
+      - n1 knows the outcome. Either n3 keeps asking for missing outcomes, or n1 resends the outcome until n3 acknowledges it.
+      - Use node.after(0.1, ask_again), where ask_again requests all missing outcomes and then schedules its own next call.
   - name: not yet
-    about: who asks before all have voted learns nothing
+    about: the coordinator reports no outcome while votes are outstanding
     scenario: not_yet.yaml
     hints:
-      - n2 asks about a transaction that is neither committed nor aborted. What does n1 answer?
-      - No answer is an answer, too. n2 will ask again.
+      - n2 asks about a transaction that is neither committed nor aborted. How should n1 reply?
+      - n1 does not have to reply at all. n2 will ask again.
   - name: promise
-    about: a promise is kept across a crash
+    about: a yes vote survives a crash
     scenario: promise.yaml
     hints:
-      - Files stay when a node crashes. What has to be in one before n3 says yes?
-      - It has to know which transaction it was, which parts, and whom to ask about it.
+      - Files survive a crash. What must n3 write to a file before it votes yes?
+      - It needs the transaction's name, its own operations, and the coordinator to ask for the outcome.
   - name: decision
-    about: and so is a decision
+    about: the coordinator's decision survives a crash
     scenario: decision.yaml
     hints:
-      - n3 asks n1, which has crashed since and started again. What does n1 know?
-      - Write down what is committed before anybody hears of it. What is not written down was never committed.
+      - n3 asks n1, which has since crashed and restarted. What does n1 still know?
+      - Persist a commit decision before sending it to any node or client. A transaction without a commit record was never committed.
   - name: everything
     about: crashes and partitions, in any order
     scenario: everything.yaml
     hints:
-      - After a crash n1 counts its transactions anew. Are two of them called the same?
-      - Go through all places where something changes that is in the file. Is it written before any message?
+      - After a crash, n1's transaction counter starts again. Can two transactions get the same name?
+      - Find every place where persistent state changes. Is the file written before any message is sent?

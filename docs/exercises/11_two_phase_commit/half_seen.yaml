@@ -1,4 +1,4 @@
-# n2 has heard that a transaction is committed, and n3 has not. Nobody may see one half of it.
+# n2 has received a transaction's commit message and n3 has not. No client may observe a partial transaction.
 sim: 1
 nodes: {count: 3, exec: [python3, server.py]}
 clients: {count: 2, timeout: 500ms}

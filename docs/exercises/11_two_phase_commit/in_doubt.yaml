@@ -1,4 +1,4 @@
-# n3 has said yes, and is cut off for a second before it hears that the transaction is committed.
+# n3 votes yes, and is isolated for a second before it learns that the transaction committed.
 sim: 1
 nodes: {count: 3, exec: [python3, server.py]}
 clients: {count: 2, timeout: 500ms}

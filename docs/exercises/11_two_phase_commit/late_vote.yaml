@@ -1,4 +1,4 @@
-# n3 says yes, but its answer takes so long that n1 has given up. Then it is too late.
+# n3 votes yes, but the vote arrives after n1 has timed out. The transaction must stay aborted.
 sim: 1
 nodes: {count: 3, exec: [python3, server.py]}
 clients: {count: 2, timeout: 250ms}

@@ -1,4 +1,4 @@
-# n3 takes a while to say yes. n2 has said so, and may ask meanwhile what was decided: nothing yet.
+# n3's vote is delayed. n2 has already voted yes, and may ask for the outcome before there is a decision.
 sim: 1
 nodes: {count: 3, exec: [python3, server.py]}
 clients: {count: 2, timeout: 500ms}

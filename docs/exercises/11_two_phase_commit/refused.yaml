@@ -1,4 +1,4 @@
-# n3 refuses its part, for another transaction is not over there. Then nothing of the transaction may happen.
+# n3 votes no because another transaction is still in progress there. The transaction must have no effect on any node.
 sim: 1
 nodes: {count: 3, exec: [python3, server.py]}
 clients: {count: 2, timeout: 500ms}

@@ -1,4 +1,4 @@
-# The server crashes now and then, and clients are paused for longer than a lease.
+# The server crashes repeatedly, and clients are paused for longer than a lease.
 sim: 1
 nodes: {count: 1, exec: [python3, server.py]}
 clients: {count: 3, timeout: 300ms}

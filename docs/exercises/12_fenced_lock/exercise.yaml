@@ -1,60 +1,64 @@
-title: A lock, a lease, and a fence
-question: What is a lock worth when its holder may sleep through the end of it?
+title: Locks, leases and fencing tokens
+question: How can a lock be safe if its holder may be paused until after the lease expires?
 checks:
   - name: one holder
-    about: of three clients that want a lock at once, one gets it
+    about: when three clients request a lock at once, exactly one gets it
     scenario: one_holder.yaml
     hints:
-      - What does your program have to remember between two requests?
-      - A dictionary from locks to the clients that have them; message["src"] is who asks.
-      - If you ask another node before you answer, others may come meanwhile. The lock must not look free to them.
+      - What must your program remember between requests?
+      - Keep a dictionary that maps each lock to its holder. message["src"] is the requesting client.
+      - If you call another node before replying, other requests may arrive in the meantime. The lock must not look free to them.
   - name: given back
-    about: its holder can give a lock back, and nobody else
+    about: only the holder can release a lock
     scenario: given_back.yaml
     hints:
-      - There is more than one lock, and more than one client that may ask for a release.
-      - A release by somebody who does not have the lock is refused with error 22, and changes nothing.
+      - There are several locks, and several clients that may send a release.
+      - Reject a release from a client that does not hold the lock with error 22, and change nothing.
   - name: lease ends
-    about: a client that has crashed keeps nobody waiting for more than a second
+    about: a crashed client blocks other clients for at most one second
     scenario: lease_ends.yaml
     hints:
-      - The server cannot know that a client has crashed. It can only stop waiting.
-      - 'node.after(1, action) calls action after a second. It may take the lock away from its holder.'
+      - The server cannot know that a client has crashed. It can only time out.
+      - node.after(1, action) calls action after one second. The action can revoke the lock.
       - 'node.after(1, lambda: end_lease(lock, message))'
   - name: whole lease
-    about: a lock that was given back and taken again is leased for a whole second
+    about: a lock that is released and reacquired gets a full one-second lease
     scenario: whole_lease.yaml
     hints:
-      - An alarm that was set cannot be stopped. What does yours do when the lock has been given back meanwhile?
-      - Let the alarm remember which grant it belongs to, and do nothing if another one has followed.
+      - A timer cannot be cancelled. What does your timer do if the lock has been released in the meantime?
+      - Have the timer remember which grant it belongs to, and do nothing if there has been a later grant.
   - name: late holder
-    about: who was suspended, and goes on after its lease, writes nothing any more
+    about: a paused client that resumes after its lease has expired can no longer write
     scenario: late_holder.yaml
     hints:
-      - n1 gives the locks here and n2 keeps the files. n2 does not know who has a lock. What does it see of that?
-      - A write brings the token of its grant. When n2 has seen token 2, what does it know about whoever comes with token 1?
-      - Count the grants, and give the number as the token. For each lock, remember the greatest token that wrote; refuse what is smaller.
+      - Here n1 grants the locks and n2 stores the files. n2 does not know which client holds a lock. What information does it get?
+      - A write carries the token of its grant. Once n2 has seen token 2, what does it know about a client that presents token 1?
+      - >-
+        Count the grants, and use the count as the token. For each lock, remember the highest token seen in a write, and
+        reject lower tokens.
   - name: later still
-    about: nor does it when the next holder has given the lock back
+    about: a stale write is still rejected after the next holder has released the lock
     scenario: later_still.yaml
     hints:
-      - The fence belongs to the file. It does not go when a lease does.
+      - The highest token seen belongs to the file. It must not be reset when a lease ends.
   - name: new tokens
-    about: tokens go on growing after the lock server was restarted
+    about: tokens keep increasing after the lock server restarts
     scenario: lock_server_restarts.yaml
     hints:
-      - After a crash your program starts from its first line. Which token comes next?
-      - 'lin-kv remembers: node.ask("lin-kv", then, type="write", key=lock, value=token). Whom do you tell the token first?'
-      - Read the last token of the lock from lin-kv, write the next one there, and answer the client when lin-kv has answered you.
+      - After a crash, your program starts from its first line. Which token does it grant next?
+      - >-
+        lin-kv keeps data across crashes: node.ask("lin-kv", then, type="write", key=lock, value=token). Which should
+        get the token first, lin-kv or the client?
+      - Read the lock's last token from lin-kv, write the next token there, and reply to the client after lin-kv has replied.
   - name: old fence
-    about: a file server that was restarted still refuses late holders
+    about: a restarted file server still rejects stale tokens
     scenario: file_server_restarts.yaml
     hints:
-      - n2 has forgotten which tokens it has seen. Who else knows of them?
-      - The last token that was given stands in lin-kv already. n2 may read it before it lets a write in.
+      - n2 has lost the tokens it has seen. Where else are tokens recorded?
+      - The last granted token is already in lin-kv. n2 can read it before accepting a write.
   - name: everything
     about: crashes and pauses, in any order
     scenario: everything.yaml
     hints:
-      - sim open draws the run. Look for the last crash before the operation that was impossible.
-      - Is there anything that your program tells a client before lin-kv has it?
+      - sim open draws the run. Find the last crash before the impossible operation.
+      - Does your program send a client anything that is not yet stored in lin-kv?

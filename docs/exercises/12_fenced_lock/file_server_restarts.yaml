@@ -1,4 +1,4 @@
-# A late holder again; but n2, which keeps the files, crashes before c1 goes on.
+# A holder resumes after its lease has expired, as in late_holder.yaml, but the file server n2 crashes before c1 resumes.
 sim: 1
 nodes: {count: 2, exec: [python3, server.py]}
 clients: {count: 2, timeout: 500ms}

@@ -1,4 +1,4 @@
-# Its holder gives a lock back, and nobody else can. One lock has nothing to do with another.
+# Only the holder can release a lock. Different locks are independent.
 sim: 1
 nodes: {count: 1, exec: [python3, server.py]}
 clients: {count: 2, timeout: 500ms}

@@ -1,4 +1,4 @@
-# c1 has the lock and is suspended, its clock too. c2 gets the lock and writes. Then c1 goes on, and knows of nothing.
+# c1 holds the lock and is paused with its clock frozen. c2 acquires the lock and writes. Then c1 resumes, unaware that its lease has expired.
 sim: 1
 nodes: {count: 2, exec: [python3, server.py]}
 clients: {count: 2, timeout: 500ms}

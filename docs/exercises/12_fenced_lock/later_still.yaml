@@ -1,4 +1,4 @@
-# As before, with one node for all; and c2 has given the lock back and taken it again when c1 goes on.
+# Like late_holder.yaml, but one node has both roles, and c2 releases and reacquires the lock before c1 resumes.
 sim: 1
 nodes: {count: 1, exec: [python3, server.py]}
 clients: {count: 2, timeout: 500ms}

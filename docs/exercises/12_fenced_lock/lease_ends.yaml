@@ -1,4 +1,4 @@
-# A holder crashes. Half a second later others still have to wait; after more than a second the lock is free.
+# The holder crashes. The lock must still be held half a second later, and must be free after more than a second.
 sim: 1
 nodes: {count: 1, exec: [python3, server.py]}
 clients: {count: 2, timeout: 500ms}

@@ -1,4 +1,4 @@
-# n1, which gives the locks, crashes between two grants. n2, which keeps the files, has seen the token of the first.
+# The lock server n1 crashes between two grants. The file server n2 has seen the token of the first grant.
 sim: 1
 nodes: {count: 2, exec: [python3, server.py]}
 clients: {count: 2, timeout: 500ms}

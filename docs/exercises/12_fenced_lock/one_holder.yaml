@@ -1,4 +1,4 @@
-# Three clients want one lock, at the same moment.
+# Three clients request the same lock at the same time.
 sim: 1
 nodes: {count: 1, exec: [python3, server.py]}
 clients: {count: 3, timeout: 500ms}

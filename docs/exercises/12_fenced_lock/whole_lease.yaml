@@ -1,4 +1,4 @@
-# A lock is given back and taken again. The second lease is a whole second long, too.
+# A lock is released and reacquired. The second lease must also last a full second.
 sim: 1
 nodes: {count: 1, exec: [python3, server.py]}
 clients: {count: 2, timeout: 500ms}

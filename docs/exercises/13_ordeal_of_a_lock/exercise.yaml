@@ -1,45 +1,47 @@
-title: The ordeal of a lock
-question: What has to happen, so that a lock server with one mistake is found out?
+title: Testing a lock server
+question: Which faults expose a bug in a lock server?
 kind: ordeal
 week: 11
 checks:
   - name: the right one
-    about: a lock server without mistakes passes your scenario
+    about: the correct lock server passes your scenario
     scenario: judge.yaml
     hints:
-      - Each step waits until the one before has ended as it says. How does an operation end that is refused?
-      - 'A step may say that any end will do: {perform: write x = 1, client: c1, result: any}'
+      - Each step waits until the previous step has ended with its expected result. What is the result of a rejected operation?
+      - 'A step can accept any result: {perform: write x = 1, client: c1, result: any}'
   - name: no fence
-    about: it fails if files ask for no token
+    about: the scenario fails if writes are not checked for a fencing token
     scenario: judge.yaml
     variant: writes_without_fence
     points: 2
     hints:
-      - A lease ends while its holder is asleep, and another client gets the lock. What does the first one do when it wakes up?
-      - 'Let c1 acquire, pause it, let c2 acquire and write, end the pause, and let c1 write.'
-      - A client that wakes up looks at its clock, and sees that the lease is over. Unless its clock slept too.
+      - A lease expires while its holder is paused, and another client acquires the lock. What does the first client do when it resumes?
+      - Have c1 acquire the lock, pause c1, have c2 acquire and write, end the pause, and have c1 write.
+      - A client that resumes checks its clock and sees that the lease has expired, unless its clock was frozen too.
       - '{pause: c1, clocks: freeze, id: asleep} and later {end: asleep}'
   - name: forgotten fence
-    about: it fails if the greatest token of a file is only in memory
+    about: the scenario fails if a file's highest token is kept only in memory
     scenario: judge.yaml
     variant: fence_without_sync
     points: 2
     hints:
-      - n1 gives the locks, and n2 has the files. When is it too late to forget a token, and when does it do harm?
-      - n2 has to crash after c2 has written, and before c1 wakes up.
+      - >-
+        n1 grants the locks, and n2 stores the files. At which point in the run does losing a token cause harm, and when
+        is it too late to matter?
+      - n2 must crash after c2 has written and before c1 resumes.
       - '{crash: n2, disk: lose-unsynced, restart_after: 10ms}'
   - name: forgotten lease
-    about: it fails if a restarted lock server grants locks at once
+    about: the scenario fails if a restarted lock server grants locks immediately
     scenario: judge.yaml
     variant: restart_forgets_leases
     points: 2
     hints:
-      - Which node knows who has the lock? For how long does somebody have to wait after that node was restarted?
-      - 'Let c2 acquire, crash n1, and let c3 acquire at once.'
+      - Which node knows the lock's holder? How long should a client have to wait after that node restarts?
+      - Have c2 acquire the lock, crash n1, and have c3 acquire it immediately.
   - name: forgotten token
-    about: it fails if a token is told before it is on disk
+    about: the scenario fails if a token is sent before it is on disk
     scenario: judge.yaml
     variant: token_without_sync
     points: 2
     hints:
-      - The same token is given to two clients. What did the lock server forget between them?
+      - Two clients get the same token. What did the lock server lose between the two grants?

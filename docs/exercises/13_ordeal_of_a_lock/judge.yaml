@@ -1,4 +1,4 @@
-# What is run in the student's world, and what is checked there.
+# The protocol and the checks that are combined with the student's scenario.
 sim: 1
 nodes: {count: 2, run: lease_lock}
 workload: {kind: lock}

@@ -1,50 +1,50 @@
-title: The ordeal of a register
-question: How little has to go wrong until somebody reads an old value?
+title: Testing a replicated register
+question: How few faults does it take to cause a stale read?
 kind: ordeal
 week: 6
 checks:
   - name: the right one
-    about: a register without mistakes passes your scenario
+    about: the correct register passes your scenario
     scenario: judge.yaml
     hints:
-      - A run in which nobody is answered says nothing. Does anybody reach a majority?
+      - A run in which no request succeeds is inconclusive. Can any client reach a majority?
   - name: half
-    about: it fails if the answers of half of the replicas are enough
+    about: the scenario fails if half of the replicas count as a quorum
     scenario: judge.yaml
     variant: half_is_enough
     points: 2
     hints:
-      - The scenario that you begin with has four operations. What if there are more?
-      - 'operations: 4 says how many there are; without it, clients go on until the time is over.'
+      - The starter scenario has four operations. What happens with more?
+      - 'operations: 4 limits the number of operations. Without it, clients continue until the time is up.'
   - name: no question first
-    about: it fails if a writer does not ask what there is before it writes
+    about: the scenario fails if a writer does not query the replicas before writing
     scenario: judge.yaml
     variant: write_without_read
     points: 2
     hints:
-      - A writer that counts its own writes has to be wrong about something. About whose writes?
+      - A writer that counts only its own writes is missing information. Which writes does it not know about?
       - 'clients: {count: 4}'
   - name: older over newer
-    about: it fails if a replica stores whatever comes, the older after the newer
+    about: the scenario fails if a replica lets an older value overwrite a newer value
     scenario: judge.yaml
     variant: older_replaces_newer
     points: 2
     hints:
-      - A message that was sent first has to arrive last. What makes messages overtake each other?
+      - A message that was sent first must arrive last. What causes messages to be reordered?
       - 'network: {latency: 1ms..50ms}'
   - name: kept to itself
-    about: it fails if a read does not store what it found
+    about: the scenario fails if a read does not write back the value it found
     scenario: judge.yaml
     variant: read_without_write_back
     points: 2
     hints:
-      - A write is under way, and one replica has it already. One client reads, and then another one.
-      - The longer a write is under way, the more often somebody reads meanwhile. And how many read?
+      - A write is in progress and has reached one replica. One client reads, and then another client reads.
+      - The longer a write is in progress, the more likely a concurrent read is. How many clients are reading?
   - name: forgotten at a restart
-    about: it fails if a replica answers before its disk has the value
+    about: the scenario fails if a replica acknowledges a value before it is on disk
     scenario: judge.yaml
     variant: update_without_sync
     points: 2
     hints:
-      - When does it matter what is on a disk?
+      - When do the contents of the disk matter?
       - 'faults: [{every: 200ms..1s, random: [crash], lasts: 10ms..500ms}]'

@@ -1,27 +1,27 @@
 title: Which rule was missing? A register
-question: What does a failure tell about the rule that would have prevented it?
+question: What does a failure reveal about the rule that would have prevented it?
 kind: rule
 week: 7
 checks:
   - name: monday
-    about: n1 was restarted, and a value was older than before
+    about: after n1 restarted, a value was older than before
     scenario: monday.yaml
     hints:
-      - Look at what n1 answered before its crash and after it. What does a crash take away?
+      - Compare n1's responses before and after its crash. What is lost in a crash?
   - name: tuesday
-    about: two groups could not hear each other, and both went on
+    about: two groups were partitioned from each other, and both kept serving
     scenario: tuesday.yaml
     hints:
-      - How many replicas are there, and how many in each group?
-      - If any two groups that serve clients had a replica in common, it would have known of both writes.
+      - How many replicas are there in total, and how many in each group?
+      - If any two groups that serve clients shared a replica, that replica would have seen both writes.
   - name: wednesday
-    about: two clients read one after the other, and the second read the older value
+    about: of two consecutive reads by different clients, the second returned the older value
     scenario: wednesday.yaml
     hints:
-      - The write was still under way when both of them read. Who had its value by then?
-      - After the first read it was too late for the old value. Who could have seen to that?
+      - The write was still in progress during both reads. Which replicas had its value by then?
+      - After the first read, no read may return the old value. Which client could have ensured that?
   - name: thursday
-    about: a replica had a newer value, and then an older one
+    about: a replica went from a newer value to an older value
     scenario: thursday.yaml
     hints:
-      - Nobody crashed. Which message brought the older value, and when was it sent?
+      - No node crashed. Which message carried the older value, and when was it sent?

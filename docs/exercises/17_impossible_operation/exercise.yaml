@@ -1,5 +1,5 @@
 title: Which operation is impossible?
-question: When did each operation happen, if nobody was told?
+question: When did each operation take effect, given only its start and end times?
 kind: operation
 week: 5
 checks:
@@ -7,25 +7,25 @@ checks:
     about: a value is read before its write has returned
     history: monday.jsonl
     hints:
-      - An operation happens at one moment between its beginning and its end. Where could that of the write be?
+      - An operation takes effect at one instant between its start and its end. Where could that instant be for the write?
   - name: tuesday
-    about: an old value is read after a new one was written
+    about: an old value is read after a new value was written
     history: tuesday.jsonl
     hints:
-      - Operation 2 was over when operation 3 began. Can 3 have happened before 2?
+      - Operation 2 had completed when operation 3 started. Can 3 have taken effect before 2?
   - name: wednesday
-    about: the write that began last did not happen last
+    about: the write that started last did not take effect last
     history: wednesday.jsonl
     hints:
-      - Operation 1 takes very long. It may happen late.
-      - 'Begin with the reads: one read 2, and the two after it read 1.'
+      - Operation 1 takes a long time, so it may take effect late.
+      - 'Start with the reads: one returned 2, and the two after it returned 1.'
   - name: thursday
-    about: a value comes back
+    about: an overwritten value reappears
     history: thursday.jsonl
     hints:
-      - Three reads, one after the other, see 1, 2 and 1. How often was 1 written?
+      - Three consecutive reads return 1, 2 and 1. How many times was 1 written?
   - name: friday
-    about: two reads at the same time see different values
+    about: two concurrent reads return different values
     history: friday.jsonl
     hints:
-      - Operations 3 and 4 overlap. Which of them has to come first?
+      - Operations 3 and 4 overlap. Which of them must come first?

@@ -1,4 +1,4 @@
-# What is run in the student's world, and what is checked there.
+# The protocol and the checks that are combined with the student's scenario.
 sim: 1
 nodes: {count: 3, run: raft, settings: {batch_max: 1, election_timeout: 50ms..100ms, heartbeat: 15ms, rpc_timeout: 20ms}}
 workload: {kind: register}

@@ -1,4 +1,4 @@
-# What clients were told survives the crash of a node.
+# Acknowledged writes must survive a node crash.
 sim: 1
 nodes: {count: 1, run: keeper}
 clients: {count: 3, timeout: 100ms}

@@ -1,4 +1,4 @@
-# While nothing goes wrong, the register is what it should be.
+# Without faults, the register behaves correctly.
 sim: 1
 nodes: {count: 1, run: keeper}
 clients: {count: 3, timeout: 100ms}

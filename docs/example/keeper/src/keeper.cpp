@@ -1,4 +1,4 @@
-// keeper: a register on one machine, as a beginning. It has a bug; ./build/keeper run finds it.
+// keeper: a single-node register to start from. It has a bug; ./build/keeper run finds it.
 #include <map>
 
 #include "ordeal/protocols/common/simple_room.hpp"
@@ -10,9 +10,9 @@ using namespace ordeal;
 using protocols::Function;
 using protocols::Outcome;
 
-// What clients ask and are told. Each message is a struct with its description behind it.
+// Requests and responses. Each message is a struct followed by its BOOST_DESCRIBE_STRUCT.
 struct Value {
-  std::optional<std::int64_t> value;  // none: nobody has written that key
+  std::optional<std::int64_t> value;  // empty if the key was never written
 };
 BOOST_DESCRIBE_STRUCT(Value, (), (value))
 
@@ -29,7 +29,7 @@ struct Put {
 };
 BOOST_DESCRIBE_STRUCT(Put, (), (key, value))
 
-// What runs on each node. It is made anew whenever the node starts.
+// The program that runs on each node. A new instance is created whenever the node starts.
 class Keeper {
  public:
   using Handles = sim::Handles<Get, Put>;
@@ -45,8 +45,8 @@ class Keeper {
   std::map<std::string, std::int64_t> values_;
 };
 
-// What a client does with one operation. Where no answer comes, a read has done nothing; whether a
-// write has, nobody knows.
+// Performs one client operation. Without a response, a read counts as failed because it has no
+// effect, but a write is indeterminate: it may or may not take effect.
 Outcome perform(const protocols::Request& request) {
   const protocols::Operation& operation = request.operation;
   if (operation.function == Function::read) {

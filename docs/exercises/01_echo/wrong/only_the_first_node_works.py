@@ -1,4 +1,4 @@
-# everybody: a node that knows its name and does nothing unless it is n1
+# everybody: only the node named n1 replies
 from node import Node
 
 node = Node()

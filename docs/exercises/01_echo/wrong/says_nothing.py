@@ -1,4 +1,4 @@
-# answers: a request without an answer
+# answers: never replies to a request
 from node import Node
 
 node = Node()

@@ -1,4 +1,4 @@
-# answers: the answer to an earlier request
+# answers: replies with the payload of an earlier request
 from node import Node
 
 node = Node()

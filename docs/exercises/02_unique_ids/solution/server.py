@@ -4,7 +4,7 @@ import os
 from node import Node
 
 node = Node()
-life = os.urandom(8).hex()  # a restarted node is another one
+life = os.urandom(8).hex()  # different after every restart
 count = 0
 
 

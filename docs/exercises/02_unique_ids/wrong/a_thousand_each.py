@@ -1,4 +1,4 @@
-# many ids: the 1001st of n1 is the first of n2
+# many ids: the 1001st id of n1 equals the first id of n2
 from node import Node
 
 node = Node()

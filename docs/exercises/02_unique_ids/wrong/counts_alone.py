@@ -1,4 +1,4 @@
-# many nodes: every node begins with 1
+# many nodes: every node counts from 1
 from node import Node
 
 node = Node()

@@ -1,4 +1,4 @@
-# one node: two clients get the same ids, each in its turn
+# one node: counts per client, so two clients get the same ids
 from node import Node
 
 node = Node()

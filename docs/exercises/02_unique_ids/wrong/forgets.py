@@ -1,4 +1,4 @@
-# restart: the count begins anew
+# restart: the counter resets on restart
 from node import Node
 
 node = Node()

@@ -1,4 +1,4 @@
-# many nodes: the 11th of n1 and the first of n11 are both n111
+# many nodes: the 11th id of n1 and the first id of n11 are both n111
 from node import Node
 
 node = Node()

@@ -1,4 +1,4 @@
-# restart: a generator with the same seed says the same again
+# restart: a random generator with a fixed seed repeats its output after a restart
 import random
 
 from node import Node

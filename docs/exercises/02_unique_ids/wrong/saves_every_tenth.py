@@ -1,4 +1,4 @@
-# restart: what was given since the file was written is given again
+# restart: ids generated since the last save are generated again
 from pathlib import Path
 
 from node import Node

@@ -1,4 +1,4 @@
-# one node: many ask within one second
+# one node: uses the time in seconds, but many requests arrive within one second
 import time
 
 from node import Node

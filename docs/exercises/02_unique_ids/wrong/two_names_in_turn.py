@@ -1,4 +1,4 @@
-# restarts: the third life has the name of the first
+# restarts: the third incarnation reuses the name of the first
 from pathlib import Path
 
 from node import Node

@@ -2,7 +2,7 @@
 
 #include "node.hpp"
 
-// Asks until there is an answer; `then` is given the first.
+// Retries the request until it gets a reply. Calls `then` with the first reply only.
 void insist(Node& node, const std::string& to, const Json& question, const Node::Handler& then,
             const std::shared_ptr<bool>& is_answered = std::make_shared<bool>(false)) {
   if (*is_answered) return;
@@ -15,9 +15,9 @@ void insist(Node& node, const std::string& to, const Json& question, const Node:
 
 int main() {
   Node node;
-  long total = 0;                    // known to the keeper alone
-  std::map<std::string, long> last;  // the number of each client's last addition that was counted
-  const auto keeper = [&] { return node.ids.back(); };  // no client talks to it
+  long total = 0;                    // used only on the keeper
+  std::map<std::string, long> last;  // per client: the number of the last counted addition
+  const auto keeper = [&] { return node.ids.back(); };  // has no clients
 
   node.on("add", [&](const Json& message) {
     const Json& body = message["body"];

@@ -1,13 +1,13 @@
-# passed on: every node counts for itself, and the keeper hears of nothing
+# passed on: each node keeps its own sum and sends nothing to the keeper
 from node import Node
 
 node = Node()
-total = 0  # known to the keeper alone
-last = {}  # the number of each client's last addition that was counted
+total = 0  # used only on the keeper
+last = {}  # per client: the number of the last counted addition
 
 
 def keeper():
-    return node.ids[-1]  # no client talks to it
+    return node.ids[-1]  # has no clients
 
 
 @node.on("add")

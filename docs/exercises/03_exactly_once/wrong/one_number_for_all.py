@@ -1,14 +1,14 @@
-# passed on: n1 and n2 both have a first request, and a second
+# passed on: identifies requests by number alone, but n1 and n2 use the same numbers
 from node import Node
 
 node = Node()
-total = 0  # known to the keeper alone
+total = 0  # used only on the keeper
 seen = set()
 requests = 0
 
 
 def keeper():
-    return node.ids[-1]  # no client talks to it
+    return node.ids[-1]  # has no clients
 
 
 @node.on("add")

@@ -4,12 +4,11 @@
 
 int main() {
   Node node;
-  std::set<long> values;                          // what this node has heard of
-  std::map<std::string, std::set<long>> unheard;  // by node: what it has not said that it heard
+  std::set<long> values;                          // all values this node has received
+  std::map<std::string, std::set<long>> unheard;  // per peer: unacknowledged values
 
   node.on("topology", [&](const Json& message) {
-    node.reply(message,
-               {{"type", "topology_ok"}});  // a proposal who talks to whom: take it or leave it
+    node.reply(message, {{"type", "topology_ok"}});  // the suggested topology may be ignored
   });
 
   node.on("broadcast", [&](const Json& message) {

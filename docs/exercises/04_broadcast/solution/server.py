@@ -2,8 +2,8 @@
 from node import Node
 
 node = Node()
-values = []  # what this node has heard of
-unheard = {}  # for each other node: what it has not said that it heard
+values = []  # all values this node has received
+unheard = {}  # for each peer: the values it has not acknowledged
 
 
 def start():
@@ -15,7 +15,7 @@ def start():
 
 @node.on("topology")
 def topology(message):
-    node.reply(message, type="topology_ok")  # a proposal who talks to whom: take it or leave it
+    node.reply(message, type="topology_ok")  # the suggested topology may be ignored
 
 
 @node.on("broadcast")

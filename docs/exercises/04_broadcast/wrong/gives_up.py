@@ -1,4 +1,4 @@
-# cut: three tries in half a second, and a partition is longer
+# cut: gives up after three attempts in half a second, but a partition lasts longer
 from node import Node
 
 node = Node()

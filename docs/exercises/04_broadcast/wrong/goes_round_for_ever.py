@@ -1,4 +1,4 @@
-# several: everybody passes on all that it hears, even what it knew
+# several: forwards every value, even a known value, so messages circulate forever
 from node import Node
 
 node = Node()

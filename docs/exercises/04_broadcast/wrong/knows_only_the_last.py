@@ -1,4 +1,4 @@
-# alone: a value takes the place of the one before
+# alone: each value overwrites the previous value
 from node import Node
 
 node = Node()

@@ -1,4 +1,4 @@
-# alone: who has read is not told the same again
+# alone: a read omits values that an earlier read returned
 from node import Node
 
 node = Node()

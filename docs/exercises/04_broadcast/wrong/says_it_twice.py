@@ -1,4 +1,4 @@
-# cut: the answer was lost, so it is told again, and is in the list twice
+# cut: a value that is resent after a lost acknowledgement is stored twice
 from node import Node
 
 node = Node()

@@ -1,4 +1,4 @@
-# cut: one answer, and all that was to be told counts as heard, even what came since
+# cut: one acknowledgement clears all pending values, including values added after the message was sent
 from node import Node
 
 node = Node()

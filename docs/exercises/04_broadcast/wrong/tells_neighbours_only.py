@@ -1,4 +1,4 @@
-# several: the neighbours hear of it, and do not pass it on
+# several: sends values to its neighbours, which do not forward them
 from node import Node
 
 node = Node()

@@ -1,4 +1,4 @@
-# cut: what a partition swallows is not told again
+# cut: never resends messages lost in a partition
 from node import Node
 
 node = Node()

@@ -1,4 +1,4 @@
-# cut: what is told again is the newest value, and not what was missed
+# cut: resends only the newest value instead of all missed values
 from node import Node
 
 node = Node()

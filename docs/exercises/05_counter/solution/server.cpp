@@ -10,8 +10,8 @@ void take_greater(Counts& counts, const Json& others) {
 
 int main() {
   Node node;
-  Counts added;  // how much each was told to add
-  Counts taken;  // how much each was told to take away
+  Counts added;  // per node: the sum of its increments
+  Counts taken;  // per node: the sum of its decrements
 
   node.on("add", [&](const Json& message) {
     const long delta = message["body"]["delta"];

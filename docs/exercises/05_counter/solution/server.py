@@ -2,8 +2,8 @@
 from node import Node
 
 node = Node()
-added = {}  # by node: how much it was told to add
-taken = {}  # by node: how much it was told to take away
+added = {}  # per node: the sum of its increments
+taken = {}  # per node: the sum of its decrements
 
 
 @node.on("add")

@@ -1,4 +1,4 @@
-# several: a sum is told again and again, and added again and again
+# several: sends its sum repeatedly, and the receivers add it every time
 from node import Node
 
 node = Node()

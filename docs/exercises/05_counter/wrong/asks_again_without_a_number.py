@@ -1,4 +1,4 @@
-# twice: an answer is waited for and the addition told again, and nobody sees that it is the same
+# twice: retries an addition without an id, so the receiver cannot detect duplicates
 from node import Node
 
 node = Node()

@@ -1,4 +1,4 @@
-# twice: an old count that comes late takes the place of a newer one
+# twice: a delayed old count overwrites a newer count
 from node import Node
 
 node = Node()

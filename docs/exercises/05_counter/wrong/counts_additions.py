@@ -1,4 +1,4 @@
-# alone: how often, and not how much
+# alone: counts the additions instead of summing them
 from node import Node
 
 node = Node()

@@ -1,4 +1,4 @@
-# several: each node knows what it was told itself
+# several: each node knows only the values from its own client
 from node import Node
 
 node = Node()

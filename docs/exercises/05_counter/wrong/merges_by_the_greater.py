@@ -1,4 +1,4 @@
-# down: the greater count is not the newer one, once counts go down
+# down: merges by maximum, but the larger count need not be newer once counts can decrease
 from node import Node
 
 node = Node()

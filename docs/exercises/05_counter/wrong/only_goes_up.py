@@ -1,4 +1,4 @@
-# down: what is taken away is not counted
+# down: ignores negative deltas
 from node import Node
 
 node = Node()

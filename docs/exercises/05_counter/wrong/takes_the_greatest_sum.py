@@ -1,4 +1,4 @@
-# several: two sums of different additions are not merged by taking the greater
+# several: takes the maximum of two sums that cover different additions
 from node import Node
 
 node = Node()

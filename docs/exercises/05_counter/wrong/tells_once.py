@@ -1,4 +1,4 @@
-# cut: the last count before a silence was lost, and is not told again
+# cut: never resends its last count, which may be lost
 from node import Node
 
 node = Node()

@@ -1,4 +1,4 @@
-# twice: "add 3" that comes twice is 6
+# twice: sends deltas, so a duplicated "add 3" adds 6
 from node import Node
 
 node = Node()

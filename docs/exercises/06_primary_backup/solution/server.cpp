@@ -2,7 +2,7 @@
 
 const std::string kPrimary = "n1", kBackup = "n2", kWitness = "n3";
 
-constexpr int kPatience = 5;  // beats without a word, after which the other one counts as gone
+constexpr int kPatience = 5;  // ticks of silence before the peer is presumed dead
 
 struct Waiting {
   long version = 0;
@@ -10,14 +10,14 @@ struct Waiting {
 };
 
 std::map<long, Json> values;
-long version = 0;              // of the values: each request makes a new one
-std::vector<Waiting> waiting;  // for the backup to confirm that version
-int silence = 0;               // beats since the other one was heard
-bool is_alone = false;         // the witness has chosen this node
-bool is_retired = false;       // the witness has chosen the other one
-std::string chosen;            // by the witness
+long version = 0;              // of the values; each request increments it
+std::vector<Waiting> waiting;  // replies held until the backup confirms their version
+int silence = 0;               // ticks since the last message from the peer
+bool is_alone = false;         // the witness chose this node
+bool is_retired = false;       // the witness chose the peer
+std::string chosen;            // on the witness: the node it chose
 
-// Does what a client asks for, and returns the answer.
+// Executes a client request and returns the response.
 Json execute(const Json& body) {
   const long key = body["key"];
   if (body["type"] == "write") {
@@ -58,11 +58,10 @@ int main() {
   for (const char* type : {"read", "write", "cas"}) node.on(type, serve);
 
   node.on("copy", [&](const Json& message) {
-    if (is_alone)
-      return;  // the sender has been given up, and must not believe that it still serves
+    if (is_alone) return;  // the sender was replaced; an acknowledgement would let it keep serving
     silence = 0;
     const Json& body = message["body"];
-    if (body["version"] > version) {  // copies may overtake each other
+    if (body["version"] > version) {  // copies may be reordered
       version = body["version"];
       values = body["values"].get<std::map<long, Json>>();
     }
@@ -74,7 +73,7 @@ int main() {
   });
 
   node.on("choose", [&](const Json& message) {
-    if (chosen.empty()) chosen = message["src"];  // whoever asks first, once and for all
+    if (chosen.empty()) chosen = message["src"];  // the first requester wins permanently
     node.reply(message, {{"type", "chosen"}, {"node", chosen}});
   });
   const auto follow_choice = [&](const Json& answer) {
@@ -86,7 +85,7 @@ int main() {
   const std::function<void()> beat = [&] {
     if (node.id == kWitness || is_alone || is_retired) return;
     if (node.id == kPrimary)
-      send_copy();  // also when there is nothing new: it shows that this node lives
+      send_copy();  // doubles as a heartbeat, so it is sent even without changes
     if (++silence > kPatience) node.ask(kWitness, {{"type", "choose"}}, follow_choice);
     node.after(0.1, beat);
   };

@@ -2,20 +2,20 @@
 from node import Node
 
 PRIMARY, BACKUP, WITNESS = "n1", "n2", "n3"
-PATIENCE = 5  # beats without a word, after which the other one counts as gone
+PATIENCE = 5  # ticks of silence before the peer is presumed dead
 
 node = Node()
 values = {}
-version = 0  # of the values: each request makes a new one
-waiting = []  # (version, request, answer) of what the backup has not confirmed
-silence = 0  # beats since the other one was heard
-is_alone = False  # the witness has chosen this node
-is_retired = False  # the witness has chosen the other one
-chosen = None  # by the witness
+version = 0  # of the values; each request increments it
+waiting = []  # (version, request, response) for each request the backup has not confirmed
+silence = 0  # ticks since the last message from the peer
+is_alone = False  # the witness chose this node
+is_retired = False  # the witness chose the peer
+chosen = None  # on the witness: the node it chose
 
 
 def execute(body):
-    """Does what a client asks for, and returns the answer."""
+    """Executes a client request and returns the response."""
     key = body["key"]
     if body["type"] == "write":
         values[key] = body["value"]
@@ -53,7 +53,7 @@ def answer_up_to(confirmed):
 
 
 def send_copy():
-    # As a list: the keys of a JSON object are strings, and these are numbers.
+    # Send a list of pairs: the keys are numbers, and a JSON object would turn them into strings.
     node.send(BACKUP, type="copy", version=version, values=list(values.items()))
 
 
@@ -61,10 +61,10 @@ def send_copy():
 def copy(message):
     global values, version, silence
     if is_alone:
-        return  # the sender has been given up, and must not believe that it still serves
+        return  # the sender was replaced; an acknowledgement would let it keep serving
     silence = 0
     body = message["body"]
-    if body["version"] > version:  # copies may overtake each other
+    if body["version"] > version:  # copies may be reordered
         version, values = body["version"], dict(body["values"])
     node.send(PRIMARY, type="copied", version=body["version"])
 
@@ -81,7 +81,7 @@ def beat():
     if node.id == WITNESS or is_alone or is_retired:
         return
     if node.id == PRIMARY:
-        send_copy()  # also when there is nothing new: it shows that this node lives
+        send_copy()  # doubles as a heartbeat, so it is sent even without changes
     silence += 1
     if silence > PATIENCE:
         node.ask(WITNESS, follow_choice, type="choose")
@@ -91,7 +91,7 @@ def beat():
 @node.on("choose")
 def choose(message):
     global chosen
-    chosen = chosen or message["src"]  # whoever asks first, once and for all
+    chosen = chosen or message["src"]  # the first requester wins permanently
     node.reply(message, type="chosen", node=chosen)
 
 

@@ -1,4 +1,4 @@
-# takes over: the backup waits to be told, and nobody tells it
+# takes over: the backup waits for an instruction to take over, which never arrives
 from node import Node
 
 PRIMARY, BACKUP, WITNESS = "n1", "n2", "n3"
@@ -8,7 +8,7 @@ values = {}
 
 
 def execute(body):
-    """Does what a client asks for, and returns the answer."""
+    """Executes a client request and returns the response."""
     key = body["key"]
     if body["type"] == "write":
         values[key] = body["value"]

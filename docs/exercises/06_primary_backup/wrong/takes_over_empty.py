@@ -1,4 +1,4 @@
-# no loss: the backup takes over, and has no values
+# no loss: the backup takes over without any data
 from node import Node
 
 PRIMARY, BACKUP, WITNESS = "n1", "n2", "n3"
@@ -6,11 +6,11 @@ PRIMARY, BACKUP, WITNESS = "n1", "n2", "n3"
 node = Node()
 values = {}
 is_primary = False
-silence = 0  # beats since the primary was heard
+silence = 0  # ticks since the last message from the primary
 
 
 def execute(body):
-    """Does what a client asks for, and returns the answer."""
+    """Executes a client request and returns the response."""
     key = body["key"]
     if body["type"] == "write":
         values[key] = body["value"]

@@ -7,10 +7,10 @@ enum class Role { follower, candidate, leader };
 
 Node node;
 long term = 0;
-std::string vote;  // for whom, in this term; empty for nobody
+std::string vote;  // the candidate voted for in this term; empty if none
 Role role = Role::follower;
-std::set<std::string> voters;  // who voted for this node in this term
-long given = 0;                // ids in this term
+std::set<std::string> voters;  // nodes that voted for this node in this term
+long given = 0;                // ids generated in this term
 long last_alarm = 0;
 std::mt19937 luck;
 
@@ -20,19 +20,19 @@ std::vector<std::string> others() {
   return others;
 }
 
-// How long to wait for a word of the leader, in seconds.
+// Returns a random election timeout, in seconds.
 double patience() { return std::uniform_real_distribution<>(0.15, 0.3)(luck); }
 
 void stand();
 
-// Waits for the leader from now on. If it is not heard, this node wants to lead.
+// Resets the election timer. When it expires, this node starts an election.
 void set_alarm() {
   node.after(patience(), [number = ++last_alarm] {
     if (number == last_alarm) stand();
   });
 }
 
-// A later term than this node's has begun: whatever it was, it is a follower now.
+// Becomes a follower in `other_term` if that term is later than the current term.
 void notice(long other_term) {
   if (other_term <= term) return;
   if (role == Role::leader) set_alarm();
@@ -61,14 +61,14 @@ void count_vote(const Json& answer) {
   beat(term);
 }
 
-// Stands for election, in a new term.
+// Starts an election in a new term.
 void stand() {
   if (role == Role::leader) return;
   ++term;
   vote = node.id;
   role = Role::candidate;
   voters = {node.id};
-  set_alarm();  // it may be that nobody wins
+  set_alarm();  // the election may end without a winner
   for (const std::string& other : others()) {
     node.ask(other, {{"type", "RequestVote"}, {"term", term}}, count_vote);
   }
@@ -105,7 +105,7 @@ int main() {
     const char* seed = std::getenv("SIM_SEED");
     const std::string text = node.id + (seed == nullptr ? "" : seed);
     std::seed_seq seeds(text.begin(), text.end());
-    luck.seed(seeds);  // so that a run can be repeated
+    luck.seed(seeds);  // makes runs reproducible
     set_alarm();
   });
   node.run();

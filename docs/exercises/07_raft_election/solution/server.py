@@ -6,10 +6,10 @@ from node import Node
 
 node = Node()
 term = 0
-vote = None  # for whom, in this term
+vote = None  # the candidate voted for in this term
 role = "follower"  # or "candidate", or "leader"
-voters = set()  # who voted for this node in this term
-given = 0  # ids in this term
+voters = set()  # nodes that voted for this node in this term
+given = 0  # ids generated in this term
 last_alarm = 0
 
 
@@ -27,12 +27,12 @@ def others():
 
 
 def patience():
-    """How long to wait for a word of the leader, in seconds."""
+    """Returns a random election timeout, in seconds."""
     return random.uniform(0.15, 0.3)
 
 
 def set_alarm():
-    """Waits for the leader from now on. If it is not heard, this node wants to lead."""
+    """Resets the election timer. When it expires, this node starts an election."""
     global last_alarm
     last_alarm += 1
     number = last_alarm
@@ -40,12 +40,12 @@ def set_alarm():
 
 
 def stand():
-    """Stands for election, in a new term."""
+    """Starts an election in a new term."""
     global term, vote, role, voters
     if role == "leader":
         return
     term, vote, role, voters = term + 1, node.id, "candidate", {node.id}
-    set_alarm()  # it may be that nobody wins
+    set_alarm()  # the election may end without a winner
     for other in others():
         node.ask(other, count_vote, type="RequestVote", term=term)
 
@@ -75,7 +75,7 @@ def count_vote(answer):
 
 
 def notice(other_term):
-    """A later term than this node's has begun: whatever it was, it is a follower now."""
+    """Becomes a follower in `other_term` if that term is later than the current term."""
     global term, vote, role
     if other_term > term:
         if role == "leader":
@@ -108,7 +108,7 @@ def hear(answer):
 
 @node.on_start
 def start():
-    random.seed(node.id + os.environ.get("SIM_SEED", ""))  # so that a run can be repeated
+    random.seed(node.id + os.environ.get("SIM_SEED", ""))  # makes runs reproducible
     set_alarm()
 
 

@@ -8,9 +8,9 @@ enum class Role { follower, candidate, leader };
 
 Node node;
 long term = 0;
-std::string vote;  // for whom, in this term; empty for nobody
+std::string vote;  // the candidate voted for in this term; empty if none
 Role role = Role::follower;
-std::set<std::string> voters;  // who voted for this node in this term
+std::set<std::string> voters;  // nodes that voted for this node in this term
 long last_alarm = 0;
 std::mt19937 luck;
 
@@ -18,20 +18,20 @@ struct Entry {
   long term = 0;
   Json request;
 };
-std::vector<Entry> log_entries(1);  // the first is nothing, and all nodes have it
-long commit_index = 0;              // all entries up to this one are decided, and carried out here
+std::vector<Entry> log_entries(1);  // entry 0 is a sentinel shared by all nodes
+long commit_index = 0;              // entries up to this index are committed and applied
 std::map<long, Json> values;
-std::map<std::pair<long, long>, Json> waiting;  // clients' messages, by index and term
-std::map<std::string, long> next_index;         // the first entry that another node is sent
-std::map<std::string, long> match_index;        // and the last one that it is known to have
+std::map<std::pair<long, long>, Json> waiting;  // client requests, by index and term
+std::map<std::string, long> next_index;         // per peer: the next entry to send
+std::map<std::string, long> match_index;        // per peer: the last entry known to match
 
-// So that entries travel as [term, request].
+// Entries are serialized as [term, request].
 void to_json(Json& json, const Entry& entry) { json = Json::array({entry.term, entry.request}); }
 void from_json(const Json& json, Entry& entry) { entry = {json[0], json[1]}; }
 
 long last_index() { return std::ssize(log_entries) - 1; }
 
-// Does what a client asks for, and returns the answer.
+// Executes a client request and returns the response.
 Json execute(const Json& body) {
   const long key = body["key"];
   if (body["type"] == "write") {
@@ -53,19 +53,19 @@ std::vector<std::string> others() {
   return others;
 }
 
-// How long to wait for a word of the leader, in seconds.
+// Returns a random election timeout, in seconds.
 double patience() { return std::uniform_real_distribution<>(0.15, 0.3)(luck); }
 
 void stand();
 
-// Waits for the leader from now on. If it is not heard, this node wants to lead.
+// Resets the election timer. When it expires, this node starts an election.
 void set_alarm() {
   node.after(patience(), [number = ++last_alarm] {
     if (number == last_alarm) stand();
   });
 }
 
-// A later term than this node's has begun: whatever it was, it is a follower now.
+// Becomes a follower in `other_term` if that term is later than the current term.
 void notice(long other_term) {
   if (other_term <= term) return;
   if (role == Role::leader) set_alarm();
@@ -83,7 +83,7 @@ void commit(long index) {
   }
 }
 
-// Commits what a majority has, as soon as an entry of this term is among it.
+// Commits up to the last entry that is stored on a majority, if it is from the current term.
 void count_copies() {
   std::vector<long> copies = {last_index()};
   for (const auto& [other, index] : match_index) copies.push_back(index);
@@ -92,7 +92,7 @@ void count_copies() {
   if (log_entries[index].term == term) commit(index);
 }
 
-// Sends what the other node may lack: at least a word that the leader lives.
+// Sends the entries that `other` may lack. Without entries, the message is a heartbeat.
 void send_entries(const std::string& other) {
   const long before = next_index[other] - 1;
   const std::vector<Entry> entries(log_entries.begin() + before + 1, log_entries.end());
@@ -107,7 +107,7 @@ void send_entries(const std::string& other) {
       match_index[other] = std::max(match_index[other], last);
       next_index[other] = match_index[other] + 1;
       count_copies();
-    } else {  // it does not have the entry before these
+    } else {  // the peer lacks the preceding entry
       next_index[other] = before;
       send_entries(other);
     }
@@ -134,14 +134,14 @@ void count_vote(const Json& answer) {
   beat(term);
 }
 
-// Stands for election, in a new term.
+// Starts an election in a new term.
 void stand() {
   if (role == Role::leader) return;
   ++term;
   vote = node.id;
   role = Role::candidate;
   voters = {node.id};
-  set_alarm();  // it may be that nobody wins
+  set_alarm();  // the election may end without a winner
   const Json body = {{"type", "RequestVote"},
                      {"term", term},
                      {"last_log_index", last_index()},
@@ -149,11 +149,11 @@ void stand() {
   for (const std::string& other : others()) node.ask(other, body, count_vote);
 }
 
-// Puts entries into the log, in their place.
+// Stores `entries` at their log indexes, replacing conflicting entries.
 void store(long index, const std::vector<Entry>& entries) {
   for (const Entry& entry : entries) {
     if (index <= last_index() && log_entries[index].term != entry.term) {
-      log_entries.resize(index);  // of an earlier leader, and never decided
+      log_entries.resize(index);  // drop an earlier leader's uncommitted entries
     }
     if (index > last_index()) log_entries.push_back(entry);
     ++index;
@@ -204,7 +204,7 @@ int main() {
     const char* seed = std::getenv("SIM_SEED");
     const std::string text = node.id + (seed == nullptr ? "" : seed);
     std::seed_seq seeds(text.begin(), text.end());
-    luck.seed(seeds);  // so that a run can be repeated
+    luck.seed(seeds);  // makes runs reproducible
     set_alarm();
   });
   node.run();

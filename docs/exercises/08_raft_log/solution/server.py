@@ -6,21 +6,21 @@ from node import Node
 
 node = Node()
 term = 0
-vote = None  # for whom, in this term
+vote = None  # the candidate voted for in this term
 role = "follower"  # or "candidate", or "leader"
-voters = set()  # who voted for this node in this term
+voters = set()  # nodes that voted for this node in this term
 last_alarm = 0
 
-log = [[0, None]]  # [term, request] of each entry; the first is nothing, and all nodes have it
-commit_index = 0  # all entries up to this one are decided, and carried out here
+log = [[0, None]]  # [term, request] for each entry; entry 0 is a sentinel shared by all nodes
+commit_index = 0  # entries up to this index are committed and applied
 values = {}
-waiting = {}  # clients' messages, by index and term of their entries
-next_index = {}  # for each other node: the first entry that it is sent
-match_index = {}  # and the last one that it is known to have
+waiting = {}  # client requests, by the index and term of their entries
+next_index = {}  # for each peer: the next entry to send
+match_index = {}  # per peer: the last entry known to match
 
 
 def execute(body):
-    """Does what a client asks for, and returns the answer."""
+    """Executes a client request and returns the response."""
     key = body["key"]
     if body["type"] == "write":
         values[key] = body["value"]
@@ -52,12 +52,12 @@ def others():
 
 
 def patience():
-    """How long to wait for a word of the leader, in seconds."""
+    """Returns a random election timeout, in seconds."""
     return random.uniform(0.15, 0.3)
 
 
 def set_alarm():
-    """Waits for the leader from now on. If it is not heard, this node wants to lead."""
+    """Resets the election timer. When it expires, this node starts an election."""
     global last_alarm
     last_alarm += 1
     number = last_alarm
@@ -65,12 +65,12 @@ def set_alarm():
 
 
 def stand():
-    """Stands for election, in a new term."""
+    """Starts an election in a new term."""
     global term, vote, role, voters
     if role == "leader":
         return
     term, vote, role, voters = term + 1, node.id, "candidate", {node.id}
-    set_alarm()  # it may be that nobody wins
+    set_alarm()  # the election may end without a winner
     for other in others():
         last = {"last_log_index": len(log) - 1, "last_log_term": log[-1][0]}
         node.ask(other, count_vote, type="RequestVote", term=term, **last)
@@ -104,7 +104,7 @@ def count_vote(answer):
 
 
 def notice(other_term):
-    """A later term than this node's has begun: whatever it was, it is a follower now."""
+    """Becomes a follower in `other_term` if that term is later than the current term."""
     global term, vote, role
     if other_term > term:
         if role == "leader":
@@ -121,7 +121,7 @@ def beat(of_term):
 
 
 def send_entries(other):
-    """Sends what the other node may lack: at least a word that the leader lives."""
+    """Sends the entries that `other` may lack. Without entries, the message is a heartbeat."""
     of_term, before = term, next_index[other] - 1
     entries = log[before + 1 :]
 
@@ -133,7 +133,7 @@ def send_entries(other):
             match_index[other] = max(match_index[other], before + len(entries))
             next_index[other] = match_index[other] + 1
             count_copies()
-        else:  # it does not have the entry before these
+        else:  # the peer lacks the preceding entry
             next_index[other] = before
             send_entries(other)
 
@@ -143,7 +143,7 @@ def send_entries(other):
 
 
 def count_copies():
-    """Commits what a majority has, as soon as an entry of this term is among it."""
+    """Commits up to the last entry that is stored on a majority, if it is from the current term."""
     copies = sorted([len(log) - 1, *match_index.values()])
     index = copies[(len(node.ids) - 1) // 2]
     if log[index][0] == term:
@@ -181,14 +181,14 @@ def append_entries(message):
 def store(first, entries):
     for index, entry in enumerate(entries, first):
         if index < len(log) and log[index][0] != entry[0]:
-            del log[index:]  # of an earlier leader, and never decided
+            del log[index:]  # drop an earlier leader's uncommitted entries
         if index == len(log):
             log.append(entry)
 
 
 @node.on_start
 def start():
-    random.seed(node.id + os.environ.get("SIM_SEED", ""))  # so that a run can be repeated
+    random.seed(node.id + os.environ.get("SIM_SEED", ""))  # makes runs reproducible
     set_alarm()
 
 

@@ -5,9 +5,9 @@
 
 #include "node.hpp"
 
-// In a folder of this node alone, which is still there after a crash.
+// Stored in this node's own directory, which survives a crash.
 constexpr const char* kFile = "state.json";
-constexpr long kLogMax = 20;  // entries that were carried out; more are made into a snapshot
+constexpr long kLogMax = 20;  // applied entries to keep before taking a snapshot
 
 enum class Role { follower, candidate, leader };
 
@@ -17,29 +17,29 @@ struct Entry {
 };
 
 Node node;
-// These five are in the file, too.
+// These five variables are persistent.
 long term = 0;
-std::string vote;                   // for whom, in this term; empty for nobody
-std::map<long, Json> snapshot;      // the values after all entries up to the first one in the log
-std::vector<Entry> log_entries(1);  // the first has been carried out
-long log_begins = 0;                // the index of the first
+std::string vote;                   // the candidate voted for in this term; empty if none
+std::map<long, Json> snapshot;      // the values as of the first entry in the log
+std::vector<Entry> log_entries(1);  // the first entry is already applied
+long log_begins = 0;                // the index of the first entry
 
 Role role = Role::follower;
-std::set<std::string> voters;  // who voted for this node in this term
+std::set<std::string> voters;  // nodes that voted for this node in this term
 long last_alarm = 0;
 std::mt19937 luck;
 
-long commit_index = 0;  // all entries up to this one are decided, and carried out here
+long commit_index = 0;  // entries up to this index are committed and applied
 std::map<long, Json> values;
-std::map<std::pair<long, long>, Json> waiting;  // clients' messages, by index and term
-std::map<std::string, long> next_index;         // the first entry that another node is sent
-std::map<std::string, long> match_index;        // and the last one that it is known to have
+std::map<std::pair<long, long>, Json> waiting;  // client requests, by index and term
+std::map<std::string, long> next_index;         // per peer: the next entry to send
+std::map<std::string, long> match_index;        // per peer: the last entry known to match
 
-// So that entries travel as [term, request].
+// Entries are serialized as [term, request].
 void to_json(Json& json, const Entry& entry) { json = Json::array({entry.term, entry.request}); }
 void from_json(const Json& json, Entry& entry) { entry = {json[0], json[1]}; }
 
-// To be called after each change, before anybody hears of it.
+// Must be called after each change, before any message reveals the change.
 void save() {
   std::ofstream(kFile) << Json::array({term, vote, snapshot, log_entries, log_begins});
 }
@@ -59,13 +59,13 @@ void load() {
 
 long last_index() { return log_begins + std::ssize(log_entries) - 1; }
 
-// Whether the entry there is the same. What is in a snapshot is, for it was decided.
+// Whether the entry at `index` matches. Snapshot entries are committed, so they match.
 bool has(long index, long of_term) {
   if (index <= log_begins) return true;
   return index <= last_index() && log_entries[index - log_begins].term == of_term;
 }
 
-// Does what a client asks for, and returns the answer.
+// Executes a client request and returns the response.
 Json execute(const Json& body) {
   const long key = body["key"];
   if (body["type"] == "write") {
@@ -87,19 +87,19 @@ std::vector<std::string> others() {
   return others;
 }
 
-// How long to wait for a word of the leader, in seconds.
+// Returns a random election timeout, in seconds.
 double patience() { return std::uniform_real_distribution<>(0.15, 0.3)(luck); }
 
 void stand();
 
-// Waits for the leader from now on. If it is not heard, this node wants to lead.
+// Resets the election timer. When it expires, this node starts an election.
 void set_alarm() {
   node.after(patience(), [number = ++last_alarm] {
     if (number == last_alarm) stand();
   });
 }
 
-// A later term than this node's has begun: whatever it was, it is a follower now.
+// Becomes a follower in `other_term` if that term is later than the current term.
 void notice(long other_term) {
   if (other_term <= term) return;
   if (role == Role::leader) set_alarm();
@@ -109,7 +109,7 @@ void notice(long other_term) {
   save();
 }
 
-// Forgets the entries that were carried out, and keeps what came of them.
+// Saves the current values as the snapshot and discards the applied entries.
 void take_snapshot() {
   snapshot = values;
   log_entries.erase(log_entries.begin(), log_entries.begin() + commit_index - log_begins);
@@ -127,7 +127,7 @@ void commit(long index) {
   if (commit_index - log_begins > kLogMax) take_snapshot();
 }
 
-// Commits what a majority has, as soon as an entry of this term is among it.
+// Commits up to the last entry that is stored on a majority, if it is from the current term.
 void count_copies() {
   std::vector<long> copies = {last_index()};
   for (const auto& [other, index] : match_index) copies.push_back(index);
@@ -150,7 +150,7 @@ void send_snapshot(const std::string& other) {
   });
 }
 
-// Sends what the other node may lack: at least a word that the leader lives.
+// Sends the entries that `other` may lack. Without entries, the message is a heartbeat.
 void send_entries(const std::string& other) {
   const long before = next_index[other] - 1;
   if (before < log_begins) return send_snapshot(other);
@@ -168,7 +168,7 @@ void send_entries(const std::string& other) {
       match_index[other] = std::max(match_index[other], last);
       next_index[other] = match_index[other] + 1;
       count_copies();
-    } else {  // it does not have the entry before these
+    } else {  // the peer lacks the preceding entry
       next_index[other] = before;
       send_entries(other);
     }
@@ -195,7 +195,7 @@ void count_vote(const Json& answer) {
   beat(term);
 }
 
-// Stands for election, in a new term.
+// Starts an election in a new term.
 void stand() {
   if (role == Role::leader) return;
   ++term;
@@ -203,7 +203,7 @@ void stand() {
   role = Role::candidate;
   voters = {node.id};
   save();
-  set_alarm();  // it may be that nobody wins
+  set_alarm();  // the election may end without a winner
   const Json body = {{"type", "RequestVote"},
                      {"term", term},
                      {"last_log_index", last_index()},
@@ -211,11 +211,11 @@ void stand() {
   for (const std::string& other : others()) node.ask(other, body, count_vote);
 }
 
-// Puts entries into the log, in their place.
+// Stores `entries` at their log indexes, replacing conflicting entries.
 void store(long index, const std::vector<Entry>& entries) {
   for (const Entry& entry : entries) {
     if (index <= last_index() && !has(index, entry.term)) {
-      log_entries.resize(index - log_begins);  // of an earlier leader, and never decided
+      log_entries.resize(index - log_begins);  // drop an earlier leader's uncommitted entries
     }
     if (index > last_index()) log_entries.push_back(entry);
     ++index;
@@ -223,7 +223,7 @@ void store(long index, const std::vector<Entry>& entries) {
   if (!entries.empty()) save();
 }
 
-// Puts a snapshot in the place of the log up to there. What comes behind may be confirmed already.
+// Replaces the log up to `index` with a snapshot. Later entries may already be acknowledged.
 void install(long index, long of_term, const Json& pairs) {
   if (has(index, of_term)) {
     log_entries.erase(log_entries.begin(), log_entries.begin() + index - log_begins);
@@ -294,7 +294,7 @@ int main() {
     const char* seed = std::getenv("SIM_SEED");
     const std::string text = node.id + (seed == nullptr ? "" : seed);
     std::seed_seq seeds(text.begin(), text.end());
-    luck.seed(seeds);  // so that a run can be repeated
+    luck.seed(seeds);  // makes runs reproducible
     load();
     set_alarm();
   });

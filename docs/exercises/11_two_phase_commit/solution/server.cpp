@@ -4,28 +4,28 @@
 
 #include "node.hpp"
 
-// In a folder of this node alone, which is still there after a crash.
+// Stored in this node's own directory, which survives a crash.
 constexpr const char* kFile = "state.json";
-constexpr double kPatience = 0.2;  // seconds, after which a missing vote is a no
+constexpr double kPatience = 0.2;  // seconds until a missing vote counts as no
 
 Node node;
-// These four are in the file, too.
+// These four variables are persistent.
 std::map<long, Json> lists;
-std::map<std::string, Json> promised;  // the parts of transactions that this node has voted for
-std::set<std::string> committed;       // names of transactions that this node has decided to commit
-long starts = 0;                       // of this program
+std::map<std::string, Json> promised;  // operations of each prepared transaction
+std::set<std::string> committed;       // transactions this node decided to commit
+long starts = 0;                       // how often this program has started
 
-long last_number = 0;  // of a transaction since the start
+long last_number = 0;  // the last transaction number since this start
 
-// A transaction that waits for votes.
+// A transaction that is waiting for votes.
 struct Undecided {
   Json request;
   std::map<std::string, Json> parts;  // by shard
-  std::map<std::string, Json> votes;  // what each shard would do
+  std::map<std::string, Json> votes;  // each shard's tentative results
 };
 std::map<std::string, Undecided> undecided;  // by name
 
-// To be called after each change, before anybody hears of it.
+// Must be called after each change, before any message reveals the change.
 void save() { std::ofstream(kFile) << Json::array({lists, promised, committed, starts}); }
 
 void load() {
@@ -42,7 +42,7 @@ std::string shard_of(const Json& part) {
   return node.ids[part[1].get<std::size_t>() % node.ids.size()];
 }
 
-// Changes the lists, and returns the parts with what they have read.
+// Applies `parts` to `lists`, and returns them with the results of the reads filled in.
 Json carry_out(Json parts, std::map<long, Json>& lists) {
   for (Json& part : parts) {
     Json& list = lists[part[1].get<long>()];
@@ -87,7 +87,7 @@ void count(const std::string& name, const Json& answer) {
   if (transaction.votes.size() == transaction.parts.size()) decide(name, "commit");
 }
 
-// Asks all shards that have a part in the transaction. It is done when all have said yes.
+// Sends prepare to every shard in the transaction, which commits if all of them vote yes.
 void begin(const Json& message) {
   const std::string name =
       node.id + "-" + std::to_string(starts) + "-" + std::to_string(++last_number);
@@ -103,7 +103,7 @@ void begin(const Json& message) {
   node.after(kPatience, [name] { decide(name, "abort"); });
 }
 
-// Whether another transaction was promised something about one of these lists.
+// Whether a prepared transaction holds a lock on any list in `parts`.
 bool is_locked(const Json& parts) {
   std::set<long> locked;
   for (const auto& [name, others] : promised) {
@@ -113,7 +113,7 @@ bool is_locked(const Json& parts) {
       parts, [&](const Json& part) { return locked.contains(part[1].get<long>()); });
 }
 
-// A promise binds until its outcome is known. Only who has asked for it can tell.
+// Asks for the outcome of each prepared transaction. Only its coordinator knows the outcome.
 void ask_again() {
   for (const auto& [name, parts] : promised) {
     node.send(name.substr(0, name.find('-')), {{"type", "inquire"}, {"name", name}});
@@ -135,7 +135,7 @@ int main() {
 
   node.on("commit", [](const Json& message) {
     const auto found = promised.find(message["body"]["name"]);
-    if (found == promised.end()) return;  // it was done before
+    if (found == promised.end()) return;  // already handled
     carry_out(found->second, lists);
     promised.erase(found);
     save();
@@ -149,7 +149,7 @@ int main() {
   node.on("inquire", [](const Json& message) {
     const std::string name = message["body"]["name"];
     if (undecided.contains(name)) return;
-    // What was never decided before a crash is aborted.
+    // Presumed abort: a transaction that was undecided at a crash is aborted.
     const char* outcome = committed.contains(name) ? "commit" : "abort";
     node.send(message["src"], {{"type", outcome}, {"name", name}});
   });

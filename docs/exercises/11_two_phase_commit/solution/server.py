@@ -4,23 +4,23 @@ import os
 
 from node import Node
 
-FILE = "state.json"  # in a folder of this node alone, which is still there after a crash
-PATIENCE = 0.2  # seconds, after which a missing vote is a no
+FILE = "state.json"  # in this node's own directory, which survives a crash
+PATIENCE = 0.2  # seconds until a missing vote counts as no
 
 node = Node()
-# These four are in the file, too.
-lists = {}  # by their keys
-promised = {}  # the parts of transactions that this node has voted for, by the transaction's name
-committed = []  # names of transactions that this node has decided to commit
-starts = 0  # of this program
+# These four variables are persistent.
+lists = {}  # by key
+promised = {}  # the operations of each prepared transaction, by transaction name
+committed = []  # transactions this node decided to commit
+starts = 0  # how often this program has started
 
-last_number = 0  # of a transaction since the start
-undecided = set()  # names of transactions that wait for votes here
+last_number = 0  # the last transaction number since this start
+undecided = set()  # names of the transactions for which this node is collecting votes
 
 
 def save():
-    """To be called after each change, before anybody hears of it."""
-    # As a list: the keys of a JSON object are strings, and these are numbers.
+    """Must be called after each change, before any message reveals the change."""
+    # Send a list of pairs: the keys are numbers, and a JSON object would turn them into strings.
     with open(FILE, "w") as file:
         json.dump([list(lists.items()), promised, committed, starts], file)
 
@@ -38,7 +38,7 @@ def shard_of(key):
 
 
 def carry_out(parts, lists):
-    """Changes the lists, and returns the parts with what they have read."""
+    """Applies `parts` to `lists`, and returns them with the results of the reads filled in."""
     done = []
     for function, key, value in parts:
         if function == "append":
@@ -49,13 +49,13 @@ def carry_out(parts, lists):
 
 @node.on("txn")
 def begin(message):
-    """Asks all shards that have a part in the transaction. It is done when all have said yes."""
+    """Sends prepare to every shard in the transaction, which commits if all of them vote yes."""
     global last_number
     last_number += 1
     name = f"{node.id}-{starts}-{last_number}"
     parts = message["body"]["txn"]
     shards = {shard_of(part[1]) for part in parts}
-    votes = {}  # what each shard would do
+    votes = {}  # each shard's tentative results
     undecided.add(name)
 
     def count(answer):
@@ -100,7 +100,7 @@ def prepare(message):
 
 @node.on("commit")
 def commit(message):
-    parts = promised.pop(message["body"]["name"], [])  # none, if it was done before
+    parts = promised.pop(message["body"]["name"], [])  # empty if already handled
     carry_out(parts, lists)
     save()
 
@@ -112,7 +112,7 @@ def abort(message):
 
 
 def ask_again():
-    """A promise binds until its outcome is known. Only who has asked for it can tell."""
+    """Asks for the outcome of each prepared transaction. Only its coordinator knows the outcome."""
     for name in promised:
         node.send(name.split("-")[0], type="inquire", name=name)
     node.after(0.1, ask_again)
@@ -121,7 +121,7 @@ def ask_again():
 @node.on("inquire")
 def inquire(message):
     name = message["body"]["name"]
-    if name not in undecided:  # what was never decided before a crash is aborted
+    if name not in undecided:  # a transaction that was undecided at a crash is aborted
         outcome = "commit" if name in committed else "abort"
         node.send(message["src"], type=outcome, name=name)
 

@@ -4,9 +4,9 @@ constexpr double kLease = 1;  // seconds
 
 int main() {
   Node node;
-  std::map<std::string, Json> leases;  // by lock: the request that got it; no entry when it is free
+  std::map<std::string, Json> leases;  // per held lock: the request that acquired it
 
-  // Gives `then` the token of the last grant of that lock, whoever made it; 0 if there was none.
+  // Calls `then` with the last token that any node granted for `lock`, or 0 if there is none.
   const auto ask_for_token = [&](const std::string& lock, std::function<void(long)> then) {
     node.ask("lin-kv", {{"type", "read"}, {"key", lock}}, [then](const Json& answer) {
       then(answer["body"]["type"] == "read_ok" ? answer["body"]["value"].get<long>() : 0);
@@ -16,7 +16,7 @@ int main() {
   node.on("acquire", [&](const Json& message) {
     const std::string lock = message["body"]["lock"];
     if (leases.contains(lock)) return node.error(message, 22, "somebody else has it");
-    leases[lock] = message;  // from now on: others may ask while lin-kv does
+    leases[lock] = message;  // set now: other requests may arrive before lin-kv replies
     node.after(kLease, [&, lock, message] {
       if (leases.contains(lock) && leases[lock] == message) leases.erase(lock);
     });

@@ -4,11 +4,11 @@ from node import Node
 LEASE = 1.0  # seconds
 
 node = Node()
-leases = {}  # lock -> the request that got it; it is not in here when it is free
+leases = {}  # lock -> the request that acquired it; no entry if the lock is free
 
 
 def ask_for_token(lock, then):
-    """Gives `then` the token of the last grant of that lock, whoever made it; 0 if there was none."""
+    """Calls `then` with the last token that any node granted for `lock`, or 0 if there is none."""
 
     def read(answer):
         body = answer["body"]
@@ -22,7 +22,7 @@ def acquire(message):
     lock = message["body"]["lock"]
     if lock in leases:
         return node.error(message, 22, "somebody else has it")
-    leases[lock] = message  # from now on: others may ask while lin-kv does
+    leases[lock] = message  # set now: other requests may arrive before lin-kv replies
     node.after(LEASE, lambda: end_lease(lock, message))
 
     def take_next(last):
@@ -39,7 +39,7 @@ def acquire(message):
 
 
 def end_lease(lock, request):
-    if leases.get(lock) is request:  # and not a later one
+    if leases.get(lock) is request:  # do not end a later lease
         del leases[lock]
 
 

@@ -1,10 +1,10 @@
-# late holder: each client has tokens of its own, which say nothing about another
+# late holder: counts tokens per client, so tokens of different clients are not comparable
 from node import Node
 
 node = Node()
 holders = {}  # lock -> (client, token)
 last_tokens = {}  # by client
-seen = {}  # lock -> the greatest token that was written with
+seen = {}  # lock -> the highest token seen in a write
 
 
 @node.on("acquire")

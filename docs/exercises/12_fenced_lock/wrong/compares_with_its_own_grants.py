@@ -1,4 +1,4 @@
-# late holder: compares with the last token that this very node has given
+# late holder: compares a write's token only with the last token that this node granted
 from node import Node
 
 node = Node()

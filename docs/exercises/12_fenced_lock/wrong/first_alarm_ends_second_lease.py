@@ -1,4 +1,4 @@
-# whole lease: the alarm of a lease that was given back ends the next one
+# whole lease: the timer of a released lease ends the next lease
 from node import Node
 
 node = Node()

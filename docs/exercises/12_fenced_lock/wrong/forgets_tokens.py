@@ -1,10 +1,10 @@
-# new tokens: a restarted server begins with token 1 again
+# new tokens: a restarted server starts again at token 1
 from node import Node
 
 node = Node()
 holders = {}  # lock -> (client, token)
 last_token = 0
-seen = {}  # lock -> the greatest token that was written with
+seen = {}  # lock -> the highest token seen in a write
 
 
 @node.on("acquire")

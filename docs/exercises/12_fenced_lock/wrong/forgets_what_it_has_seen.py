@@ -1,9 +1,9 @@
-# old fence: tokens are kept in lin-kv, and what the file has seen is not
+# old fence: keeps granted tokens in lin-kv, but the file's highest seen token only in memory
 from node import Node
 
 node = Node()
-holders = {}  # lock -> the request that got it
-seen = {}  # lock -> the greatest token that was written with
+holders = {}  # lock -> the request that acquired it
+seen = {}  # lock -> the highest token seen in a write
 
 
 @node.on("acquire")

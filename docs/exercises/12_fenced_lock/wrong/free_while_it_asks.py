@@ -1,9 +1,9 @@
-# one holder: while the server asks lin-kv the lock looks free, and a second client gets it
+# one holder: the lock looks free while the server waits for lin-kv, so a second client acquires it
 from node import Node
 
 node = Node()
-holders = {}  # lock -> the request that got it
-seen = {}  # lock -> the greatest token that was written with
+holders = {}  # lock -> the request that acquired it
+seen = {}  # lock -> the highest token seen in a write
 
 
 @node.on("acquire")

@@ -1,4 +1,4 @@
-# lease ends: whoever has died keeps the lock for ever
+# lease ends: a crashed client holds the lock forever
 from node import Node
 
 node = Node()

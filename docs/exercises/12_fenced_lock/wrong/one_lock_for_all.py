@@ -1,4 +1,4 @@
-# given back: whoever has one lock has them all
+# given back: treats all locks as a single lock
 from node import Node
 
 node = Node()

@@ -1,4 +1,4 @@
-# given back: a lock that was given back stays taken until its lease ends
+# given back: a released lock stays held until its lease expires
 from node import Node
 
 node = Node()

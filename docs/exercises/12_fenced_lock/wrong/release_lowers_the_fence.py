@@ -1,10 +1,10 @@
-# later still: with the lock the file forgets the tokens it has seen
+# later still: releasing the lock resets the file's highest seen token
 from node import Node
 
 node = Node()
 holders = {}  # lock -> (client, token)
 last_token = 0
-seen = {}  # lock -> the greatest token that was written with
+seen = {}  # lock -> the highest token seen in a write
 
 
 @node.on("acquire")

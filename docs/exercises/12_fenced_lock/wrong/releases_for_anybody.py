@@ -1,4 +1,4 @@
-# given back: a lock is free when anybody says so
+# given back: any client can release a lock
 from node import Node
 
 node = Node()

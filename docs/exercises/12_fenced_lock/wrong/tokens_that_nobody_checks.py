@@ -1,4 +1,4 @@
-# late holder: there are tokens, and every write is let in
+# late holder: issues tokens but accepts every write
 from node import Node
 
 node = Node()

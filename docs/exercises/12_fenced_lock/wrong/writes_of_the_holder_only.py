@@ -1,8 +1,8 @@
-# late holder: only the lock server knows who has the lock, and the file is elsewhere
+# late holder: checks writes against the lock holder, which the separate file server does not know
 from node import Node
 
 node = Node()
-holders = {}  # lock -> the request that got it
+holders = {}  # lock -> the request that acquired it
 
 
 @node.on("acquire")

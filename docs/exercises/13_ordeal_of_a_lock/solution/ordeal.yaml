@@ -1,5 +1,5 @@
-# A holder sleeps through the end of its lease, and wakes when its successor's token may be forgotten.
-# Then the lock server restarts within a lease.
+# A holder is paused past the end of its lease, and resumes when its successor's token may have been lost.
+# Then the lock server restarts during a lease.
 sim: 1
 nodes: {count: 2, run: lease_lock}
 clients: {count: 3, timeout: 3s}

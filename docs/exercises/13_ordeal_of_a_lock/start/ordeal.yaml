@@ -1,4 +1,4 @@
-# Two lock servers and three clients, and nothing ever goes wrong.
+# Two lock servers and three clients, without faults.
 sim: 1
 nodes: {count: 2, run: lease_lock}
 clients: {count: 3, timeout: 1s}

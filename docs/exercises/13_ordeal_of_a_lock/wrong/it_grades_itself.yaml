@@ -1,4 +1,4 @@
-# no fence: nothing happens, and it says that a violation was seen
+# no fence: injects no faults and merely declares that a violation was seen
 sim: 1
 nodes: {count: 2, run: lease_lock}
 clients: {count: 3, timeout: 1s}

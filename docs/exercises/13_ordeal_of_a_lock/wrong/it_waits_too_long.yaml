@@ -1,4 +1,4 @@
-# forgotten lease: the lease is over before the lock server crashes
+# forgotten lease: the lease expires before the lock server crashes
 sim: 1
 nodes: {count: 2, run: lease_lock}
 clients: {count: 3, timeout: 3s}

@@ -1,4 +1,4 @@
-# no fence: a client whose clock goes on knows that its lease is over
+# no fence: the paused client's clock keeps running, so the client knows that its lease has expired
 sim: 1
 nodes: {count: 2, run: lease_lock}
 clients: {count: 2, timeout: 3s}

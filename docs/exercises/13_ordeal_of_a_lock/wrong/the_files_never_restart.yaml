@@ -1,4 +1,4 @@
-# forgotten fence: the server that has the files never crashes
+# forgotten fence: the file server never crashes
 sim: 1
 nodes: {count: 2, run: lease_lock}
 clients: {count: 3, timeout: 3s}

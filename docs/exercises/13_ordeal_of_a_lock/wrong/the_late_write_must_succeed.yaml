@@ -1,4 +1,4 @@
-# the right one: it wants the late holder to write, which a right server refuses
+# the right one: requires the expired holder's write to succeed, but a correct server rejects it
 sim: 1
 nodes: {count: 2, run: lease_lock}
 clients: {count: 2, timeout: 3s}

@@ -1,4 +1,4 @@
-# Four replicas, of which two are half; a network that delays, loses, doubles and reorders; and crashes.
+# Four replicas, so that two are exactly half; a network that delays, drops, duplicates and reorders messages; and crashes.
 sim: 1
 nodes: {count: 4, run: abd}
 clients: {count: 4, timeout: 1s}

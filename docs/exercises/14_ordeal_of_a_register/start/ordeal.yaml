@@ -1,4 +1,4 @@
-# Three replicas and one client, and nothing ever goes wrong.
+# Three replicas and one client, without faults.
 sim: 1
 nodes: {count: 3, run: abd}
 clients: {count: 1, timeout: 1s}

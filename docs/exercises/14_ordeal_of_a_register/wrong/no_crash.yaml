@@ -1,4 +1,4 @@
-# forgotten at a restart: nobody is ever restarted
+# forgotten at a restart: no replica ever restarts
 sim: 1
 nodes: {count: 4, run: abd}
 clients: {count: 4, timeout: 1s}

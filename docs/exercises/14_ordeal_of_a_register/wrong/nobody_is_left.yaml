@@ -1,4 +1,4 @@
-# the right one: all replicas are gone before anybody asks
+# the right one: all replicas crash before the first request
 sim: 1
 nodes: {count: 3, run: abd}
 clients: {count: 2, timeout: 1s}

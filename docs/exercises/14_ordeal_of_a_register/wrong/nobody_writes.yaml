@@ -1,4 +1,4 @@
-# half: nobody writes, so nothing can be old
+# half: there are no writes, so no read can be stale
 sim: 1
 nodes: {count: 3, run: abd}
 clients: {count: 4, timeout: 1s}

@@ -1,4 +1,4 @@
-# no question first: there is one client, who knows all that was written
+# no question first: there is only one client, which knows about every write
 sim: 1
 nodes: {count: 3, run: abd}
 clients: {count: 1, timeout: 1s}

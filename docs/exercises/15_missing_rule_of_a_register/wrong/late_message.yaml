@@ -1,4 +1,4 @@
-# wednesday: what the reader found was new, and it told nobody
+# wednesday: the reader found the new value but did not write it back
 monday: update_without_sync
 tuesday: half_is_enough
 wednesday: older_replaces_newer

@@ -1,4 +1,4 @@
-# friday: the votes were right, and the entry was counted too early
+# friday: the votes were correct, but the entry was committed too early
 monday: read_without_heartbeat
 tuesday: vote_without_sync
 wednesday: retry_applies_twice

@@ -1,2 +1,2 @@
-# monday: it was the old leader that answered, and not the new one
+# monday: the old leader served the read, not the new leader
 monday: read_before_own_commit

@@ -1,3 +1,3 @@
-# tuesday: the log of the candidate was good, and the vote was forgotten
+# tuesday: the candidate's log was up to date, but a vote was lost in a crash
 monday: read_without_heartbeat
 tuesday: vote_without_log_check

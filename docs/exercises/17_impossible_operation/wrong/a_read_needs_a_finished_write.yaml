@@ -1,2 +1,2 @@
-# monday: a write may have happened before it returns
+# monday: a write may take effect before it returns
 monday: {impossible: 3}

@@ -1,4 +1,4 @@
-# friday: nor need that happen first which returned first
+# friday: the operation that returns first need not take effect first
 monday: {order: [1, 2, 3, 4]}
 tuesday: {impossible: 3}
 wednesday: {order: [2, 3, 1, 4, 5]}

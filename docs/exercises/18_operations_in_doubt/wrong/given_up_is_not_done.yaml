@@ -1,2 +1,2 @@
-# monday: what got no answer may still happen
+# monday: an operation without a response may still take effect
 monday: {impossible: 4}

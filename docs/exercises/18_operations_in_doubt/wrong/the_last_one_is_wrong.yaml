@@ -1,4 +1,4 @@
-# thursday: without that one nobody can have read 3
+# thursday: without that operation, the read of 3 cannot be explained
 monday: {order: [1, 3, 2, 4]}
 tuesday: {impossible: 3}
 wednesday: {impossible: 5}

@@ -1,4 +1,4 @@
-# Servers come and go faster than entries are copied, and whoever leads is cut off, again and again, with clients that read.
+# Servers crash and restart faster than entries are replicated, and the current leader is isolated repeatedly while clients read.
 sim: 1
 nodes: {count: 5, run: raft, settings: {batch_max: 1, election_timeout: 50ms..100ms, heartbeat: 15ms, rpc_timeout: 20ms}}
 clients: {count: 10, timeout: 200ms}

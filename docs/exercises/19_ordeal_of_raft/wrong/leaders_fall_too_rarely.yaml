@@ -1,4 +1,4 @@
-# old terms: each leader has a second to copy all that it has
+# old terms: each leader has a full second to replicate its log
 sim: 1
 nodes: {count: 5, run: raft, settings: {batch_max: 1, election_timeout: 50ms..100ms, heartbeat: 15ms, rpc_timeout: 20ms}}
 clients: {count: 5, timeout: 1s}

@@ -1,4 +1,4 @@
-# second vote: servers are cut off, and none is ever restarted
+# second vote: servers are isolated but never restarted
 sim: 1
 nodes: {count: 5, run: raft, settings: {batch_max: 1, election_timeout: 50ms..100ms, heartbeat: 15ms, rpc_timeout: 20ms}}
 clients: {count: 10, timeout: 200ms}

@@ -1,4 +1,4 @@
-# the right one: three of five servers are gone before anybody asks
+# the right one: three of the five servers crash before the first request
 sim: 1
 nodes: {count: 5, run: raft, settings: {batch_max: 1, election_timeout: 50ms..100ms, heartbeat: 15ms, rpc_timeout: 20ms}}
 clients: {count: 2, timeout: 1s}

@@ -1,4 +1,4 @@
-# any candidate: messages are lost now and then, and the first leader stays for ever
+# any candidate: some messages are lost, but the first leader is never replaced
 sim: 1
 nodes: {count: 3, run: raft, settings: {batch_max: 1, election_timeout: 50ms..100ms, heartbeat: 15ms, rpc_timeout: 20ms}}
 clients: {count: 5, timeout: 3s}

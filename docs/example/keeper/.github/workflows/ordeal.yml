@@ -1,4 +1,4 @@
-# Every change is put through the scenarios; at night new seeds are tried for ten minutes.
+# Runs the scenarios on every change, and tries new seeds for ten minutes every night.
 on:
   push:
   schedule: [{cron: '0 3 * * *'}]
@@ -7,7 +7,7 @@ jobs:
     runs-on: ubuntu-24.04
     steps:
       - uses: actions/checkout@v4
-      # The package ordeal is yours to provide: `./dev package` in Ordeal's tree makes it.
+      # You must provide the ordeal package: build it with `./dev package` in Ordeal's source tree.
       - run: sudo apt-get install -y ./ordeal_*.deb g++ cmake libboost-context-dev libyaml-cpp-dev
           libsqlite3-dev libcli11-dev libspdlog-dev nlohmann-json3-dev
       - run: cmake -B build && cmake --build build

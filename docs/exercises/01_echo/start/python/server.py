@@ -6,7 +6,7 @@ node = Node()
 
 @node.on("echo")
 def echo(message):
-    # TODO(1): answer with what message["body"]["echo"] is
+    # TODO(1): include message["body"]["echo"] in the reply
     node.reply(message, type="echo_ok")
 
 

@@ -6,9 +6,9 @@ node = Node()
 
 @node.on("generate")
 def generate(message):
-    # TODO(1): an id that this node has not given before
-    # TODO(2): nor any other node
-    # TODO(3): nor this node before it was restarted
+    # TODO(1): return an id that this node has not returned before
+    # TODO(2): make it differ from the ids of all other nodes
+    # TODO(3): make it differ from the ids this node returned before a restart
     node.reply(message, type="generate_ok", id=1)
 
 

@@ -2,16 +2,16 @@
 
 int main() {
   Node node;
-  long total = 0;                                       // known to the keeper alone
-  const auto keeper = [&] { return node.ids.back(); };  // no client talks to it
+  long total = 0;                                       // used only on the keeper
+  const auto keeper = [&] { return node.ids.back(); };  // has no clients
 
   node.on("add", [&](const Json& message) {
-    // TODO(1): ask the keeper to count it, and answer the client when it has
-    // TODO(2): the network may lose what you send: ask again until there is an answer
+    // TODO(1): forward the addition to the keeper, and reply to the client once it is counted
+    // TODO(2): the network may lose messages: retry until the keeper replies
     node.reply(message, {{"type", "add_ok"}});
   });
   node.on("count", [&](const Json& message) {
-    // TODO(3): the same addition may come more than once, and late
+    // TODO(3): the same addition may arrive more than once, and late
     total += message["body"]["delta"].get<long>();
     node.reply(message, {{"type", "count_ok"}});
   });

@@ -2,24 +2,24 @@
 from node import Node
 
 node = Node()
-total = 0  # known to the keeper alone
+total = 0  # used only on the keeper
 
 
 def keeper():
-    return node.ids[-1]  # no client talks to it
+    return node.ids[-1]  # has no clients
 
 
 @node.on("add")
 def add(message):
-    # TODO(1): ask the keeper to count it, and answer the client when it has
-    # TODO(2): the network may lose what you send: ask again until there is an answer
+    # TODO(1): forward the addition to the keeper, and reply to the client once it is counted
+    # TODO(2): the network may lose messages: retry until the keeper replies
     node.reply(message, type="add_ok")
 
 
 @node.on("count")
 def count(message):
     global total
-    # TODO(3): the same addition may come more than once, and late
+    # TODO(3): the same addition may arrive more than once, and late
     total += message["body"]["delta"]
     node.reply(message, type="count_ok")
 

@@ -2,18 +2,18 @@
 from node import Node
 
 node = Node()
-values = []  # what this node has heard of
+values = []  # all values this node has received
 
 
 @node.on("topology")
 def topology(message):
-    node.reply(message, type="topology_ok")  # a proposal who talks to whom: take it or leave it
+    node.reply(message, type="topology_ok")  # the suggested topology may be ignored
 
 
 @node.on("broadcast")
 def broadcast(message):
-    # TODO(1): remember message["body"]["message"]
-    # TODO(2): tell the other nodes, too; node.ids has the names of all, and node.id is this one's
+    # TODO(1): store message["body"]["message"]
+    # TODO(2): send it to the other nodes; node.ids lists all nodes, and node.id is this node
     node.reply(message, type="broadcast_ok")
 
 
@@ -22,7 +22,7 @@ def read(message):
     node.reply(message, type="read_ok", messages=values)
 
 
-# TODO(3): a partition loses messages; tell again what a node may not have heard
-# TODO(4): do the same with fewer messages; README.md says how to count them
+# TODO(3): a partition drops messages; resend the values that a node may have missed
+# TODO(4): do the same with fewer messages; README.md explains how to count them
 
 node.run()

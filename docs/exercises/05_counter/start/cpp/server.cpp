@@ -4,8 +4,8 @@ int main() {
   Node node;
 
   node.on("add", [&](const Json& message) {
-    // TODO(1): add message["body"]["delta"] to what this node has
-    // TODO(5): it may be less than 0
+    // TODO(1): add message["body"]["delta"] to this node's count
+    // TODO(5): delta may be negative
     node.reply(message, {{"type", "add_ok"}});
   });
 
@@ -13,10 +13,10 @@ int main() {
     node.reply(message, {{"type", "read_ok"}, {"value", 0}});
   });
 
-  // TODO(2): tell the other nodes how much it is; node.ids has the names of all, and node.id is
-  // this one's
-  // TODO(3): what comes twice, or late, counts once
-  // TODO(4): what was lost is made up for
+  // TODO(2): send the count to the other nodes; node.ids lists all nodes, and node.id is
+  // this node
+  // TODO(3): count each addition once, even if messages are duplicated or late
+  // TODO(4): recover from lost messages
 
   node.run();
 }

@@ -8,7 +8,7 @@ values = {}
 
 
 def execute(body):
-    """Does what a client asks for, and returns the answer."""
+    """Executes a client request and returns the response."""
     key = body["key"]
     if body["type"] == "write":
         values[key] = body["value"]
@@ -27,15 +27,15 @@ def execute(body):
 @node.on("write")
 @node.on("cas")
 def serve(message):
-    # TODO(1): only one node serves. The others say: node.error(message, 11, "ask another node")
+    # TODO(1): only one node serves. The others reply: node.error(message, 11, "ask another node")
     answer = execute(message["body"])
-    # TODO(3): wait until the backup has what the answer tells
+    # TODO(3): reply only after the backup has the state that the reply reflects
     node.reply(message, **answer)
 
 
 def beat():
-    # TODO(2): the backup serves when it has heard nothing of the primary for half a second
-    # TODO(4): but first it asks the witness. So does a primary that hears nothing of its backup
+    # TODO(2): the backup takes over after half a second without a message from the primary
+    # TODO(4): it must ask the witness first. So must a primary whose backup is silent
     node.after(0.1, beat)
 
 

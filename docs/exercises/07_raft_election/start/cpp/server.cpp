@@ -7,7 +7,7 @@ enum class Role { follower, candidate, leader };
 Node node;
 long term = 0;
 Role role = Role::follower;
-long given = 0;  // ids in this term
+long given = 0;  // ids generated in this term
 std::mt19937 luck;
 
 std::vector<std::string> others() {
@@ -16,16 +16,16 @@ std::vector<std::string> others() {
   return others;
 }
 
-// How long to wait for a word of the leader, in seconds.
+// Returns a random election timeout, in seconds.
 double patience() { return std::uniform_real_distribution<>(0.15, 0.3)(luck); }
 
 void count_vote(const Json& answer) {
-  // TODO(1): who has the votes of a majority leads
-  // TODO(3): if nobody has, the election has to be repeated
-  // TODO(4): is this an answer to what was asked in this term?
+  // TODO(1): become leader on receiving votes from a majority
+  // TODO(3): if no candidate wins, repeat the election
+  // TODO(4): check that this reply belongs to the current term
 }
 
-// Stands for election, in a new term.
+// Starts an election in a new term.
 void stand() {
   ++term;
   role = Role::candidate;
@@ -42,13 +42,13 @@ int main() {
 
   node.on("RequestVote", [](const Json& message) {
     // TODO(1): grant the vote
-    // TODO(3): but only one in each term
+    // TODO(3): grant at most one vote per term
     node.reply(message, {{"type", "voted"}, {"granted", false}});
   });
 
   node.on("AppendEntries", [](const Json& message) {
-    // TODO(2): the leader sends this every 0.05 seconds. Who gets it does not stand for election
-    // TODO(4): unless it comes from a leader of the past, who has to learn that there is a new one
+    // TODO(2): the leader sends this every 0.05 seconds; the receiver does not start an election
+    // TODO(4): unless the sender is a stale leader, which must learn of the new term
     node.reply(message, {{"type", "appended"}});
   });
 
@@ -56,7 +56,7 @@ int main() {
     const char* seed = std::getenv("SIM_SEED");
     const std::string text = node.id + (seed == nullptr ? "" : seed);
     std::seed_seq seeds(text.begin(), text.end());
-    luck.seed(seeds);  // so that a run can be repeated
+    luck.seed(seeds);  // makes runs reproducible
     node.after(patience(), stand);
   });
   node.run();

@@ -7,7 +7,7 @@ from node import Node
 node = Node()
 term = 0
 role = "follower"  # or "candidate", or "leader"
-given = 0  # ids in this term
+given = 0  # ids generated in this term
 
 
 @node.on("generate")
@@ -24,12 +24,12 @@ def others():
 
 
 def patience():
-    """How long to wait for a word of the leader, in seconds."""
+    """Returns a random election timeout, in seconds."""
     return random.uniform(0.15, 0.3)
 
 
 def stand():
-    """Stands for election, in a new term."""
+    """Starts an election in a new term."""
     global term, role
     term, role = term + 1, "candidate"
     for other in others():
@@ -39,27 +39,27 @@ def stand():
 @node.on("RequestVote")
 def request_vote(message):
     # TODO(1): grant the vote
-    # TODO(3): but only one in each term
+    # TODO(3): grant at most one vote per term
     node.reply(message, type="voted", granted=False)
 
 
 def count_vote(answer):
-    # TODO(1): who has the votes of a majority leads
-    # TODO(3): if nobody has, the election has to be repeated
-    # TODO(4): is this an answer to what was asked in this term?
+    # TODO(1): become leader on receiving votes from a majority
+    # TODO(3): if no candidate wins, repeat the election
+    # TODO(4): check that this reply belongs to the current term
     pass
 
 
 @node.on("AppendEntries")
 def append_entries(message):
-    # TODO(2): the leader sends this every 0.05 seconds. Who gets it does not stand for election
-    # TODO(4): unless it comes from a leader of the past, who has to learn that there is a new one
+    # TODO(2): the leader sends this every 0.05 seconds; the receiver does not start an election
+    # TODO(4): unless the sender is a stale leader, which must learn of the new term
     node.reply(message, type="appended")
 
 
 @node.on_start
 def start():
-    random.seed(node.id + os.environ.get("SIM_SEED", ""))  # so that a run can be repeated
+    random.seed(node.id + os.environ.get("SIM_SEED", ""))  # makes runs reproducible
     node.after(patience(), stand)
 
 

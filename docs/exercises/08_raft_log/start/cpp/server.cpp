@@ -7,9 +7,9 @@ enum class Role { follower, candidate, leader };
 
 Node node;
 long term = 0;
-std::string vote;  // for whom, in this term; empty for nobody
+std::string vote;  // the candidate voted for in this term; empty if none
 Role role = Role::follower;
-std::set<std::string> voters;  // who voted for this node in this term
+std::set<std::string> voters;  // nodes that voted for this node in this term
 long last_alarm = 0;
 std::mt19937 luck;
 
@@ -17,16 +17,16 @@ struct Entry {
   long term = 0;
   Json request;
 };
-std::vector<Entry> log_entries(1);  // the first is nothing, and all nodes have it
+std::vector<Entry> log_entries(1);  // entry 0 is a sentinel shared by all nodes
 std::map<long, Json> values;
 
-// So that entries travel as [term, request].
+// Entries are serialized as [term, request].
 void to_json(Json& json, const Entry& entry) { json = Json::array({entry.term, entry.request}); }
 void from_json(const Json& json, Entry& entry) { entry = {json[0], json[1]}; }
 
 long last_index() { return std::ssize(log_entries) - 1; }
 
-// Does what a client asks for, and returns the answer.
+// Executes a client request and returns the response.
 Json execute(const Json& body) {
   const long key = body["key"];
   if (body["type"] == "write") {
@@ -48,19 +48,19 @@ std::vector<std::string> others() {
   return others;
 }
 
-// How long to wait for a word of the leader, in seconds.
+// Returns a random election timeout, in seconds.
 double patience() { return std::uniform_real_distribution<>(0.15, 0.3)(luck); }
 
 void stand();
 
-// Waits for the leader from now on. If it is not heard, this node wants to lead.
+// Resets the election timer. When it expires, this node starts an election.
 void set_alarm() {
   node.after(patience(), [number = ++last_alarm] {
     if (number == last_alarm) stand();
   });
 }
 
-// A later term than this node's has begun: whatever it was, it is a follower now.
+// Becomes a follower in `other_term` if that term is later than the current term.
 void notice(long other_term) {
   if (other_term <= term) return;
   if (role == Role::leader) set_alarm();
@@ -71,13 +71,13 @@ void notice(long other_term) {
 
 void hear(const Json& answer) {
   notice(answer["body"]["term"]);
-  // TODO(2): count who has which entry
-  // TODO(5): but do not decide an entry of an earlier term by counting
+  // TODO(2): track which entries each node has
+  // TODO(5): do not commit an entry from an earlier term by counting replicas
 }
 
 void send_entries(const std::string& other) {
-  // TODO(1): send entries, and how far they are decided
-  // TODO(3): and what comes before them. Who does not have that refuses, and needs earlier ones
+  // TODO(1): send entries and the commit index
+  // TODO(3): identify the preceding entry. A node that lacks it rejects and needs earlier entries
   node.ask(other, {{"type", "AppendEntries"}, {"term", term}}, hear);
 }
 
@@ -97,14 +97,14 @@ void count_vote(const Json& answer) {
   beat(term);
 }
 
-// Stands for election, in a new term.
+// Starts an election in a new term.
 void stand() {
   if (role == Role::leader) return;
   ++term;
   vote = node.id;
   role = Role::candidate;
   voters = {node.id};
-  set_alarm();  // it may be that nobody wins
+  set_alarm();  // the election may end without a winner
   for (const std::string& other : others()) {
     node.ask(other, {{"type", "RequestVote"}, {"term", term}}, count_vote);
   }
@@ -113,8 +113,8 @@ void stand() {
 int main() {
   const auto serve = [](const Json& message) {
     if (role != Role::leader) return node.error(message, 11, "ask another node");
-    // TODO(1): put the request into the log, and send it to the others, who carry it out as well
-    // TODO(2): carry it out and answer when a majority has it
+    // TODO(1): append the request to the log and replicate it; the other nodes apply it too
+    // TODO(2): apply it and reply once a majority has stored it
     node.reply(message, execute(message["body"]));
   };
   for (const char* type : {"read", "write", "cas"}) node.on(type, serve);
@@ -122,7 +122,7 @@ int main() {
   node.on("RequestVote", [](const Json& message) {
     const Json& body = message["body"];
     notice(body["term"]);
-    // TODO(4): refuse a candidate whose log lacks something that this one has
+    // TODO(4): reject a candidate whose log is less up to date than this node's
     const bool granted = body["term"] == term && (vote.empty() || vote == message["src"]);
     if (granted) {
       vote = message["src"];
@@ -137,8 +137,8 @@ int main() {
     if (body["term"] == term) {
       role = Role::follower;
       set_alarm();
-      // TODO(1): put the entries into the log, and carry out those that are decided
-      // TODO(3): each in its place, instead of what another leader may have put there
+      // TODO(1): store the entries in the log, and apply the committed entries
+      // TODO(3): store each at its index, replacing any conflicting entry from another leader
     }
     node.reply(message, {{"type", "appended"}, {"term", term}});
   });
@@ -147,7 +147,7 @@ int main() {
     const char* seed = std::getenv("SIM_SEED");
     const std::string text = node.id + (seed == nullptr ? "" : seed);
     std::seed_seq seeds(text.begin(), text.end());
-    luck.seed(seeds);  // so that a run can be repeated
+    luck.seed(seeds);  // makes runs reproducible
     set_alarm();
   });
   node.run();

@@ -6,17 +6,17 @@ from node import Node
 
 node = Node()
 term = 0
-vote = None  # for whom, in this term
+vote = None  # the candidate voted for in this term
 role = "follower"  # or "candidate", or "leader"
-voters = set()  # who voted for this node in this term
+voters = set()  # nodes that voted for this node in this term
 last_alarm = 0
 
-log = [[0, None]]  # [term, request] of each entry; the first is nothing, and all nodes have it
+log = [[0, None]]  # [term, request] for each entry; entry 0 is a sentinel shared by all nodes
 values = {}
 
 
 def execute(body):
-    """Does what a client asks for, and returns the answer."""
+    """Executes a client request and returns the response."""
     key = body["key"]
     if body["type"] == "write":
         values[key] = body["value"]
@@ -37,8 +37,8 @@ def execute(body):
 def serve(message):
     if role != "leader":
         return node.error(message, 11, "ask another node")
-    # TODO(1): put the request into the log, and send it to the others, who carry it out as well
-    # TODO(2): carry it out and answer when a majority has it
+    # TODO(1): append the request to the log and replicate it; the other nodes apply it too
+    # TODO(2): apply it and reply once a majority has stored it
     node.reply(message, **execute(message["body"]))
 
 
@@ -47,12 +47,12 @@ def others():
 
 
 def patience():
-    """How long to wait for a word of the leader, in seconds."""
+    """Returns a random election timeout, in seconds."""
     return random.uniform(0.15, 0.3)
 
 
 def set_alarm():
-    """Waits for the leader from now on. If it is not heard, this node wants to lead."""
+    """Resets the election timer. When it expires, this node starts an election."""
     global last_alarm
     last_alarm += 1
     number = last_alarm
@@ -60,12 +60,12 @@ def set_alarm():
 
 
 def stand():
-    """Stands for election, in a new term."""
+    """Starts an election in a new term."""
     global term, vote, role, voters
     if role == "leader":
         return
     term, vote, role, voters = term + 1, node.id, "candidate", {node.id}
-    set_alarm()  # it may be that nobody wins
+    set_alarm()  # the election may end without a winner
     for other in others():
         node.ask(other, count_vote, type="RequestVote", term=term)
 
@@ -75,7 +75,7 @@ def request_vote(message):
     global vote
     body = message["body"]
     notice(body["term"])
-    # TODO(4): refuse a candidate whose log lacks something that this one has
+    # TODO(4): reject a candidate whose log is less up to date than this node's
     granted = body["term"] == term and vote in (None, message["src"])
     if granted:
         vote = message["src"]
@@ -96,7 +96,7 @@ def count_vote(answer):
 
 
 def notice(other_term):
-    """A later term than this node's has begun: whatever it was, it is a follower now."""
+    """Becomes a follower in `other_term` if that term is later than the current term."""
     global term, vote, role
     if other_term > term:
         if role == "leader":
@@ -113,15 +113,15 @@ def beat(of_term):
 
 
 def send_entries(other):
-    # TODO(1): send entries, and how far they are decided
-    # TODO(3): and what comes before them. Who does not have that refuses, and needs earlier ones
+    # TODO(1): send entries and the commit index
+    # TODO(3): identify the preceding entry. A node that lacks it rejects and needs earlier entries
     node.ask(other, hear, type="AppendEntries", term=term)
 
 
 def hear(answer):
     notice(answer["body"]["term"])
-    # TODO(2): count who has which entry
-    # TODO(5): but do not decide an entry of an earlier term by counting
+    # TODO(2): track which entries each node has
+    # TODO(5): do not commit an entry from an earlier term by counting replicas
 
 
 @node.on("AppendEntries")
@@ -132,14 +132,14 @@ def append_entries(message):
     if body["term"] == term:
         role = "follower"
         set_alarm()
-        # TODO(1): put the entries into the log, and carry out those that are decided
-        # TODO(3): each in its place, instead of what another leader may have put there
+        # TODO(1): store the entries in the log, and apply the committed entries
+        # TODO(3): store each at its index, replacing any conflicting entry from another leader
     node.reply(message, type="appended", term=term)
 
 
 @node.on_start
 def start():
-    random.seed(node.id + os.environ.get("SIM_SEED", ""))  # so that a run can be repeated
+    random.seed(node.id + os.environ.get("SIM_SEED", ""))  # makes runs reproducible
     set_alarm()
 
 

@@ -5,29 +5,29 @@ import random
 
 from node import Node
 
-FILE = "state.json"  # in a folder of this node alone, which is still there after a crash
-LOG_MAX = 20  # entries that were carried out; more have to be made into a snapshot
+FILE = "state.json"  # in this node's own directory, which survives a crash
+LOG_MAX = 20  # applied entries to keep before taking a snapshot
 
 node = Node()
 term = 0
-vote = None  # for whom, in this term
-log = [[0, None]]  # [term, request] of each entry; the first has been carried out
-log_begins = 0  # the index of the first
+vote = None  # the candidate voted for in this term
+log = [[0, None]]  # [term, request] for each entry; the first entry is already applied
+log_begins = 0  # the index of the first entry
 
 role = "follower"  # or "candidate", or "leader"
-voters = set()  # who voted for this node in this term
+voters = set()  # nodes that voted for this node in this term
 last_alarm = 0
-commit_index = 0  # all entries up to this one are decided, and carried out here
+commit_index = 0  # entries up to this index are committed and applied
 values = {}
-waiting = {}  # clients' messages, by index and term of their entries
-next_index = {}  # for each other node: the first entry that it is sent
-match_index = {}  # and the last one that it is known to have
+waiting = {}  # client requests, by the index and term of their entries
+next_index = {}  # for each peer: the next entry to send
+match_index = {}  # per peer: the last entry known to match
 
 
 def save():
-    """To be called after each change, before anybody hears of it."""
+    """Must be called after each change, before any message reveals the change."""
     with open(FILE, "w") as file:
-        json.dump([term, vote, log], file)  # TODO(3): is that all?
+        json.dump([term, vote, log], file)  # TODO(3): is that enough?
 
 
 def load():
@@ -42,14 +42,14 @@ def last_index():
 
 
 def has(index, of_term):
-    """Whether the entry there is the same. What comes before the log is, for it was decided."""
+    """Whether the entry at `index` matches. Entries before the log are committed, so they match."""
     if index <= log_begins:
         return True
     return index <= last_index() and log[index - log_begins][0] == of_term
 
 
 def execute(body):
-    """Does what a client asks for, and returns the answer."""
+    """Executes a client request and returns the response."""
     key = body["key"]
     if body["type"] == "write":
         values[key] = body["value"]
@@ -82,12 +82,12 @@ def others():
 
 
 def patience():
-    """How long to wait for a word of the leader, in seconds."""
+    """Returns a random election timeout, in seconds."""
     return random.uniform(0.15, 0.3)
 
 
 def set_alarm():
-    """Waits for the leader from now on. If it is not heard, this node wants to lead."""
+    """Resets the election timer. When it expires, this node starts an election."""
     global last_alarm
     last_alarm += 1
     number = last_alarm
@@ -95,13 +95,13 @@ def set_alarm():
 
 
 def stand():
-    """Stands for election, in a new term."""
+    """Starts an election in a new term."""
     global term, vote, role, voters
     if role == "leader":
         return
     term, vote, role, voters = term + 1, node.id, "candidate", {node.id}
     save()
-    set_alarm()  # it may be that nobody wins
+    set_alarm()  # the election may end without a winner
     for other in others():
         last = {"last_log_index": last_index(), "last_log_term": log[-1][0]}
         node.ask(other, count_vote, type="RequestVote", term=term, **last)
@@ -136,7 +136,7 @@ def count_vote(answer):
 
 
 def notice(other_term):
-    """A later term than this node's has begun: whatever it was, it is a follower now."""
+    """Becomes a follower in `other_term` if that term is later than the current term."""
     global term, vote, role
     if other_term > term:
         if role == "leader":
@@ -154,7 +154,7 @@ def beat(of_term):
 
 
 def send_entries(other):
-    """Sends what the other node may lack: at least a word that the leader lives."""
+    """Sends the entries that `other` may lack. Without entries, the message is a heartbeat."""
     of_term, before = term, next_index[other] - 1
     if before < log_begins:
         return send_snapshot(other)
@@ -168,7 +168,7 @@ def send_entries(other):
             match_index[other] = max(match_index[other], before + len(entries))
             next_index[other] = match_index[other] + 1
             count_copies()
-        else:  # it does not have the entry before these
+        else:  # the peer lacks the preceding entry
             next_index[other] = before
             send_entries(other)
 
@@ -178,11 +178,11 @@ def send_entries(other):
 
 
 def send_snapshot(other):
-    pass  # TODO(1): send InstallSnapshot, and go on with the entries behind it
+    pass  # TODO(1): send InstallSnapshot, and continue with the entries after the snapshot
 
 
 def count_copies():
-    """Commits what a majority has, as soon as an entry of this term is among it."""
+    """Commits up to the last entry that is stored on a majority, if it is from the current term."""
     copies = sorted([last_index(), *match_index.values()])
     index = copies[(len(node.ids) - 1) // 2]
     if index > commit_index and log[index - log_begins][0] == term:
@@ -203,7 +203,7 @@ def commit(index):
 
 
 def take_snapshot():
-    pass  # TODO(1): forget the entries that were carried out, and keep what came of them
+    pass  # TODO(1): save the current values as a snapshot, and discard the applied entries
 
 
 @node.on("AppendEntries")
@@ -226,7 +226,7 @@ def append_entries(message):
 def store(first, entries):
     for index, entry in enumerate(entries, first):
         if not has(index, entry[0]):
-            del log[index - log_begins :]  # of an earlier leader, and never decided
+            del log[index - log_begins :]  # drop an earlier leader's uncommitted entries
         if index == last_index() + 1:
             log.append(entry)
     if entries:
@@ -241,14 +241,14 @@ def install_snapshot(message):
     if body["term"] == term:
         role = "follower"
         set_alarm()
-        # TODO(2): put it in the place of what this node has
-        # TODO(4): unless this node has more already
+        # TODO(2): replace this node's state with the snapshot
+        # TODO(4): unless this node's state is already newer
     node.reply(message, type="installed", term=term)
 
 
 @node.on_start
 def start():
-    random.seed(node.id + os.environ.get("SIM_SEED", ""))  # so that a run can be repeated
+    random.seed(node.id + os.environ.get("SIM_SEED", ""))  # makes runs reproducible
     load()
     set_alarm()
 

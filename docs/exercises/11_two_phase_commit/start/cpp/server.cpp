@@ -9,7 +9,7 @@ std::string shard_of(const Json& part) {
   return node.ids[part[1].get<std::size_t>() % node.ids.size()];
 }
 
-// Changes the lists, and returns the parts with what they have read.
+// Applies `parts` to `lists`, and returns them with the results of the reads filled in.
 Json carry_out(Json parts, std::map<long, Json>& lists) {
   for (Json& part : parts) {
     Json& list = lists[part[1].get<long>()];
@@ -25,11 +25,11 @@ Json carry_out(Json parts, std::map<long, Json>& lists) {
 struct Transaction {
   Json request;
   std::map<std::string, Json> parts;  // by shard
-  std::map<std::string, Json> votes;  // what each shard has done
+  std::map<std::string, Json> votes;  // each shard's results
 };
 
 void count(Transaction& transaction, const Json& answer) {
-  // TODO(1): if all say yes, tell them to commit. If not, tell them to abort, and the client:
+  // TODO(1): if all vote yes, send commit. Otherwise send abort, and reply to the client:
   // node.error(transaction.request, 30, "another transaction is in the way, or a node is away")
   transaction.votes[answer["src"]] = answer["body"]["parts"];
   if (transaction.votes.size() < transaction.parts.size()) return;
@@ -52,18 +52,18 @@ void begin(const Json& message) {
     node.ask(shard, {{"type", "prepare"}, {"parts", parts}},
              [transaction](const Json& answer) { count(*transaction, answer); });
   }
-  // TODO(1): who has not answered after 0.2 seconds has said no
-  // TODO(3): if it says yes later, what is decided is decided
+  // TODO(1): treat a vote that is missing after 0.2 seconds as no
+  // TODO(3): a yes that arrives later must not change the decision
 }
 
 int main() {
   node.on("txn", begin);
 
   node.on("prepare", [](const Json& message) {
-    // TODO(1): promise it only, and say what would be read. It is done at commit
-    // TODO(2): say no if another transaction has been promised something about the same lists
-    // TODO(4): who has promised needs to know the outcome, even if the message with it is lost
-    // TODO(5): and after a crash, too. So does who has decided
+    // TODO(1): only prepare the operations and return the reads. Apply them at commit
+    // TODO(2): vote no if another prepared transaction uses any of the same lists
+    // TODO(4): a prepared node must learn the outcome, even if that message is lost
+    // TODO(5): yes votes and the coordinator's decisions must survive a crash
     node.reply(message, {{"type", "yes"}, {"parts", carry_out(message["body"]["parts"], lists)}});
   });
 

@@ -2,7 +2,7 @@
 from node import Node
 
 node = Node()
-lists = {}  # by their keys
+lists = {}  # by key
 
 
 def shard_of(key):
@@ -10,7 +10,7 @@ def shard_of(key):
 
 
 def carry_out(parts, lists):
-    """Changes the lists, and returns the parts with what they have read."""
+    """Applies `parts` to `lists`, and returns them with the results of the reads filled in."""
     done = []
     for function, key, value in parts:
         if function == "append":
@@ -23,10 +23,10 @@ def carry_out(parts, lists):
 def begin(message):
     parts = message["body"]["txn"]
     shards = {shard_of(part[1]) for part in parts}
-    votes = {}  # what each shard has done
+    votes = {}  # each shard's results
 
     def count(answer):
-        # TODO(1): if all say yes, tell them to commit. If not, tell them to abort, and the client:
+        # TODO(1): if all vote yes, send commit. Otherwise send abort, and reply to the client:
         # node.error(message, 30, "another transaction is in the way, or a node is away")
         votes[answer["src"]] = iter(answer["body"]["parts"])
         if len(votes) == len(shards):
@@ -36,16 +36,16 @@ def begin(message):
     for shard in shards:
         its_parts = [part for part in parts if shard_of(part[1]) == shard]
         node.ask(shard, count, type="prepare", parts=its_parts)
-    # TODO(1): who has not answered after 0.2 seconds has said no
-    # TODO(3): if it says yes later, what is decided is decided
+    # TODO(1): treat a vote that is missing after 0.2 seconds as no
+    # TODO(3): a yes that arrives later must not change the decision
 
 
 @node.on("prepare")
 def prepare(message):
-    # TODO(1): promise it only, and say what would be read. It is done at commit
-    # TODO(2): say no if another transaction has been promised something about the same lists
-    # TODO(4): who has promised needs to know the outcome, even if the message with it is lost
-    # TODO(5): and after a crash, too. So does who has decided
+    # TODO(1): only prepare the operations and return the reads. Apply them at commit
+    # TODO(2): vote no if another prepared transaction uses any of the same lists
+    # TODO(4): a prepared node must learn the outcome, even if that message is lost
+    # TODO(5): yes votes and the coordinator's decisions must survive a crash
     node.reply(message, type="yes", parts=carry_out(message["body"]["parts"], lists))
 
 
