@@ -43,8 +43,8 @@ constexpr std::array kOfTransactions = {
 std::span<const AtlasHistory> atlas_of_operations() { return kOfOperations; }
 std::span<const AtlasHistory> atlas_of_transactions() { return kOfTransactions; }
 
-std::span<const AtlasSurprise> atlas_surprises() {
-  static const std::vector<AtlasSurprise> surprises = {
+std::span<const AtlasNonImplication> atlas_surprises() {
+  static const std::vector<AtlasNonImplication> surprises = {
       {{"parallel-snapshot-isolation", "prefix-consistency"},
        "snapshot-isolation",
        {"[rx0 wx2] | [ry0 wx4] | [rx0 ry7] | [wy7]",
@@ -94,11 +94,11 @@ HistoryFile history_of(std::string_view lanes) {
   return read_history(input, "lanes");
 }
 
-Report judged_by(std::string_view model, std::string_view lanes) {
+Report checked_by(std::string_view model, std::string_view lanes) {
   const HistoryFile file = history_of(written_for(model, lanes));
   CheckOptions options;
   options.semantics = file.semantics;
-  return Judge(*file.history, options).ask(*find_checker(model));
+  return HistoryChecker(*file.history, options).ask(*find_checker(model));
 }
 
 const AtlasHistory* smallest_between(std::string_view allowing, std::string_view forbidding) {
@@ -107,8 +107,8 @@ const AtlasHistory* smallest_between(std::string_view allowing, std::string_view
   };
   const bool both = is_level(allowing) && is_level(forbidding);
   for (const AtlasHistory& history : both ? atlas_of_transactions() : atlas_of_operations()) {
-    if (judged_by(forbidding, history.lanes).verdict == Verdict::kInvalid &&
-        judged_by(allowing, history.lanes).verdict == Verdict::kValid) {
+    if (checked_by(forbidding, history.lanes).verdict == Verdict::kInvalid &&
+        checked_by(allowing, history.lanes).verdict == Verdict::kValid) {
       return &history;
     }
   }

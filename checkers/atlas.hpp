@@ -31,12 +31,12 @@ std::span<const AtlasHistory> atlas_of_transactions();
 
 // A history that satisfies all models in `together` but violates `missed`, the model that their
 // conjunction might be expected to imply.
-struct AtlasSurprise {
+struct AtlasNonImplication {
   std::vector<std::string_view> together;
   std::string_view missed;
   AtlasHistory history;
 };
-std::span<const AtlasSurprise> atlas_surprises();
+std::span<const AtlasNonImplication> atlas_surprises();
 
 // All histories up to these sizes were enumerated to rule out smaller examples.
 inline constexpr std::size_t kEnumeratedOperations = 7;
@@ -57,7 +57,7 @@ HistoryFile history_of(std::string_view lanes);
 
 // Checks the history against `model`. The report is a refusal if the model needs a real-time order
 // and the history has none.
-Report judged_by(std::string_view model, std::string_view lanes);
+Report checked_by(std::string_view model, std::string_view lanes);
 
 // Returns the smallest atlas history that satisfies `allowing` and violates `forbidding`, or null
 // if there is none. If either is a single-operation model, only histories of single operations are

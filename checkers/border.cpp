@@ -44,8 +44,8 @@ class Border {
       : sessions_(sessions == Sessions::kBindEveryLevel &&
                   (is_in_lattice(report) ? report.model == "rw-register"
                                          : txn_model_of(history) == TxnModel::kRegister)) {
-    for (const LatticeRow& row : lattice()) {
-      const CheckerRow* checker = find_checker(row.name);
+    for (const LatticeSpec& row : lattice()) {
+      const CheckerSpec* checker = find_checker(row.name);
       if (checker == nullptr || !checker->fits(history)) continue;
       const auto models = checker->models();
       const bool asks_for_it = std::ranges::find(models, report.model) != models.end();
@@ -59,7 +59,7 @@ class Border {
   void learn_implied(const Report& report) {
     const auto row = std::ranges::find(kImplied, report.code, &Implied::code);
     if (row == kImplied.end()) return;
-    for (const LatticeRow& model : lattice()) {
+    for (const LatticeSpec& model : lattice()) {
       if (model.subject == Subject::kTransactions) {
         stands_.push_back({model.name, Stand::kUndecided});
       }
@@ -119,18 +119,18 @@ std::vector<std::string> strings_of(const Names& names) { return {names.begin(),
 
 }  // namespace
 
-void complete_border(Judge& judge, const BorderLimits& limits, Report& report) {
-  const History& history = judge.history();
+void complete_border(HistoryChecker& history_checker, const BorderLimits& limits, Report& report) {
+  const History& history = history_checker.history();
   const bool says_something = std::ranges::any_of(history.operations(), &Operation::is_ok);
   if (!report.refusal.empty() || !says_something) return;
-  Border border(history, report, judge.options().semantics.sessions);
+  Border border(history, report, history_checker.options().semantics.sessions);
   if (border.is_empty()) {
     border.learn_implied(report);
     report.models_violated = strings_of(border.violated());
     return;
   }
   if (is_in_lattice(report)) border.learn(report);
-  CheckOptions further = judge.options();
+  CheckOptions further = history_checker.options();
   further.model = is_in_lattice(report) ? report.model : std::string();
   further.shrink = false;
   further.keep_order = false;
@@ -143,7 +143,7 @@ void complete_border(Judge& judge, const BorderLimits& limits, Report& report) {
     });
     if (next == undecided.end()) break;
     asked.push_back(*next);
-    border.learn(judge.ask(*find_checker(*next), further));
+    border.learn(history_checker.ask(*find_checker(*next), further));
   }
   report.models_satisfied = strings_of(border.satisfied());
   report.models_violated = strings_of(border.violated());

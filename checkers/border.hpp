@@ -32,6 +32,6 @@ inline constexpr BorderLimits kWholeBorder{std::numeric_limits<std::uint64_t>::m
 // Workload checkers are not in the lattice. Their histories are checked against the models that
 // apply. If none applies, the violated models are inferred from what the anomaly implies about the
 // underlying transactions. Does nothing if the report is a refusal or no operation succeeded.
-void complete_border(Judge& judge, const BorderLimits& limits, Report& report);
+void complete_border(HistoryChecker& history_checker, const BorderLimits& limits, Report& report);
 
 }  // namespace ordeal::checkers

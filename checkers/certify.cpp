@@ -6,22 +6,22 @@
 namespace ordeal::checkers {
 
 Certification certify(const History& history, const CheckOptions& options, const Report& report) {
-  Judge judge(history, options);
-  return certify(judge, report);
+  HistoryChecker history_checker(history, options);
+  return certify(history_checker, report);
 }
 
-Certification certify(Judge& judge, const Report& report) {
+Certification certify(HistoryChecker& history_checker, const Report& report) {
   constexpr auto kUnproved = Verification::Outcome::kNotVerified;
   if (report.verdict == Verdict::kUnknown) return {{}, {kUnproved, "there is no verdict"}};
-  CheckOptions options = judge.options();
+  CheckOptions options = history_checker.options();
   std::shared_ptr<const Certificate> proof = report.proof;
   if (proof == nullptr && !options.keep_order) {
     options.keep_order = true;
     options.model = report.model;
-    proof = judge.ask(*find_checker(report.checker), options).proof;
+    proof = history_checker.ask(*find_checker(report.checker), options).proof;
   }
   if (proof == nullptr) return {{}, {kUnproved, "no proof of it was found"}};
-  const History& history = judge.history();
+  const History& history = history_checker.history();
   Claim claim{report.checker, report.model, options.semantics, report.verdict, options.total};
   claim.switches.values = &history.values();
   // The verifier has no built-in semantics for the operations of a user-defined model.

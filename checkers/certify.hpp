@@ -19,7 +19,7 @@ struct Certification {
 // indicates a bug in Ordeal, and the verdict may be wrong.
 // REQUIRES: the checker produced `report` for `history` with `options`.
 Certification certify(const History& history, const CheckOptions& options, const Report& report);
-// As above, for a report that `judge` produced with its own options.
-Certification certify(Judge& judge, const Report& report);
+// As above, for a report that `history_checker` produced with its own options.
+Certification certify(HistoryChecker& history_checker, const Report& report);
 
 }  // namespace ordeal::checkers

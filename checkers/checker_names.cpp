@@ -82,7 +82,7 @@ std::string_view registered_name(std::string_view name) {
   for (const CheckerAlias& alias : kAliases) {
     if (is_spelt(alias.name, name)) return alias.checker;
   }
-  for (const CheckerRow& row : checkers()) {
+  for (const CheckerSpec& row : checkers()) {
     if (is_spelt(row.name, name)) return row.name;
   }
   return name;

@@ -141,18 +141,18 @@ ORDEAL_CODES_OF_SESSIONS_AND_WORKLOADS(ORDEAL_CODE_CONSTANT)
 #undef ORDEAL_CODE_CONSTANT
 
 // Describes one violation or warning code.
-struct CodeRow {
+struct CodeSpec {
   std::string_view code;
   std::string_view title;      // "stale read: a read returned ..."
   std::string_view name = {};  // "stale read"; for transactions, see transactions/anomaly.cpp
 };
 
 // Returns all violation and warning codes.
-std::span<const CodeRow> violation_codes();
+std::span<const CodeSpec> violation_codes();
 
 // Return the entry for `code` and its title, respectively.
 // REQUIRES: `code` is a known code.
-const CodeRow& row_of_code(std::string_view code);
+const CodeSpec& row_of_code(std::string_view code);
 std::string_view title_of(std::string_view code);
 
 }  // namespace ordeal::checkers

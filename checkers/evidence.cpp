@@ -12,7 +12,7 @@ bool shows_nothing(const History& history) {
   return std::ranges::none_of(history.operations(), &Operation::is_ok);
 }
 
-void count_evidence(const History& history, Report& report, bool refusals_tell) {
+void count_evidence(const History& history, Report& report, bool refusals_are_evidence) {
   std::map<Function, std::array<std::uint64_t, 3>> counts;  // indexed by Completion
   for (const Operation& operation : history.operations()) {
     ++counts[operation.function][static_cast<std::size_t>(operation.completion)];
@@ -27,7 +27,7 @@ void count_evidence(const History& history, Report& report, bool refusals_tell) 
     report.evidence.emplace_back(name + " ok", count[0]);
     report.evidence.emplace_back(name + " fail", count[1]);
     report.evidence.emplace_back(name + " info", count[2]);
-    const bool tells = refusals_tell && function == Function::kCas && count[1] > 0;
+    const bool tells = refusals_are_evidence && function == Function::kCas && count[1] > 0;
     if (count[0] > 0 || tells || is_empty) continue;
     report.warnings.push_back({std::string(kTooLittleEvidence),
                                "0 of " + std::to_string(count[1] + count[2]) + ' ' + name +

@@ -7,18 +7,18 @@
 
 namespace ordeal::checkers {
 
-Judge::Judge(const History& history, CheckOptions options)
+HistoryChecker::HistoryChecker(const History& history, CheckOptions options)
     : history_(history), options_(std::move(options)) {}
 
-Judge::~Judge() = default;
+HistoryChecker::~HistoryChecker() = default;
 
-Report Judge::ask(const CheckerRow& checker, const CheckOptions& options) {
+Report HistoryChecker::ask(const CheckerSpec& checker, const CheckOptions& options) {
   Report report = report_of(checker, options);
   if (shows_nothing(history_)) report.verdict = worse(report.verdict, Verdict::kUnknown);
   return report;
 }
 
-Report Judge::report_of(const CheckerRow& checker, const CheckOptions& options) {
+Report HistoryChecker::report_of(const CheckerSpec& checker, const CheckOptions& options) {
   if (!checker.level || !history_.is_transactional()) return checker.check(history_, options);
   const auto model =
       options.model.empty() ? txn_model_of(history_) : txn_model_named(options.model);
@@ -26,7 +26,7 @@ Report Judge::report_of(const CheckerRow& checker, const CheckOptions& options) 
   return check_level(transactions(*model), options, *checker.level);
 }
 
-TransactionExamination& Judge::transactions(TxnModel model) {
+TransactionExamination& HistoryChecker::transactions(TxnModel model) {
   if (!transactions_ || transactions_->model() != model) {
     transactions_ = std::make_unique<TransactionExamination>(history_, options_, model);
   }

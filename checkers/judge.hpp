@@ -13,22 +13,22 @@ class TransactionExamination;
 // Runs several checkers on one history, and computes the analysis shared by the isolation levels
 // only once. Each report equals the one that the checker would produce alone, with the one
 // exception described at ask().
-class Judge {
+class HistoryChecker {
  public:
   // REQUIRES: `history` outlives this object.
-  Judge(const History& history, CheckOptions options);
-  ~Judge();
+  HistoryChecker(const History& history, CheckOptions options);
+  ~HistoryChecker();
 
   const History& history() const { return history_; }
   const CheckOptions& options() const { return options_; }
 
   // Runs `checker` and returns its report. If no operation succeeded, a valid verdict becomes
   // unknown, because such a history is vacuously valid under every model.
-  Report ask(const CheckerRow& checker) { return ask(checker, options_); }
+  Report ask(const CheckerSpec& checker) { return ask(checker, options_); }
   // As above, with different options. The shared analysis keeps the budget given to the
   // constructor, so a larger budget here does not extend it.
   // REQUIRES: `options` has the same semantics as options().
-  Report ask(const CheckerRow& checker, const CheckOptions& options);
+  Report ask(const CheckerSpec& checker, const CheckOptions& options);
 
   // Returns the shared analysis of the history as transactions of `model`. The reference is valid
   // until a different model is requested.
@@ -36,7 +36,7 @@ class Judge {
   TransactionExamination& transactions(TxnModel model);
 
  private:
-  Report report_of(const CheckerRow& checker, const CheckOptions& options);
+  Report report_of(const CheckerSpec& checker, const CheckOptions& options);
 
   const History& history_;
   CheckOptions options_;

@@ -10,13 +10,13 @@
 namespace ordeal::checkers {
 namespace {
 
-LatticeRow alone(std::string_view name, std::string_view about,
+LatticeSpec alone(std::string_view name, std::string_view about,
                  std::vector<std::string_view> implies) {
   return {name, about, Subject::kSingleObjects, std::move(implies)};
 }
 
 // Returns the single-operation models, each with its immediately weaker models.
-std::vector<LatticeRow> single_object_rows() {
+std::vector<LatticeSpec> single_object_rows() {
   return {
       alone("linearizable", "every operation takes effect at one moment while it runs",
             {"sequential-consistency"}),
@@ -38,15 +38,15 @@ std::vector<LatticeRow> single_object_rows() {
 }
 
 bool has_between(Level level, Level weaker) {
-  return std::ranges::any_of(levels(), [&](const LevelRow& middle) {
+  return std::ranges::any_of(levels(), [&](const LevelSpec& middle) {
     return middle.level != level && middle.level != weaker && implies(level, middle.level, false) &&
            implies(middle.level, weaker, false);
   });
 }
 
-LatticeRow row_of_level(const LevelRow& level) {
-  LatticeRow row{level.name, level.about, Subject::kTransactions, {}};
-  for (const LevelRow& weaker : levels()) {
+LatticeSpec row_of_level(const LevelSpec& level) {
+  LatticeSpec row{level.name, level.about, Subject::kTransactions, {}};
+  for (const LevelSpec& weaker : levels()) {
     if (weaker.level == level.level || !implies(level.level, weaker.level, false)) continue;
     if (!has_between(level.level, weaker.level)) row.implies.push_back(weaker.name);
   }
@@ -60,9 +60,9 @@ LatticeRow row_of_level(const LevelRow& level) {
   return row;
 }
 
-std::vector<LatticeRow> all_rows() {
-  std::vector<LatticeRow> rows;
-  for (const LevelRow& level : levels()) rows.insert(rows.begin(), row_of_level(level));
+std::vector<LatticeSpec> all_rows() {
+  std::vector<LatticeSpec> rows;
+  for (const LevelSpec& level : levels()) rows.insert(rows.begin(), row_of_level(level));
   std::ranges::move(single_object_rows(), std::back_inserter(rows));
   return rows;
 }
@@ -71,7 +71,7 @@ std::vector<LatticeRow> all_rows() {
 using Models = std::uint64_t;
 
 std::size_t index_of(std::string_view name) {
-  const auto row = std::ranges::find(lattice(), name, &LatticeRow::name);
+  const auto row = std::ranges::find(lattice(), name, &LatticeSpec::name);
   return static_cast<std::size_t>(row - lattice().begin());
 }
 
@@ -85,7 +85,7 @@ std::vector<Models> transitive_closure(bool sessions) {
       implied[row] |= implied[index_of(next)];
     if (row >= kLevelCount) continue;
     const Level level = levels()[kLevelCount - 1 - row].level;
-    for (const LevelRow& other : levels()) {
+    for (const LevelSpec& other : levels()) {
       if (implies(level, other.level, sessions)) implied[row] |= implied[index_of(other.name)];
     }
   }
@@ -115,12 +115,12 @@ std::vector<std::string_view> without_redundant(std::span<const std::string_view
 
 }  // namespace
 
-std::span<const LatticeRow> lattice() {
-  static const std::vector<LatticeRow> rows = all_rows();
+std::span<const LatticeSpec> lattice() {
+  static const std::vector<LatticeSpec> rows = all_rows();
   return rows;
 }
 
-const LatticeRow* find_in_lattice(std::string_view name) {
+const LatticeSpec* find_in_lattice(std::string_view name) {
   const std::size_t row = index_of(name);
   return row == lattice().size() ? nullptr : &lattice()[row];
 }

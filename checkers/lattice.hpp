@@ -15,7 +15,7 @@ enum class Subject : std::uint8_t {
 
 // A consistency model in the lattice. This is distinct from an object model (register, queue, ...),
 // which is the sequential specification of a data type.
-struct LatticeRow {
+struct LatticeSpec {
   std::string_view name;  // also the name of its checker
   std::string_view about;
   Subject subject = Subject::kSingleObjects;
@@ -33,10 +33,10 @@ struct LatticeRow {
 // There is one exception: if failed operations are indeterminate (FailMeaning::kInDoubt),
 // linearizability lets one take effect after later operations of its process, whereas the
 // session-based models do not.
-std::span<const LatticeRow> lattice();
+std::span<const LatticeSpec> lattice();
 
 // Returns the model called `name`, or null if there is none.
-const LatticeRow* find_in_lattice(std::string_view name);
+const LatticeSpec* find_in_lattice(std::string_view name);
 
 // Returns true if every history that satisfies `stronger` also satisfies `weaker`, including when
 // they are the same model. Returns false for unknown names. Set `sessions` if process order

@@ -84,25 +84,25 @@ constexpr std::array kTable = {
 };
 
 // Returns the built-in models followed by those from add_model().
-std::vector<ModelRow>& all() {
-  static std::vector<ModelRow> models(kTable.begin(), kTable.end());
+std::vector<ModelSpec>& all() {
+  static std::vector<ModelSpec> models(kTable.begin(), kTable.end());
   return models;
 }
 
 }  // namespace objects
 }  // namespace
 
-std::span<const ModelRow> linearizability_models() { return objects::all(); }
+std::span<const ModelSpec> linearizability_models() { return objects::all(); }
 
-bool add_model(const ModelRow& model) {
+bool add_model(const ModelSpec& model) {
   if (find_model(model.name) != nullptr) return false;
   objects::all().push_back(model);
   return true;
 }
 
-const ModelRow* find_model(std::string_view name) {
+const ModelSpec* find_model(std::string_view name) {
   if (name == "fenced-lock") name = "mutex";  // one model; tokens in the history imply fencing
-  const auto row = std::ranges::find(objects::all(), name, &ModelRow::name);
+  const auto row = std::ranges::find(objects::all(), name, &ModelSpec::name);
   return row == objects::all().end() ? nullptr : &*row;
 }
 

@@ -14,7 +14,7 @@
 namespace ordeal::checkers {
 namespace {
 
-// Values of CheckerRow::options that several checkers share.
+// Values of CheckerSpec::options that several checkers share.
 constexpr std::string_view kSetOptions = " fail failed-adds nil-read duplicates ";
 constexpr std::string_view kObjectOptions =
     " initial missing fail failed-cas nil-read budget memory ";
@@ -45,7 +45,7 @@ constexpr std::string_view kBuiltInModels =
 
 std::vector<std::string_view> names_of_linearizability_models() {
   std::vector<std::string_view> names;
-  for (const ModelRow& model : linearizability_models()) names.push_back(model.name);
+  for (const ModelSpec& model : linearizability_models()) names.push_back(model.name);
   return names;
 }
 
@@ -89,7 +89,7 @@ bool fits_level(const History& history) {
 }
 
 template <Level level>
-constexpr CheckerRow level_row(std::string_view name, std::string_view about) {
+constexpr CheckerSpec level_row(std::string_view name, std::string_view about) {
   return {name,
           about,
           &transaction_models,
@@ -118,28 +118,28 @@ Report check_sequential(const History& history, const CheckOptions& options) {
 }
 
 constexpr std::array kCheckers = {
-    CheckerRow{"bank", "money is moved, none is made or lost", &no_models, &fits_bank, &check_bank,
+    CheckerSpec{"bank", "money is moved, none is made or lost", &no_models, &fits_bank, &check_bank,
                " total negative-balance "},
-    CheckerRow{"set-full", "elements that were added stay: none is lost, stale or duplicated",
+    CheckerSpec{"set-full", "elements that were added stay: none is lost, stale or duplicated",
                &set_models, &fits_set, &check_set_full, kSetOptions},
-    CheckerRow{"set", "the last read has every element that was added", &no_models, &fits_set,
+    CheckerSpec{"set", "the last read has every element that was added", &no_models, &fits_set,
                &check_set, kSetOptions},
-    CheckerRow{"counter", "reads lie between what was and what may have been added",
+    CheckerSpec{"counter", "reads lie between what was and what may have been added",
                &counter_models, &fits_counter, &check_counter, " initial fail nil-read "},
-    CheckerRow{"unique-ids", "no id is given twice", &no_models, &fits_unique_ids,
+    CheckerSpec{"unique-ids", "no id is given twice", &no_models, &fits_unique_ids,
                &check_unique_ids},
-    CheckerRow{"echo", "every response repeats its request", &no_models, &fits_echo, &check_echo},
-    CheckerRow{"write-skew", "of two inserts that exclude each other one succeeds", &no_models,
+    CheckerSpec{"echo", "every response repeats its request", &no_models, &fits_echo, &check_echo},
+    CheckerSpec{"write-skew", "of two inserts that exclude each other one succeeds", &no_models,
                &fits_write_skew, &check_write_skew},
-    CheckerRow{"atomic-commit", "all decide the same, and commit what all voted for", &no_models,
+    CheckerSpec{"atomic-commit", "all decide the same, and commit what all voted for", &no_models,
                &fits_atomic_commit, &check_atomic_commit},
-    CheckerRow{"kafka", "logs lose, double, reorder and skip no message", &no_models, &fits_kafka,
+    CheckerSpec{"kafka", "logs lose, double, reorder and skip no message", &no_models, &fits_kafka,
                &check_kafka, " fail unseen-messages "},
-    CheckerRow{"causal-reverse", "who sees a write sees all that were over before it began",
+    CheckerSpec{"causal-reverse", "who sees a write sees all that were over before it began",
                &no_models, &fits_causal_reverse, &check_causal_reverse},
-    CheckerRow{"sequential-inserts", "who sees a row sees those that were inserted before it",
+    CheckerSpec{"sequential-inserts", "who sees a row sees those that were inserted before it",
                &no_models, &fits_sequential_inserts, &check_sequential_inserts},
-    CheckerRow{"linearizable", "every operation takes effect at one moment while it runs",
+    CheckerSpec{"linearizable", "every operation takes effect at one moment while it runs",
                &names_of_linearizability_models, &fits_linearizability, &check_linearizable,
                kObjectOptions},
     level_row<Level::kStrictSerializable>(
@@ -174,54 +174,54 @@ constexpr std::array kCheckers = {
                                      "only finished versions of committed transactions are read"),
     level_row<Level::kReadUncommitted>("read-uncommitted",
                                        "writes of transactions do not form a circle"),
-    CheckerRow{"long-fork", "of two reads of the same keys, one saw all that the other saw",
+    CheckerSpec{"long-fork", "of two reads of the same keys, one saw all that the other saw",
                &no_models, [](const History& history) { return history.is_transactional(); },
                &check_long_fork},
-    CheckerRow{"sequential-consistency", "one order of all, keeping that of every process",
+    CheckerSpec{"sequential-consistency", "one order of all, keeping that of every process",
                &names_of_linearizability_models, &fits_sequential_consistency, &check_sequential,
                kObjectOptions},
-    CheckerRow{"causal-convergence", "causal, and all see concurrent writes in one order",
+    CheckerSpec{"causal-convergence", "causal, and all see concurrent writes in one order",
                &register_model, &fits_registers, &check_sessions<SessionModel::kCausalConvergence>,
                kSessionOptions},
-    CheckerRow{"causal", "what is seen includes all that it depends on", &causal_models,
+    CheckerSpec{"causal", "what is seen includes all that it depends on", &causal_models,
                &fits_registers, &check_causal, kCausalOptions, Level::kCausal},
-    CheckerRow{"causal-memory", "each process can order all it knows so that its reads fit",
+    CheckerSpec{"causal-memory", "each process can order all it knows so that its reads fit",
                &register_model, &fits_registers, &check_sessions<SessionModel::kCausalMemory>,
                kSessionOptions},
-    CheckerRow{"pram", "each process sees the writes of every other in their order",
+    CheckerSpec{"pram", "each process sees the writes of every other in their order",
                &register_model, &fits_registers, &check_sessions<SessionModel::kPram>,
                kSessionOptions},
-    CheckerRow{"writes-follow-reads", "who sees a write sees what its writer had read",
+    CheckerSpec{"writes-follow-reads", "who sees a write sees what its writer had read",
                &register_model, &fits_registers, &check_sessions<SessionModel::kWritesFollowReads>,
                kSessionOptions},
-    CheckerRow{"monotonic-writes", "who sees a write sees what its writer wrote before",
+    CheckerSpec{"monotonic-writes", "who sees a write sees what its writer wrote before",
                &register_model, &fits_registers, &check_sessions<SessionModel::kMonotonicWrites>,
                kSessionOptions},
-    CheckerRow{"monotonic-reads", "what a process has read does not become older", &register_model,
+    CheckerSpec{"monotonic-reads", "what a process has read does not become older", &register_model,
                &fits_registers, &check_sessions<SessionModel::kMonotonicReads>, kSessionOptions},
-    CheckerRow{"read-your-writes", "a process sees what it wrote", &register_model, &fits_registers,
+    CheckerSpec{"read-your-writes", "a process sees what it wrote", &register_model, &fits_registers,
                &check_sessions<SessionModel::kReadYourWrites>, kSessionOptions},
-    CheckerRow{"mutex", "one holder at a time; with fencing, no stale holder is let in",
+    CheckerSpec{"mutex", "one holder at a time; with fencing, no stale holder is let in",
                &lock_models, &fits_mutex, &check_mutex, " fail "},
-    CheckerRow{"total-queue", "all that was enqueued comes out, once", &no_models, &fits_queue,
+    CheckerSpec{"total-queue", "all that was enqueued comes out, once", &no_models, &fits_queue,
                &check_total_queue, " fail failed-adds duplicates "},
-    CheckerRow{"queue", "what comes out was enqueued, and comes out once", &no_models, &fits_queue,
+    CheckerSpec{"queue", "what comes out was enqueued, and comes out once", &no_models, &fits_queue,
                &check_queue, " fail failed-adds "},
-    CheckerRow{"convergence", "after the last update, all read the same", &no_models,
+    CheckerSpec{"convergence", "after the last update, all read the same", &no_models,
                &fits_one_convergence, &check_convergence, " nil-read "},
 };
 
 }  // namespace
 
-std::span<const CheckerRow> checkers() { return kCheckers; }
+std::span<const CheckerSpec> checkers() { return kCheckers; }
 
-const CheckerRow* find_checker(std::string_view name) {
+const CheckerSpec* find_checker(std::string_view name) {
   const std::string_view registered = registered_name(name);
-  const auto row = std::ranges::find(kCheckers, registered, &CheckerRow::name);
+  const auto row = std::ranges::find(kCheckers, registered, &CheckerSpec::name);
   return row == kCheckers.end() ? nullptr : &*row;
 }
 
-bool reads_option(const CheckerRow& checker, std::string_view model, std::string_view option) {
+bool reads_option(const CheckerSpec& checker, std::string_view model, std::string_view option) {
   if (option == "model") return !checker.models().empty();
   if (!is_one_of(checker.options, option)) return false;
   return !is_one_of(kBuiltInModels, model) ||
@@ -230,22 +230,22 @@ bool reads_option(const CheckerRow& checker, std::string_view model, std::string
          });
 }
 
-std::string where_option_applies(const CheckerRow& checker, std::string_view option) {
+std::string where_option_applies(const CheckerSpec& checker, std::string_view option) {
   std::string names;
   const auto add = [&](std::string_view name) { names.append(names.empty() ? "" : ", ") += name; };
   for (const std::string_view model : checker.models()) {
     if (reads_option(checker, model, option)) add(model);
   }
   if (!names.empty()) return "it applies to the models " + names;
-  for (const CheckerRow& other : kCheckers) {
+  for (const CheckerSpec& other : kCheckers) {
     if (reads_option(other, "", option)) add(other.name);
   }
   return "it applies to the checkers " + names;
 }
 
-const CheckerRow* checker_that_fits(const History& history) {
+const CheckerSpec* checker_that_fits(const History& history) {
   const auto row = std::find_if(kCheckers.begin(), kCheckers.end(),
-                                [&](const CheckerRow& checker) { return checker.fits(history); });
+                                [&](const CheckerSpec& checker) { return checker.fits(history); });
   return row == kCheckers.end() ? nullptr : &*row;
 }
 

@@ -14,7 +14,7 @@
 namespace ordeal::checkers {
 
 // Describes a registered checker.
-struct CheckerRow {
+struct CheckerSpec {
   std::string_view name;
   std::string_view about;
   // Returns the supported models in order of preference. Empty if the checker has no choice of
@@ -33,21 +33,21 @@ struct CheckerRow {
 };
 
 // Returns all checkers, from the table in registry.cpp.
-std::span<const CheckerRow> checkers();
+std::span<const CheckerSpec> checkers();
 
 // Returns the checker with this name or alias, or null if there is none.
-const CheckerRow* find_checker(std::string_view name);
+const CheckerSpec* find_checker(std::string_view name);
 
 // Returns true if the option can change the verdict of the checker with this model. An empty
 // `model` stands for any of the checker's models.
-bool reads_option(const CheckerRow& checker, std::string_view model, std::string_view option);
+bool reads_option(const CheckerSpec& checker, std::string_view model, std::string_view option);
 
 // Returns a clause for an error message that says where an option has an effect: "it applies to the
 // checkers set-full, set, total-queue". If `checker` reads the option with some of its models, the
 // clause names those models instead.
-std::string where_option_applies(const CheckerRow& checker, std::string_view option);
+std::string where_option_applies(const CheckerSpec& checker, std::string_view option);
 
 // Returns the first checker that fits the history, or null. Used when the user names no checker.
-const CheckerRow* checker_that_fits(const History& history);
+const CheckerSpec* checker_that_fits(const History& history);
 
 }  // namespace ordeal::checkers

@@ -21,26 +21,26 @@
 
 namespace ordeal::protocols {
 
-const std::vector<Room>& registry() {
-  static const std::vector<Room> rooms = {
-      raft::room(),           lww_quorum::room(),   abd::room(),         two_phase_commit::room(),
-      chandy_lamport::room(), lease_lock::room(),   paxos::room(),       isolation::room(),
-      timestamps::room(),     calvin::room(),       replication::room(), partitioned_log::room(),
-      atomic_commit::room(),  coordination::room(), gossip::room(),      consumer_group::room(),
+const std::vector<ProtocolSpec>& registry() {
+  static const std::vector<ProtocolSpec> specs = {
+      raft::spec(),           lww_quorum::spec(),   abd::spec(),         two_phase_commit::spec(),
+      chandy_lamport::spec(), lease_lock::spec(),   paxos::spec(),       isolation::spec(),
+      timestamps::spec(),     calvin::spec(),       replication::spec(), partitioned_log::spec(),
+      atomic_commit::spec(),  coordination::spec(), gossip::spec(),      consumer_group::spec(),
   };
-  return rooms;
+  return specs;
 }
 
-std::vector<std::string> words_with(const Room& room, const Settings& settings,
+std::vector<std::string> names_enabled_by(const ProtocolSpec& spec, const Settings& settings,
                                     std::vector<std::string> words) {
-  const auto comes = [&](const RareWords& rare) {
-    const auto row = std::ranges::find(room.settings, rare.setting, &SettingRow::name);
-    if (row == room.settings.end()) return false;  // Enabled only by an admin command.
+  const auto comes = [&](const ConditionalNames& rare) {
+    const auto row = std::ranges::find(spec.settings, rare.setting, &SettingSpec::name);
+    if (row == spec.settings.end()) return false;  // Enabled only by an admin command.
     const auto given = settings.find(rare.setting);
-    const std::string& value = given == settings.end() ? row->standard : given->second;
-    return rare.value.empty() ? value != row->standard : value == rare.value;
+    const std::string& value = given == settings.end() ? row->default_value : given->second;
+    return rare.value.empty() ? value != row->default_value : value == rare.value;
   };
-  for (const RareWords& rare : room.rare) {
+  for (const ConditionalNames& rare : spec.rare) {
     if (comes(rare)) continue;
     std::erase_if(words, [&](const std::string& word) {
       return std::ranges::find(rare.words, word) != rare.words.end();
@@ -49,10 +49,10 @@ std::vector<std::string> words_with(const Room& room, const Settings& settings,
   return words;
 }
 
-const Room* find_room(const std::vector<Room>& rooms, const std::string& name) {
+const ProtocolSpec* find_protocol(const std::vector<ProtocolSpec>& specs, const std::string& name) {
   const auto found =
-      std::find_if(rooms.begin(), rooms.end(), [&](const Room& room) { return room.name == name; });
-  return found == rooms.end() ? nullptr : &*found;
+      std::find_if(specs.begin(), specs.end(), [&](const ProtocolSpec& spec) { return spec.name == name; });
+  return found == specs.end() ? nullptr : &*found;
 }
 
 }  // namespace ordeal::protocols

@@ -6,6 +6,6 @@
 namespace ordeal::protocols {
 
 /// Returns the specifications of all built-in protocols.
-const std::vector<Room>& registry();
+const std::vector<ProtocolSpec>& registry();
 
 }  // namespace ordeal::protocols

@@ -31,7 +31,7 @@ class AnyInbox {
 
 /// A received message and its sender.
 template <class M>
-struct Letter {
+struct Envelope {
   M message;
   NodeId from;
 };
@@ -47,7 +47,7 @@ class Inbox final : public AnyInbox {
   /// Blocks until a message is available, then removes and returns it. Messages are returned in
   /// arrival order.
   /// REQUIRES: no other fiber is waiting on this inbox.
-  Letter<M> receive() {
+  Envelope<M> receive() {
     while (size() == 0) {
       if (node_.kernel().is_ending()) {
         node_.kernel().refuse_wait();
@@ -59,7 +59,7 @@ class Inbox final : public AnyInbox {
   }
   /// Like receive(), but returns nullopt if no message arrives within `timeout` on the node's
   /// clock.
-  std::optional<Letter<M>> receive(Duration timeout) {
+  std::optional<Envelope<M>> receive(Duration timeout) {
     if (size() == 0) {
       Kernel& kernel = node_.kernel();
       if (kernel.is_ending()) {
@@ -92,7 +92,7 @@ class Inbox final : public AnyInbox {
     reader_ = Waiter{};
     return why;
   }
-  Letter<M> take() {
+  Envelope<M> take() {
     const auto [message, from] = std::move(letters_[taken_++]);
     if (2 * taken_ >= letters_.size()) {
       letters_.erase(letters_.begin(), letters_.begin() + static_cast<std::ptrdiff_t>(taken_));

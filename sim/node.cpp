@@ -105,7 +105,7 @@ Timer Node::after_small(Duration span, SmallAction action, std::uint64_t first,
   Event event;
   event.type = &kSmallTimer;
   event.node = id_.value;
-  event.life = machine.life;
+  event.incarnation = machine.incarnation;
   event.number = ++machine.timers;
   event.words = {reinterpret_cast<std::uintptr_t>(action), first, second};
   return kernel_.schedule(kernel_.now() + clock_.world_span(span), event);
@@ -117,7 +117,7 @@ Timer Node::after_task(Duration span, Task task) {
   Event event;
   event.type = &kTaskTimer;
   event.node = id_.value;
-  event.life = machine.life;
+  event.incarnation = machine.incarnation;
   event.number = ++machine.timers;
   event.words[0] = reinterpret_cast<std::uintptr_t>(new Task(std::move(task)));
   return kernel_.schedule(kernel_.now() + clock_.world_span(span), event);
@@ -168,11 +168,11 @@ std::uint64_t Node::draw_below(NamePart purpose, std::uint64_t count) {
   });
 }
 
-void Node::reached(NamePart mark) {
+void Node::reached(NamePart failpoint) {
   if (kernel_.is_ending()) return;
-  kernel_.record(EventKind::mark, id_, kNoNode, mark.hash);
-  kernel_.trace().label_last(mark.text);
-  world_.tell_mark_watchers(mark.text, id_);
+  kernel_.record(EventKind::failpoint, id_, kNoNode, failpoint.hash);
+  kernel_.trace().label_last(failpoint.text);
+  world_.notify_failpoint_watchers(failpoint.text, id_);
 }
 
 void Node::take_role(std::string_view role, std::uint64_t number) {
@@ -180,10 +180,10 @@ void Node::take_role(std::string_view role, std::uint64_t number) {
   role_ = role;
   role_number_ = number;
   kernel_.record(EventKind::role, id_, kNoNode, number, role);
-  world_.tell_role_watchers(*this);
+  world_.notify_role_watchers(*this);
 }
 
-void Node::start_life() {
+void Node::start_incarnation() {
   if (!boot_) return;
   // Start in a separate event, so that 100,000 nodes starting at once can share a few stacks.
   kernel_.spawn(id_, "start", [this] {
@@ -192,8 +192,8 @@ void Node::start_life() {
   });
 }
 
-void Node::end_life(UnsyncedWrites rule) {
-  kernel_.end_life(id_, [this] { program_.reset(); });
+void Node::end_incarnation(UnsyncedWrites rule) {
+  kernel_.end_incarnation(id_, [this] { program_.reset(); });
   inboxes_ = nullptr;
   role_.clear();
   role_number_ = 0;
@@ -207,7 +207,7 @@ void Node::receive(NodeId from, Payload&& message, CallTag call) {
   }
   // Drop messages while the program is being constructed, e.g. during recovery from disk.
   if (!program_) return;
-  for (const HandlerRow& handler : program_->handlers()) {
+  for (const HandlerSpec& handler : program_->handlers()) {
     if (handler.type != type) continue;
     const std::string_view label = message.type().name;
     kernel_.run_fiber(id_, label, [this, &handler, from, call, message = std::move(message)] {
@@ -218,7 +218,7 @@ void Node::receive(NodeId from, Payload&& message, CallTag call) {
   // A late message for a destroyed inbox is expected. Any other message indicates a missing
   // handler.
   const bool is_late = std::find(collected_.begin(), collected_.end(), type) != collected_.end();
-  if (!is_late) world_.tell_unheard(*this, message.type());
+  if (!is_late) world_.report_unhandled(*this, message.type());
 }
 
 std::string Node::state_text(NodeNames names) const {

@@ -116,7 +116,7 @@ class Node {
   void note(const N& fact);
   /// Marks a failpoint: records that execution reached this point and lets faults trigger here.
   /// Does not return if such a fault crashes the node.
-  void reached(NamePart mark);
+  void reached(NamePart failpoint);
   /// Records that this node has taken `role` (e.g. "leader") in the term, ballot, view or epoch
   /// `number`.
   void take_role(std::string_view role, std::uint64_t number);
@@ -127,8 +127,8 @@ class Node {
   /// Sets the factory for the programs of future incarnations.
   /// REQUIRES: the node is down, because a running program may refer to data owned by its Boot.
   void set_boot(std::shared_ptr<const Boot> boot) { boot_ = std::move(boot); }
-  void start_life();
-  void end_life(UnsyncedWrites rule);
+  void start_incarnation();
+  void end_incarnation(UnsyncedWrites rule);
   void receive(NodeId from, Payload&& message, CallTag call);
   /// Returns the running program if it is a P and has been constructed, and null otherwise.
   /// Intended for properties and clients.

@@ -42,7 +42,7 @@ struct Handles {};
 
 /// An entry in a program's dispatch table: a message type and the function that invokes its
 /// handler.
-struct HandlerRow {
+struct HandlerSpec {
   const PayloadType* type;
   void (*handle)(void* program, Node& node, const Payload& message, NodeId from, CallTag call);
 };
@@ -60,7 +60,7 @@ class Program {
   virtual void start() = 0;
   /// Returns a pointer to the instance of the user's class.
   virtual void* object() = 0;
-  virtual std::span<const HandlerRow> handlers() const = 0;
+  virtual std::span<const HandlerSpec> handlers() const = 0;
   /// Appends the text of the program's state() to `out`, if it has that method.
   virtual void add_state(std::string& out, NodeNames names) const = 0;
 };
@@ -111,8 +111,8 @@ template <class P, class List>
 struct TableOf;
 template <class P, class... Messages>
 struct TableOf<P, Handles<Messages...>> {
-  static constexpr std::array<HandlerRow, sizeof...(Messages)> rows{
-      HandlerRow{&payload_type<Messages>, &handle<P, Messages>}...};
+  static constexpr std::array<HandlerSpec, sizeof...(Messages)> rows{
+      HandlerSpec{&payload_type<Messages>, &handle<P, Messages>}...};
 };
 
 template <class P>
@@ -130,7 +130,7 @@ class Hosted final : public Program {
   }
   const char* type() const override { return &program_type<P>; }
   void* object() override { return &program_; }
-  std::span<const HandlerRow> handlers() const override {
+  std::span<const HandlerSpec> handlers() const override {
     if constexpr (HasHandles<P>) return TableOf<P, typename P::Handles>::rows;
     return {};
   }

@@ -14,9 +14,9 @@
 namespace ordeal::sim {
 
 /// A FIFO queue of blocked fibers, used to implement Mutex, Condition and Future.
-class WaitingRoom {
+class WaitQueue {
  public:
-  explicit WaitingRoom(Node& node) : kernel_(node.kernel()), clock_(node.clock()) {}
+  explicit WaitQueue(Node& node) : kernel_(node.kernel()), clock_(node.clock()) {}
 
   /// Blocks until woken by call_one() or call_all().
   void wait() {
@@ -65,37 +65,37 @@ class WaitingRoom {
 /// A mutex that can be held across blocking calls. Works with std::lock_guard and std::unique_lock.
 class Mutex {
  public:
-  explicit Mutex(Node& node) : room_(node) {}
+  explicit Mutex(Node& node) : wait_queue_(node) {}
   /// Acquires the mutex, blocking while another fiber holds it. The mutex is not recursive.
   void lock() {
     // unlock() hands the mutex directly to the first waiter, so no other fiber can take it in
     // between.
-    if (std::exchange(held_, true)) room_.wait();
+    if (std::exchange(held_, true)) wait_queue_.wait();
   }
   bool try_lock() { return !std::exchange(held_, true); }
   void unlock() {
-    if (room_.empty()) {
+    if (wait_queue_.empty()) {
       held_ = false;
     } else {
-      room_.call_one();
+      wait_queue_.call_one();
     }
   }
 
  private:
-  WaitingRoom room_;
+  WaitQueue wait_queue_;
   bool held_ = false;
 };
 
 /// A condition variable. It needs no mutex, because fibers are not preempted.
 class Condition {
  public:
-  explicit Condition(Node& node) : node_(node), room_(node) {}
+  explicit Condition(Node& node) : node_(node), wait_queue_(node) {}
   /// Blocks until holds() returns true. The predicate is evaluated on entry and after each
   /// notification.
   template <class Predicate>
   void wait(Predicate holds) {
     while (!holds()) {
-      room_.wait();
+      wait_queue_.wait();
       if (node_.kernel().is_ending()) return;  // Called from a destructor during a crash.
     }
   }
@@ -107,37 +107,37 @@ class Condition {
     while (!holds()) {
       const Duration left = timeout - (node_.clock().monotonic() - began);
       if (left <= Duration::zero()) return false;
-      room_.wait(left);
+      wait_queue_.wait(left);
       if (node_.kernel().is_ending()) return false;
     }
     return true;
   }
-  void notify_all() { room_.call_all(); }
-  void notify_one() { room_.call_one(); }
+  void notify_all() { wait_queue_.call_all(); }
+  void notify_one() { wait_queue_.call_one(); }
 
  private:
   Node& node_;
-  WaitingRoom room_;
+  WaitQueue wait_queue_;
 };
 
 /// A value that is set once and that fibers can wait for.
 template <class T>
 class Future {
  public:
-  explicit Future(Node& node) : node_(node), room_(node) {}
+  explicit Future(Node& node) : node_(node), wait_queue_(node) {}
   /// Blocks until the value is set and returns it, without consuming it. Must not be called from a
   /// destructor: if the node crashes first, there is no value to return and this throws
   /// FiberKilled.
   const T& get() {
     while (!value_) {
-      room_.wait();
+      wait_queue_.wait();
       if (!value_ && node_.kernel().is_ending()) throw FiberKilled{};
     }
     return *value_;
   }
   /// Like get(), but returns null if the value is not set within `timeout`.
   const T* get(Duration timeout) {
-    if (!value_) room_.wait(timeout);
+    if (!value_) wait_queue_.wait(timeout);
     return value_ ? &*value_ : nullptr;
   }
   bool is_set() const { return value_.has_value(); }
@@ -146,12 +146,12 @@ class Future {
   void set(T value) {
     if (value_) return;
     value_ = std::move(value);
-    room_.call_all();
+    wait_queue_.call_all();
   }
 
  private:
   Node& node_;
-  WaitingRoom room_;
+  WaitQueue wait_queue_;
   std::optional<T> value_;
 };
 

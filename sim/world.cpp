@@ -9,7 +9,7 @@ World::World(WorldOptions options)
     : options_(std::move(options)),
       own_stacks_(options_.stacks == nullptr ? std::make_unique<StackPool>(options_.stack_size)
                                              : nullptr),
-      kernel_(Decisions(options_.seed, options_.overrides, options_.luck), options_.keep_events,
+      kernel_(Decisions(options_.seed, options_.overrides, options_.randomness), options_.keep_events,
               options_.limits, options_.stacks != nullptr ? *options_.stacks : *own_stacks_),
       network_(kernel_, options_.network) {
   kernel_.world = this;
@@ -49,55 +49,55 @@ void World::start(NodeId id) {
   if (machine.up) return;
   machine.up = true;
   machine.refuses_calls = false;
-  ++machine.life;
-  kernel_.record(EventKind::start, id, kNoNode, machine.life);
-  node(id).start_life();
-  tell_machine_watchers(id);
+  ++machine.incarnation;
+  kernel_.record(EventKind::start, id, kNoNode, machine.incarnation);
+  node(id).start_incarnation();
+  notify_machine_watchers(id);
 }
 
 void World::crash(NodeId id, UnsyncedWrites rule) {
   // The caller may be a fiber, even one of this node, but only the hub can kill fibers.
-  kernel_.in_hub([this, id, rule] { end_life(id, rule); });
+  kernel_.in_hub([this, id, rule] { end_incarnation(id, rule); });
 }
 
-void World::end_life(NodeId id, UnsyncedWrites rule) {
+void World::end_incarnation(NodeId id, UnsyncedWrites rule) {
   Machine& machine = kernel_.machine(id);
   if (!machine.up) return;
-  kernel_.record(EventKind::crash, id, kNoNode, machine.life);
+  kernel_.record(EventKind::crash, id, kNoNode, machine.incarnation);
   if (machine.paused) {
     machine.paused = false;
     thaw_clocks(id);
   }
   machine.up = false;
   kernel_.drop_held(id);  // Events held during a pause are lost.
-  node(id).end_life(rule);
-  tell_machine_watchers(id);
+  node(id).end_incarnation(rule);
+  notify_machine_watchers(id);
 }
 
 void World::pause(NodeId id, ClocksInPause clocks) {
   Machine& machine = kernel_.machine(id);
   if (!machine.up || machine.paused) return;
   machine.paused = true;
-  kernel_.record(EventKind::pause, id, kNoNode, machine.life);
+  kernel_.record(EventKind::pause, id, kNoNode, machine.incarnation);
   if (clocks == ClocksInPause::freeze) {
     node(id).clock().freeze();
-    tell_clock_watchers(id);
+    notify_clock_watchers(id);
   }
-  tell_machine_watchers(id);
+  notify_machine_watchers(id);
 }
 
-void World::resume(NodeId id, Waking waking) {
+void World::resume(NodeId id, ResumeOrder waking) {
   Machine& machine = kernel_.machine(id);
   if (!machine.paused) return;
   machine.paused = false;
-  kernel_.record(EventKind::resume, id, kNoNode, machine.life);
+  kernel_.record(EventKind::resume, id, kNoNode, machine.incarnation);
   shift_by_freeze(id, waking);
   thaw_clocks(id);
-  tell_machine_watchers(id);
+  notify_machine_watchers(id);
 }
 
 // Postpones the node's timers by the time its clock was frozen. Other held events fire now.
-void World::shift_by_freeze(NodeId id, Waking waking) {
+void World::shift_by_freeze(NodeId id, ResumeOrder waking) {
   const Duration frozen = node(id).clock().frozen_for();
   if (frozen > Duration::zero()) {
     retime_timers(id, [frozen](Duration remaining) { return remaining + frozen; });
@@ -118,28 +118,28 @@ void World::set_drift(NodeId id, std::int64_t ppm) {
     // clock.
     return clock.world_span(old.local_span(remaining) + Duration{1});
   });
-  tell_clock_watchers(id);
+  notify_clock_watchers(id);
 }
 
 void World::step_wall(NodeId id, Duration step) {
   node(id).clock().step_wall(step);
-  tell_clock_watchers(id);
+  notify_clock_watchers(id);
 }
 
 void World::thaw_clocks(NodeId id) {
   if (!node(id).clock().is_frozen()) return;
   node(id).clock().thaw();
-  tell_clock_watchers(id);
+  notify_clock_watchers(id);
 }
 
-void World::tell_clock_watchers(NodeId id) const {
+void World::notify_clock_watchers(NodeId id) const {
   for (const auto& watch : clock_watchers_) watch(node(id));
 }
 
 void World::retime_timers(NodeId id, const std::function<Duration(Duration)>& from_remaining) {
-  const std::uint32_t life = kernel_.machine(id).life;
+  const std::uint32_t incarnation = kernel_.machine(id).incarnation;
   kernel_.queue().retime([&](const Event& event, Time when) {
-    const bool moves = event.type->by_clock && event.node == id.value && event.life == life;
+    const bool moves = event.type->by_clock && event.node == id.value && event.incarnation == incarnation;
     return moves ? now() + from_remaining(when - now()) : when;
   });
 }
@@ -183,27 +183,27 @@ Payload World::close_call(std::uint32_t slot) {
   return std::exchange(call.reply, Payload{});
 }
 
-void World::tell_watchers(const PayloadType& type, const void* fact, Node& node) {
+void World::notify_fact_watchers(const PayloadType& type, const void* fact, Node& node) {
   for (const Watcher& watcher : watchers_) {
     if (watcher.type == &type) watcher.watch(fact, node);
   }
   for (const auto& watch : note_watchers_) watch(type.name, node);
 }
 
-void World::tell_machine_watchers(NodeId id) const {
+void World::notify_machine_watchers(NodeId id) const {
   for (const auto& watch : machine_watchers_) watch(id);
 }
 
-void World::tell_mark_watchers(std::string_view mark, NodeId node) {
+void World::notify_failpoint_watchers(std::string_view failpoint, NodeId node) {
   // Linear search; the list is short.
-  if (std::ranges::find(marks_, mark) == marks_.end()) marks_.push_back(mark);
-  if (mark_watchers_.empty()) return;
-  kernel_.in_hub([this, mark, node] {
-    for (const auto& watch : mark_watchers_) watch(mark, node);
+  if (std::ranges::find(failpoints_, failpoint) == failpoints_.end()) failpoints_.push_back(failpoint);
+  if (failpoint_watchers_.empty()) return;
+  kernel_.in_hub([this, failpoint, node] {
+    for (const auto& watch : failpoint_watchers_) watch(failpoint, node);
   });
 }
 
-void World::tell_unheard(const Node& node, const PayloadType& message) {
+void World::report_unhandled(const Node& node, const PayloadType& message) {
   const auto is_known = [&](const Unheard& one) {
     return one.node == node.id() && one.message == message.name;
   };

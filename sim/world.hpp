@@ -25,11 +25,11 @@
 
 namespace ordeal::sim {
 
-/// The configuration of a World. See sim/core/decision.hpp for `seed`, `overrides` and `luck`.
+/// The configuration of a World. See sim/core/decision.hpp for `seed`, `overrides` and `randomness`.
 struct WorldOptions {
   std::uint64_t seed = 1;
   Overrides overrides;
-  Luck luck = Luck::drawn;
+  Randomness randomness = Randomness::drawn;
   std::span<const std::uint8_t> answers;  ///< See Decisions::answer_by().
   NetworkOptions network;
   DiskOptions disk;
@@ -92,7 +92,7 @@ class World {
   };
   const std::vector<Unheard>& unheard() const { return unheard_; }
   /// Returns the failpoints reached by any node, in the order in which they were first reached.
-  const std::vector<std::string_view>& marks() const { return marks_; }
+  const std::vector<std::string_view>& failpoints() const { return failpoints_; }
   /// Kills all fibers and discards all events, so that nothing runs afterwards. Call this before
   /// destroying any object that fibers or events refer to. The destructor also calls it.
   void end();
@@ -113,7 +113,7 @@ class World {
   /// nothing if the node is down or already paused.
   void pause(NodeId id, ClocksInPause clocks = ClocksInPause::run);
   /// Resumes a paused node, which processes its held events in the order given by `waking`.
-  void resume(NodeId id, Waking waking = Waking::in_order);
+  void resume(NodeId id, ResumeOrder waking = ResumeOrder::in_order);
   bool is_up(NodeId node) const { return kernel_.machine(node).up; }
   bool is_paused(NodeId node) const { return kernel_.machine(node).paused; }
   /// Sets the drift of the node's clocks, in parts per million. Pending timers are rescheduled for
@@ -139,8 +139,8 @@ class World {
   /// Calls `watch` whenever a node reaches a failpoint, before the code after it runs. The callback
   /// runs in the kernel's event loop rather than on a fiber, so it may modify the world and even
   /// crash that node.
-  void watch_marks(std::function<void(std::string_view mark, NodeId node)> watch) {
-    mark_watchers_.push_back(std::move(watch));
+  void watch_failpoints(std::function<void(std::string_view failpoint, NodeId node)> watch) {
+    failpoint_watchers_.push_back(std::move(watch));
   }
 
   /// Calls `watch` whenever a node takes a role. Node::role() then returns the new role.
@@ -157,13 +157,13 @@ class World {
   }
 
   // Simulator internals
-  void tell_role_watchers(Node& node) const {
+  void notify_role_watchers(Node& node) const {
     for (const auto& watch : role_watchers_) watch(node);
   }
   void receive(NodeId to, NodeId from, Payload&& message, CallTag call);
-  void tell_watchers(const PayloadType& type, const void* fact, Node& node);
-  void tell_mark_watchers(std::string_view mark, NodeId node);
-  void tell_unheard(const Node& node, const PayloadType& message);
+  void notify_fact_watchers(const PayloadType& type, const void* fact, Node& node);
+  void notify_failpoint_watchers(std::string_view failpoint, NodeId node);
+  void report_unhandled(const Node& node, const PayloadType& message);
   const DiskOptions& disk_options() const { return options_.disk; }
   /// Registers a pending RPC on behalf of the fiber `caller` and returns its slot.
   std::uint32_t open_call(Waiter caller);
@@ -182,11 +182,11 @@ class World {
     std::function<void(const void* fact, Node& node)> watch;
   };
 
-  void end_life(NodeId id, UnsyncedWrites rule);
-  void tell_machine_watchers(NodeId id) const;
-  void tell_clock_watchers(NodeId id) const;
+  void end_incarnation(NodeId id, UnsyncedWrites rule);
+  void notify_machine_watchers(NodeId id) const;
+  void notify_clock_watchers(NodeId id) const;
   void thaw_clocks(NodeId id);
-  void shift_by_freeze(NodeId id, Waking waking = Waking::in_order);
+  void shift_by_freeze(NodeId id, ResumeOrder waking = ResumeOrder::in_order);
   void retime_timers(NodeId id, const std::function<Duration(Duration)>& from_remaining);
 
   WorldOptions options_;
@@ -198,8 +198,8 @@ class World {
   std::vector<Watcher> watchers_;
   std::vector<std::function<void(std::string_view, Node&)>> note_watchers_;
   std::vector<Unheard> unheard_;
-  std::vector<std::string_view> marks_;
-  std::vector<std::function<void(std::string_view, NodeId)>> mark_watchers_;
+  std::vector<std::string_view> failpoints_;
+  std::vector<std::function<void(std::string_view, NodeId)>> failpoint_watchers_;
   std::vector<std::function<void(Node&)>> role_watchers_;
   std::vector<std::function<void(NodeId)>> machine_watchers_;
   std::vector<std::function<void(const Node&)>> clock_watchers_;
@@ -215,7 +215,7 @@ void Node::note(const N& fact) {
     if (kernel_.is_ending()) return;
     kernel_.record(EventKind::note, id_, kNoNode, fold(payload_type<N>.name_hash, hash_of(fact)));
     if (kernel_.trace().keeps_events()) kernel_.trace().attach_last(Payload::of(N(fact)));
-    world_.tell_watchers(payload_type<N>, &fact, *this);
+    world_.notify_fact_watchers(payload_type<N>, &fact, *this);
   }
 }
 

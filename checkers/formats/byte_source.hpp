@@ -9,7 +9,7 @@
 namespace ordeal::checkers {
 
 // Number of leading bytes of a file that are used to detect its format.
-inline constexpr std::size_t kBytesThatTell = 4096;
+inline constexpr std::size_t kFormatSniffBytes = 4096;
 
 // Exposes an input stream as a sliding window of bytes, so that parsers scan memory instead of a
 // stream.

@@ -64,9 +64,9 @@ std::optional<std::string> exact_decimal(TextCursor word) {
 std::optional<std::string> shortest_double(std::string_view word) {
   const auto number = number_in<double>(word);
   if (!number) return std::nullopt;
-  std::array<char, 32> room{};
-  const std::string text(room.data(),
-                         std::to_chars(room.data(), room.data() + room.size(), *number).ptr);
+  std::array<char, 32> buffer{};
+  const std::string text(buffer.data(),
+                         std::to_chars(buffer.data(), buffer.data() + buffer.size(), *number).ptr);
   return text.find_first_of(".e") == std::string::npos ? text + ".0" : text;
 }
 

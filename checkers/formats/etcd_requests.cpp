@@ -13,14 +13,14 @@ bool is_number_but_0(Value value) { return value.is_integer() && value.as_intege
 struct EtcdRequest : Forms {
   // Adds one single-key operation. A nil `value` means that the key is deleted or absent.
   void add(std::string_view function, Value key, Value value, bool may_have_happened) const {
-    ToldOperation& operation = operations.begin(whole.place);
-    for (const Told told : {Told::kClient, Told::kCall, Told::kReturn}) {
-      operation.tell({told}, whole.member(told).value, whole.member(told).place);
+    ParsedOperation& operation = operations.begin(whole.place);
+    for (const OperationField field_id : {OperationField::kClient, OperationField::kCall, OperationField::kReturn}) {
+      operation.set_field({field_id}, whole.member(field_id).value, whole.member(field_id).place);
     }
-    operation.tell({Told::kFunction}, pool.string(function), whole.place);
-    operation.tell({Told::kKey}, key, whole.place);
-    operation.tell({Told::kValue}, value, whole.place);
-    operation.tell({Told::kOutcome}, pool.string(may_have_happened ? "unknown" : "ok"),
+    operation.set_field({OperationField::kFunction}, pool.string(function), whole.place);
+    operation.set_field({OperationField::kKey}, key, whole.place);
+    operation.set_field({OperationField::kValue}, value, whole.place);
+    operation.set_field({OperationField::kOutcome}, pool.string(may_have_happened ? "unknown" : "ok"),
                    whole.place);
     operations.end();
   }
@@ -61,7 +61,7 @@ struct EtcdRequest : Forms {
   }
 
   OperationLines& operations;
-  const ToldOperation& whole;
+  const ParsedOperation& whole;
   bool is_in_doubt;
 };
 
@@ -74,7 +74,7 @@ bool is_etcd_request(const Forms& forms, Value request) {
          !(forms.member(request, "Range").is_nil() && forms.member(request, "Txn").is_nil());
 }
 
-void add_etcd_request(OperationLines& operations, ToldOperation whole, Value request,
+void add_etcd_request(OperationLines& operations, ParsedOperation whole, Value request,
                       Value response) {
   const Forms forms{operations.values()};
   if (!forms.text(forms.member(response, "ClientError")).empty()) return;

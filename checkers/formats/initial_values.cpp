@@ -73,8 +73,8 @@ class InitialSearch {
       case Function::kTxn:
         for (const Value one : elements(is_ok ? operation.output : operation.input)) {
           const auto part = elements(one);
-          const bool is_told = part.size() == 3 && part[0].is_string() && !part[2].is_list();
-          const std::string_view word = is_told ? history_.values().text_of(part[0]) : "";
+          const bool is_specified = part.size() == 3 && part[0].is_string() && !part[2].is_list();
+          const std::string_view word = is_specified ? history_.values().text_of(part[0]) : "";
           if (word != "r" && word != "w") return false;
           if (is_ok || word == "w") visit(Touch{keys_.id_of(part[1]), part[2], word == "w"});
         }

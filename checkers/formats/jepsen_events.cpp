@@ -84,7 +84,7 @@ std::string other_echo(HistoryBuilder& builder, const Operation& open, Value ech
 
 Semantics JepsenEvents::semantics() const {
   Semantics semantics;
-  semantics.is_initial_told = false;
+  semantics.is_initial_specified = false;
   semantics.negative_balance = NegativeBalance::kForbidden;
   semantics.failed_adds = FailMeaning::kInDoubt;
   semantics.duplicates = Duplicates::kAllowed;
@@ -187,14 +187,14 @@ bool JepsenEvents::is_of_nemesis(const JepsenEvent& event) {
 // Returns the event's time, clamped so that it never precedes the previous event of the same
 // process. A process is sequential regardless of its clock.
 std::int64_t JepsenEvents::time_of(const JepsenEvent& event) {
-  const std::int64_t told = times.nanoseconds(event.time.value, event.time.unit).value_or(-1);
+  const std::int64_t reported = times.nanoseconds(event.time.value, event.time.unit).value_or(-1);
   const std::int64_t before = builder.latest_time_of(event.process.value);
-  all_have_times_ = all_have_times_ && told >= 0;
-  if (told >= 0 && !event.index.present && before - told > kClockSlackNs) {
+  all_have_times_ = all_have_times_ && reported >= 0;
+  if (reported >= 0 && !event.index.present && before - reported > kClockSlackNs) {
     event.time.place.refuse("time goes back from ", std::to_string(before), " to ",
-                            std::to_string(told), ": the event is doubled or out of order");
+                            std::to_string(reported), ": the event is doubled or out of order");
   }
-  return std::max(told, before);
+  return std::max(reported, before);
 }
 
 void JepsenEvents::settle_function(JepsenEvent& event) {

@@ -12,7 +12,7 @@ constexpr std::string_view kEndIt = ": the file was perhaps cut off (if the line
 
 }  // namespace
 
-void refuse_if_cut(const History& history, const std::optional<LastWord>& last) {
+void refuse_if_cut(const History& history, const std::optional<TrailingToken>& last) {
   if (!last) return;
   const ValuePool& pool = history.values();
   const std::string beginning = pool.plain(last->value);

@@ -10,7 +10,7 @@
 namespace ordeal::checkers {
 
 // The last value in a file that lacks a final newline. It may be a truncated longer value.
-struct LastWord {
+struct TrailingToken {
   Place place;
   Value key;  // the value's key, in a transaction
   Value value;
@@ -22,7 +22,7 @@ struct LastWord {
 //
 // Throws ReadError if `last` is a proper prefix of another value in the history (for transactions,
 // a value of the same key). Scans the history once, and does nothing if `last` is empty.
-void refuse_if_cut(const History& history, const std::optional<LastWord>& last);
+void refuse_if_cut(const History& history, const std::optional<TrailingToken>& last);
 
 // A cursor that reads the input line by line, for line-oriented formats:
 //

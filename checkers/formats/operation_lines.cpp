@@ -26,13 +26,13 @@ TimeUnit unit_since_1970(std::int64_t time) {
 // Returns a time field in nanoseconds. A duration with an explicit unit is only usable if the unit
 // of the timestamps is known. Integer Unix times in seconds, milliseconds or microseconds are
 // recognized by magnitude, and the first operation fixes the unit.
-OperationLines::Time OperationLines::read_time(Told told) {
-  auto [present, value, place, unit] = operation_.member(told);
+OperationLines::Time OperationLines::read_time(OperationField field_id) {
+  auto [present, value, place, unit] = operation_.member(field_id);
   if (value.is_nil()) return std::nullopt;
-  if (unit == TimeUnit::kUntold && told != Told::kDuration && value.is_integer()) {
-    const bool is_needed = operation_.member(Told::kDuration).unit != TimeUnit::kUntold;
-    if (!unit_of_whole_) unit_of_whole_ = is_needed ? unit_since_1970(value.as_integer()) : unit;
-    unit = *unit_of_whole_;
+  if (unit == TimeUnit::kUntold && field_id != OperationField::kDuration && value.is_integer()) {
+    const bool is_needed = operation_.member(OperationField::kDuration).unit != TimeUnit::kUntold;
+    if (!integer_time_unit_) integer_time_unit_ = is_needed ? unit_since_1970(value.as_integer()) : unit;
+    unit = *integer_time_unit_;
   }
   if (const Time time = events_.times.nanoseconds(value, unit)) return time;
   place.refuse("expected a time: nanoseconds, seconds with a fraction, or a date, found ",
@@ -40,12 +40,12 @@ OperationLines::Time OperationLines::read_time(Told told) {
 }
 
 OperationLines::Times OperationLines::read_times() {
-  Times times = {read_time(Told::kCall), read_time(Told::kReturn)};
-  const Time duration = read_time(Told::kDuration);
+  Times times = {read_time(OperationField::kCall), read_time(OperationField::kReturn)};
+  const Time duration = read_time(OperationField::kDuration);
   const auto shifted = [&](std::int64_t time, int sign) {
     const WideInteger sum = time + sign * WideInteger{*duration};
     if (sum != static_cast<std::int64_t>(sum)) {
-      operation_.member(Told::kDuration).place.refuse("time plus duration exceeds 64 bits");
+      operation_.member(OperationField::kDuration).place.refuse("time plus duration exceeds 64 bits");
     }
     return static_cast<std::int64_t>(sum);
   };
@@ -53,7 +53,7 @@ OperationLines::Times OperationLines::read_times() {
   if (duration && times.end && !times.call) times.call = shifted(*times.end, -1);
   // A single timestamp could be the call or the return, so widen the interval by the duration on
   // both sides.
-  if (const Time moment = duration && !times.call ? read_time(Told::kTime) : std::nullopt) {
+  if (const Time moment = duration && !times.call ? read_time(OperationField::kTime) : std::nullopt) {
     times = {std::max<std::int64_t>(shifted(*moment, -1), 0), shifted(*moment, 1)};
   }
   // Go writes 0 for an unset time.
@@ -74,10 +74,10 @@ OperationLines::Times OperationLines::settle_times(Completion& completion) {
   has_times_ = has_times;
   if (!has_times) return times;
   if (!times.call) place.refuse("the operation has no time of its call, such as \"call\":12.5");
-  if (*times.call < 0) operation_.member(Told::kCall).place.refuse("the time is before 0");
+  if (*times.call < 0) operation_.member(OperationField::kCall).place.refuse("the time is before 0");
   if (times.end && times.end < times.call) {
     const Place end =
-        operation_.has(Told::kReturn) ? operation_.member(Told::kReturn).place : place;
+        operation_.has(OperationField::kReturn) ? operation_.member(OperationField::kReturn).place : place;
     end.refuse("it returns before it is called (are both times of one clock, in one unit?)");
   }
   if (times.end) return times;
@@ -94,27 +94,27 @@ OperationLines::Times OperationLines::settle_times(Completion& completion) {
 
 void OperationLines::add_event(EventType type, Time time) {
   const bool is_call = type == EventType::kInvoke;
-  const auto field = [&](Told told, bool present) {
-    return Field{present, operation_.member(told).value, operation_.member(told).place};
+  const auto field = [&](OperationField field_id, bool present) {
+    return Field{present, operation_.member(field_id).value, operation_.member(field_id).place};
   };
   JepsenEvent event;
   event.type = type;
   event.place = event.type_place = operation_.place;
-  event.function_place = operation_.member(Told::kFunction).place;
+  event.function_place = operation_.member(OperationField::kFunction).place;
   if (!operation_.function.empty() || !operation_.phase)
     event.function = builder_.function(operation_.function);
-  event.process = field(Told::kClient, true);
+  event.process = field(OperationField::kClient, true);
   if (event.process.value.is_nil()) event.process.value = client_;
-  event.key = field(Told::kKey, is_call || operation_.has(Told::kKey));
-  event.value = field(is_call ? Told::kInput : Told::kOutput, true);
+  event.key = field(OperationField::kKey, is_call || operation_.has(OperationField::kKey));
+  event.value = field(is_call ? OperationField::kInput : OperationField::kOutput, true);
   event.value.value = is_call ? operation_.input : operation_.output;
-  event.error = field(Told::kError, operation_.has(Told::kError));
+  event.error = field(OperationField::kError, operation_.has(OperationField::kError));
   event.is_refused = operation_.is_refused;
   if (time) event.time = {true, Value::integer(*time), operation_.place, TimeUnit::kNanoseconds};
   events_.add(event);
 }
 
-ToldOperation& OperationLines::begin(Place place) {
+ParsedOperation& OperationLines::begin(Place place) {
   operation_.begin(place);
   return operation_;
 }
@@ -130,8 +130,8 @@ void OperationLines::end() {
   has_halves_ = is_half;
   if (!is_half) return add_whole();
   const bool is_call = operation_.phase == Phase::kCall;
-  const Time moment = read_time(Told::kTime);
-  const Time own = read_time(is_call ? Told::kCall : Told::kReturn);
+  const Time moment = read_time(OperationField::kTime);
+  const Time own = read_time(is_call ? OperationField::kCall : OperationField::kReturn);
   const auto end = static_cast<EventType>(operation_.completion.value_or(Completion::kOk));
   add_event(is_call ? EventType::kInvoke : end, own ? own : moment);
 }
@@ -147,14 +147,14 @@ void OperationLines::add_whole() {
   if (!times.call) times = {std::int64_t{2} * id, std::int64_t{2} * id + 1};
   if (is_time_cut_ && times.end) times.end = builder_.latest_time_or(*times.end);
   builder_.set_latest_times(*times.call, times.end);
-  has_outcomes_ = has_outcomes_ || operation_.member(Told::kOutcome).present;
+  has_outcomes_ = has_outcomes_ || operation_.member(OperationField::kOutcome).present;
   if (!operation_.completion) untold_.push_back(id);
 }
 
 HistoryFile OperationLines::finish() {
   Semantics semantics;
   semantics.sessions = Sessions::kBindCausalAndSessions;
-  semantics.is_initial_told = false;
+  semantics.is_initial_specified = false;
   if (has_halves_ == true) {
     events_.settle_order();
   } else {

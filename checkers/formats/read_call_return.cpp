@@ -122,7 +122,7 @@ class CallReturnReader {
   HistoryBuilder builder_;
   const CalledObject* object_ = nullptr;
   std::size_t word_start_ = 0;
-  std::optional<LastWord> last_word_;
+  std::optional<TrailingToken> last_word_;
 };
 
 }  // namespace

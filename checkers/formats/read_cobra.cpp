@@ -68,10 +68,10 @@ struct CobraLayout {
 };
 
 std::string hex(std::int64_t number) {
-  std::array<char, 16> room{};
+  std::array<char, 16> buffer{};
   const auto end =
-      std::to_chars(room.data(), room.data() + room.size(), static_cast<std::uint64_t>(number), 16);
-  return joined({"0x", {room.data(), end.ptr}});
+      std::to_chars(buffer.data(), buffer.data() + buffer.size(), static_cast<std::uint64_t>(number), 16);
+  return joined({"0x", {buffer.data(), end.ptr}});
 }
 
 class CobraLogs : public LogFiles {
@@ -79,7 +79,7 @@ class CobraLogs : public LogFiles {
   void read(ByteSource& bytes, std::string_view name) override {
     CobraLayout without{false};
     CobraLayout with{true};
-    const std::string_view beginning = bytes.ahead(kBytesThatTell);
+    const std::string_view beginning = bytes.ahead(kFormatSniffBytes);
     layout_ = {!without.take_all(beginning) &&
                (with.take_all(beginning) || with.end > without.end)};
     sessions_.emplace_back(name);

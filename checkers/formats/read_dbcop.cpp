@@ -51,7 +51,7 @@ class DbcopReader {
  private:
   // An element count, and the byte offset at which it appears in the file.
   struct Count {
-    std::uint64_t told, left;
+    std::uint64_t reported, left;
     const char* things;
     std::uint64_t byte;
   };
@@ -105,7 +105,7 @@ class DbcopReader {
     std::string suspects;
     for (const Count& count : counts_) {
       suspects +=
-          joined({suspects.empty() ? ", or a number is wrong: " : ", ", std::to_string(count.told),
+          joined({suspects.empty() ? ", or a number is wrong: " : ", ", std::to_string(count.reported),
                   " ", count.things, " (byte ", std::to_string(count.byte), ")"});
     }
     refuse_byte(bytes_.offset() + bytes_.window().size(),

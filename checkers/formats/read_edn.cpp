@@ -61,7 +61,7 @@ class EdnReader {
     events_.settle_order();
     HistoryFile file = file_of(events_.builder.finish(), events_.semantics());
     file.semantics.initial = initial;
-    file.semantics.is_initial_told = keys_begin_empty;
+    file.semantics.is_initial_specified = keys_begin_empty;
     return file;
   }
 
@@ -107,9 +107,9 @@ class EdnReader {
     usual.name = name;
     const auto row = std::ranges::find(kEventMembers, name, &EventMember::name);
     if (row != std::end(kEventMembers)) return usual.member = *row;
-    const ToldName told = told_by(name);
-    const MemberKind kind = told.told == Told::kTime ? MemberKind::kOtherTime : MemberKind::kOther;
-    return usual.member = {{}, kind, nullptr, told.unit};
+    const FieldName field_id = field_named(name);
+    const MemberKind kind = field_id.field_id == OperationField::kTime ? MemberKind::kOtherTime : MemberKind::kOther;
+    return usual.member = {{}, kind, nullptr, field_id.unit};
   }
 
   void read_member(Record& record, UsualMember& usual) {

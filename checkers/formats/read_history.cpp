@@ -153,7 +153,7 @@ constexpr std::string_view kAwditsOwn = "test";
 // Returns the format called `name` or, if `name` is empty, the first format that recognizes the
 // input. Throws if there is none.
 const HistoryFormat& format_of(const ByteSource& bytes, std::string_view name) {
-  const std::string_view beginning = without_comments(bytes.window()).substr(0, kBytesThatTell);
+  const std::string_view beginning = without_comments(bytes.window()).substr(0, kFormatSniffBytes);
   // The first bytes of a binary dbcop file can resemble any text format.
   if (name.empty() && looks_like_dbcop(bytes.window())) name = "dbcop";
   if (name != "dbcop") {
@@ -202,7 +202,7 @@ HistoryFile read_history(std::istream& input, std::string_view format) {
     file.error = error;
   }
   file.format = name;
-  if (file.history && !file.semantics.is_initial_told &&
+  if (file.history && !file.semantics.is_initial_specified &&
       find_initial_values(*file.history, FirstReads::kNeverWritten) > 0) {
     file.semantics.initial_of_keys = &file.history->initial_values();
   }

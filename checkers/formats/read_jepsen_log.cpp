@@ -79,7 +79,7 @@ JepsenEvent read_logged_event(EdnScanner& scanner, JepsenEvents& events) {
 
 // Handles a last line without a newline. It must have a value, which is returned if it could be a
 // prefix of a longer one.
-std::optional<LastWord> last_word_of(const JepsenEvent& event, std::string_view line) {
+std::optional<TrailingToken> last_word_of(const JepsenEvent& event, std::string_view line) {
   if (!event.value.present) {
     event.function_place.refuse(
         "expected a value behind it: the last line has no newline, the file was cut off");
@@ -87,7 +87,7 @@ std::optional<LastWord> last_word_of(const JepsenEvent& event, std::string_view 
   const Value value = event.value.value;
   const bool closes = line.ends_with('"') || line.ends_with('}') || event.error.present;
   if (closes || value.is_nil() || value.is_list()) return std::nullopt;
-  return LastWord{event.value.place, Value::nil(), value, "nil"};
+  return TrailingToken{event.value.place, Value::nil(), value, "nil"};
 }
 
 }  // namespace
@@ -98,7 +98,7 @@ HistoryFile read_jepsen_log(ByteSource& bytes) {
   EdnScanner scanner(nullptr, events.builder.values(), Notation::kEdn);
   std::optional<bool> is_log;
   bool is_of_etcd = false;
-  std::optional<LastWord> last_word;
+  std::optional<TrailingToken> last_word;
   for (std::string text; lines.next_line();) {
     const bool is_logged = end_of_logger(lines.text()) != std::string_view::npos;
     if (is_log == true && !is_logged) continue;

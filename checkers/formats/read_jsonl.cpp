@@ -158,14 +158,14 @@ class JsonlReader {
   // independently of their contents.
   void skip_to(std::int64_t index) {
     const std::int64_t expected = builder_.next_event();
-    const std::string_view told = event_[kIndex].text;
-    if (index < 0 || index >= kNever) event_.refuse(kIndex, "index ", told, " is out of range");
+    const std::string_view reported = event_[kIndex].text;
+    if (index < 0 || index >= kNever) event_.refuse(kIndex, "index ", reported, " is out of range");
     if (index < expected) {
-      event_.refuse(kIndex, "index ", told, " comes after index ", std::to_string(expected - 1),
+      event_.refuse(kIndex, "index ", reported, " comes after index ", std::to_string(expected - 1),
                     ": the line is doubled or out of order");
     }
     if (index > expected && !is_partial_) {
-      event_.refuse(kIndex, "index jumps to ", told, ", ", std::to_string(expected),
+      event_.refuse(kIndex, "index jumps to ", reported, ", ", std::to_string(expected),
                     " is missing (a selection says \"partial\":true in its header)");
     }
     builder_.skip_to_event(static_cast<EventNumber>(index));

@@ -41,16 +41,16 @@ struct TableHeader {
   explicit TableHeader(std::string_view line) {
     if (const std::size_t at = line.find_first_of(",;\t"); at != line.npos) separator = line[at];
     for (const Cell& cell : cells_of(line, separator)) {
-      const Told told = columns.emplace_back(told_by(cell.text)).told;
-      tells_function = tells_function || told == Told::kFunction || told == Told::kType;
-      if (told != Told::kNothing) ++known;
+      const OperationField field_id = columns.emplace_back(field_named(cell.text)).field_id;
+      has_function_column = has_function_column || field_id == OperationField::kFunction || field_id == OperationField::kType;
+      if (field_id != OperationField::kNothing) ++known;
     }
   }
 
   char separator = ',';
-  std::vector<ToldName> columns;
+  std::vector<FieldName> columns;
   std::size_t known = 0;  // number of recognized columns
-  bool tells_function = false;
+  bool has_function_column = false;
 };
 
 // Parses a cell as nil, a JSON list, an integer or a string.
@@ -74,19 +74,19 @@ bool looks_like_operation_table(std::string_view beginning) {
   const std::string_view line = text.take_until("\r\n");
   if (line.find_first_of("{}[]():") != line.npos) return false;
   const TableHeader header(line);
-  return header.tells_function && header.known >= 3;
+  return header.has_function_column && header.known >= 3;
 }
 
-std::optional<LastWord> read_operation_table(ByteSource& bytes, OperationLines& operations) {
+std::optional<TrailingToken> read_operation_table(ByteSource& bytes, OperationLines& operations) {
   LineScanner line(bytes);
   EdnScanner scanner(nullptr, operations.values(), Notation::kCell);
   std::optional<TableHeader> header;
-  std::optional<LastWord> last_word;
+  std::optional<TrailingToken> last_word;
   while (line.next_line()) {
     if (std::ranges::all_of(line.text(), is_blank)) continue;
     line.expect_utf8();
     if (!header) {
-      line.expect(header.emplace(line.text()).tells_function,
+      line.expect(header.emplace(line.text()).has_function_column,
                   "expected the names of the columns, such as client,call,return,op,key,input");
       continue;
     }
@@ -95,16 +95,16 @@ std::optional<LastWord> read_operation_table(ByteSource& bytes, OperationLines& 
       line.refuse_at(line.text().size(), "expected ", std::to_string(header->columns.size()),
                      " cells, as the header has, found ", std::to_string(cells.size()));
     }
-    ToldOperation& operation = operations.begin(line.place(0));
+    ParsedOperation& operation = operations.begin(line.place(0));
     for (std::size_t i = 0; i < cells.size(); ++i) {
       const Place place = line.place(cells[i].start);
-      operation.tell(header->columns[i], value_of(cells[i], place, scanner, {operations.values()}),
+      operation.set_field(header->columns[i], value_of(cells[i], place, scanner, {operations.values()}),
                      place);
     }
     // The last cell of an unterminated line may be a truncated time or value.
-    const Told last = line.is_unterminated() ? header->columns.back().told : Told::kNothing;
-    if (last == Told::kReturn || last == Told::kDuration) operations.expect_cut_time();
-    if ((last == Told::kInput || last == Told::kOutput || last == Told::kValue) &&
+    const OperationField last = line.is_unterminated() ? header->columns.back().field_id : OperationField::kNothing;
+    if (last == OperationField::kReturn || last == OperationField::kDuration) operations.expect_cut_time();
+    if ((last == OperationField::kInput || last == OperationField::kOutput || last == OperationField::kValue) &&
         !operation.member(last).value.is_list()) {
       last_word = {line.place(cells.back().start), Value::nil(), operation.member(last).value};
     }

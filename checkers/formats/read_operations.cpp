@@ -47,9 +47,9 @@ class OperationFiles : public LogFiles {
   }
 
   void read_object(EdnScanner& json) {
-    ToldOperation& operation = operations_.begin(json.place());
+    ParsedOperation& operation = operations_.begin(json.place());
     Value request, response;  // etcd only
-    bool is_around = false;  // this object wraps the list of operations
+    bool is_wrapper = false;  // this object wraps the list of operations
     names_.clear();
     for (json.expect('{', "an operation"); json.goes_on('}');) {
       if (json.peek() != '"') json.expect('"', "the name of a member");
@@ -60,18 +60,18 @@ class OperationFiles : public LogFiles {
       const char first = json.peek();
       if ((first == '[' || first == '(') && holds_operations(forms_.text(name.value))) {
         read_objects(json);
-        is_around = true;
+        is_wrapper = true;
         continue;
       }
       const auto [known, is_new] = meanings_.try_emplace(name.value);
-      if (is_new) known->second = told_by(forms_.text(name.value));
+      if (is_new) known->second = field_named(forms_.text(name.value));
       const Field member = json.field();
-      if (known->second.told == Told::kInput && is_etcd_request(forms_, member.value))
+      if (known->second.field_id == OperationField::kInput && is_etcd_request(forms_, member.value))
         request = member.value;
-      if (known->second.told == Told::kOutput) response = member.value;
-      operation.tell(known->second, member.value, member.place, first == '{');
+      if (known->second.field_id == OperationField::kOutput) response = member.value;
+      operation.set_field(known->second, member.value, member.place, first == '{');
     }
-    if (is_around) return;
+    if (is_wrapper) return;
     request.is_nil() ? operations_.end()
                      : add_etcd_request(operations_, operation, request, response);
   }
@@ -79,8 +79,8 @@ class OperationFiles : public LogFiles {
   OperationLines operations_;
   Forms forms_{operations_.values()};
   std::vector<Value> names_;  // member names seen in this object
-  std::map<Value, ToldName> meanings_;  // cache of told_by()
-  std::optional<LastWord> last_word_;
+  std::map<Value, FieldName> meanings_;  // cache of field_named()
+  std::optional<TrailingToken> last_word_;
 };
 
 // Returns the members of the object at the start of the text, each as its name and a cursor at its
@@ -105,7 +105,7 @@ std::vector<std::pair<std::string_view, TextCursor>> members_in(std::string_view
 bool looks_like_operation_objects(std::string_view beginning) {
   const std::size_t start = beginning.find_first_not_of(" \t\r\n,[");
   if (start == std::string_view::npos || beginning[start] != '{') return false;
-  std::vector<Told> all;
+  std::vector<OperationField> all;
   bool has_event_type = false;
   bool has_other_words = false;
   bool has_value = false;
@@ -113,18 +113,18 @@ bool looks_like_operation_objects(std::string_view beginning) {
     value.take_while(is_space);
     if (value.peek() == '[' && holds_operations(name))
       return looks_like_operation_objects(value.rest());
-    const Told told = all.emplace_back(told_by(name).told);
+    const OperationField field_id = all.emplace_back(field_named(name).field_id);
     value.take_while([](char c) { return c == '"' || c == ':' || is_blank(c); });
     has_event_type |= name == "type" && event_type_of(value.take_until("\""));
     has_other_words |=
-        (told == Told::kClient && name != "process") || (told == Told::kFunction && name != "f");
+        (field_id == OperationField::kClient && name != "process") || (field_id == OperationField::kFunction && name != "f");
     has_value |= name == "value";
   }
-  const auto tells = [&](Told told) { return std::ranges::find(all, told) != all.end(); };
-  if (tells(Told::kCall) || tells(Told::kReturn))
-    return tells(Told::kFunction) || tells(Told::kInput);
-  const bool has_other_value = (tells(Told::kInput) || tells(Told::kOutput)) && !has_value;
-  return tells(Told::kFunction) && (!has_event_type || has_other_words || has_other_value);
+  const auto tells = [&](OperationField field_id) { return std::ranges::find(all, field_id) != all.end(); };
+  if (tells(OperationField::kCall) || tells(OperationField::kReturn))
+    return tells(OperationField::kFunction) || tells(OperationField::kInput);
+  const bool has_other_value = (tells(OperationField::kInput) || tells(OperationField::kOutput)) && !has_value;
+  return tells(OperationField::kFunction) && (!has_event_type || has_other_words || has_other_value);
 }
 
 }  // namespace

@@ -11,7 +11,7 @@ namespace ordeal::checkers {
 HistoryFile read_plume(ByteSource& bytes) {
   LineScanner line(bytes);
   RegisterTransactions transactions(bytes.size_hint());
-  std::optional<LastWord> last_word;
+  std::optional<TrailingToken> last_word;
   std::int64_t session = 0;
   while (line.next_line()) {
     line.skip_blanks();

@@ -15,15 +15,15 @@
 namespace ordeal::checkers {
 namespace {
 
-constexpr Told kPolyLinOrder[] = {Told::kFunction, Told::kValue, Told::kCall, Told::kReturn};
-constexpr Told kFptlinOrder[] = {Told::kClient, Told::kCall, Told::kReturn, Told::kFunction,
-                                 Told::kValue};
+constexpr OperationField kPolyLinOrder[] = {OperationField::kFunction, OperationField::kValue, OperationField::kCall, OperationField::kReturn};
+constexpr OperationField kFptlinOrder[] = {OperationField::kClient, OperationField::kCall, OperationField::kReturn, OperationField::kFunction,
+                                 OperationField::kValue};
 
-Value read_polylin_word(LineScanner& line, Told told, ValuePool& pool) {
+Value read_polylin_word(LineScanner& line, OperationField field_id, ValuePool& pool) {
   const std::size_t start = line.at();
   const std::string_view word = line.take_until(" \t");
   const auto number = number_in<std::int64_t>(word);
-  if (told == Told::kFunction) {
+  if (field_id == OperationField::kFunction) {
     if (word.empty() || number || !is_utf8(word))
       line.refuse_at(start, "expected what was done, such as enq");
     return pool.string(word);
@@ -31,7 +31,7 @@ Value read_polylin_word(LineScanner& line, Told told, ValuePool& pool) {
   if (!number)
     line.refuse_at(start,
                    "expected a whole number: an operation is a line `METHOD VALUE START END`");
-  return told == Told::kValue && number == -1 ? Value::nil() : Value::integer(*number);
+  return field_id == OperationField::kValue && number == -1 ? Value::nil() : Value::integer(*number);
 }
 
 }  // namespace
@@ -51,11 +51,11 @@ HistoryFile read_polylin(ByteSource& bytes) {
   while (line.next_line()) {
     line.skip_blanks();
     if (line.at_end() || line.peek() == '#') continue;
-    ToldOperation& operation = operations.begin(line.place(line.at()));
-    for (const Told told :
-         is_digit(line.peek()) ? kFptlinOrder : std::span<const Told>(kPolyLinOrder)) {
+    ParsedOperation& operation = operations.begin(line.place(line.at()));
+    for (const OperationField field_id :
+         is_digit(line.peek()) ? kFptlinOrder : std::span<const OperationField>(kPolyLinOrder)) {
       const Place place = line.place(line.at());
-      operation.tell({told}, read_polylin_word(line, told, operations.values()), place);
+      operation.set_field({field_id}, read_polylin_word(line, field_id, operations.values()), place);
       line.skip_blanks();
     }
     line.expect_end();

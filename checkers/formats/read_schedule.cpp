@@ -72,7 +72,7 @@ HistoryFile read_schedule(ByteSource& bytes) {
     if (end) builder.complete({0, transaction, *end, end == Completion::kOk ? done : Value::nil()});
   }
   HistoryFile file = file_of(builder.finish());
-  file.semantics.is_initial_told = false;
+  file.semantics.is_initial_specified = false;
   file.semantics.sessions = Sessions::kBindCausalAndSessions;
   return file;
 }

@@ -50,7 +50,7 @@ constexpr std::string_view kViperMembers[5][2] = {{"opType", "opType"},
 class ViperLogs : public LogFiles {
  public:
   void read(ByteSource& bytes, std::string_view name) override {
-    TextCursor beginning(bytes.ahead(kBytesThatTell));
+    TextCursor beginning(bytes.ahead(kFormatSniffBytes));
     beginning.take_while([](char c) { return is_space(c) || c == '{'; });
     const Value session = transactions_.session_called(name);
     EdnScanner scanner(&bytes, forms_.pool,
@@ -71,7 +71,7 @@ class ViperLogs : public LogFiles {
       for (const Value missing : missing_in(step)) transactions_.add(true, missing, Value::nil());
     }
     HistoryFile file = transactions_.finish();
-    file.semantics.is_initial_told = false;
+    file.semantics.is_initial_specified = false;
     if (find_initial_values(*file.history, FirstReads::kAll) > 0) {
       file.semantics.initial_of_keys = &file.history->initial_values();
     }

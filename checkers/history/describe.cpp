@@ -9,7 +9,7 @@ std::string seconds_text(std::int64_t nanoseconds) {
   return std::to_string(milliseconds / 1000) + '.' + decimals;
 }
 
-bool tells_times(const History& history) {
+bool has_timestamps(const History& history) {
   constexpr std::int64_t kMillisecond = 1'000'000;
   if (!history.has_times()) return false;
   const std::int64_t first = history.operations().front().invoked_ns;
@@ -18,12 +18,12 @@ bool tells_times(const History& history) {
 }
 
 std::string invoked_text(const History& history, const Operation& operation) {
-  return tells_times(history) ? seconds_text(operation.invoked_ns)
+  return has_timestamps(history) ? seconds_text(operation.invoked_ns)
                               : "event " + std::to_string(operation.invoke_event);
 }
 
 std::string completed_text(const History& history, const Operation& operation) {
-  return tells_times(history) ? seconds_text(operation.completed_ns)
+  return has_timestamps(history) ? seconds_text(operation.completed_ns)
                               : "event " + std::to_string(operation.complete_event);
 }
 
@@ -42,16 +42,16 @@ std::string operation_text(const History& history, const Operation& operation) {
 }
 
 std::string transaction_text(const History& history, const Operation& operation) {
-  const bool is_told = operation.is_ok() && operation.output.is_list();
+  const bool is_specified = operation.is_ok() && operation.output.is_list();
   std::string text;
   for (const Value part :
-       history.values().elements_of(is_told ? operation.output : operation.input)) {
+       history.values().elements_of(is_specified ? operation.output : operation.input)) {
     const auto words = history.values().elements_of(part);
     if (words.size() < 2) continue;
     const bool reads = history.values().plain(words[0]).starts_with('r');
     text += (text.empty() ? "" : ", ") + history.values().plain(words[0]) + ' ' +
             history.values().plain(words[1]);
-    if (words.size() == 2 || (reads && !is_told)) continue;
+    if (words.size() == 2 || (reads && !is_specified)) continue;
     text += (reads ? " -> " : " ") + short_text(history, words[2]);
   }
   return text;

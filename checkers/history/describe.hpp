@@ -16,9 +16,9 @@ namespace ordeal::checkers {
 std::string seconds_text(std::int64_t nanoseconds);
 // Returns true if the history has times and they are large enough to be worth displaying at
 // millisecond resolution.
-bool tells_times(const History& history);
+bool has_timestamps(const History& history);
 
-// Format the time of the invocation or completion: "12.004", or "event 7" if tells_times() is
+// Format the time of the invocation or completion: "12.004", or "event 7" if has_timestamps() is
 // false.
 // REQUIRES: for completed_text(), the operation is not pending.
 std::string invoked_text(const History& history, const Operation& operation);

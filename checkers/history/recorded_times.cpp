@@ -133,9 +133,9 @@ std::optional<std::int64_t> RecordedTimes::nanoseconds(Value value, TimeUnit uni
   const std::string_view text =
       value.is_string() ? builder_.values().text_of(value) : std::string_view();
   const auto whole = value.is_integer() ? value.as_integer() : number_in<std::int64_t>(text);
-  const bool is_told = unit != TimeUnit::kUntold;
+  const bool is_specified = unit != TimeUnit::kUntold;
   if (whole) {
-    const double scale = is_told ? nanoseconds_in(unit) : of_untold_.value_or(1);
+    const double scale = is_specified ? nanoseconds_in(unit) : of_untold_.value_or(1);
     return scale == 1 ? whole : rounded_down(static_cast<double>(*whole) * scale);
   }
   const auto number = number_in<double>(text);
@@ -143,7 +143,7 @@ std::optional<std::int64_t> RecordedTimes::nanoseconds(Value value, TimeUnit uni
   if (unit == TimeUnit::kSeconds) {
     if (const auto exact = exact_seconds(text)) return exact;
   }
-  if (is_told) return rounded_down(*number * nanoseconds_in(unit));
+  if (is_specified) return rounded_down(*number * nanoseconds_in(unit));
   if (!of_untold_) {
     of_untold_ = nanoseconds_in_unit_of(*number);
     if (!builder_.multiply_times(*of_untold_)) return std::nullopt;

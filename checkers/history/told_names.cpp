@@ -6,36 +6,36 @@
 namespace ordeal::checkers {
 namespace {
 
-struct NamesRow {
-  Told told;
+struct FieldNamesSpec {
+  OperationField field_id;
   std::string_view names;  // normalized as by plain_name()
 };
 
-constexpr NamesRow kNames[] = {
-    {Told::kClient,
+constexpr FieldNamesSpec kNames[] = {
+    {OperationField::kClient,
      " client clientid process processid proc thread threadid tid worker workerid session "
      "sessionid actor goroutine user userid username connection conn connid "},
-    {Told::kCall,
+    {OperationField::kCall,
      " call called start started begin began invoke invoked invocation inv tstart tcall tinv "},
-    {Told::kReturn,
+    {OperationField::kReturn,
      " return returned end ended complete completed completion finish finished stop stopped tend "
      "treturn tres "},
-    {Told::kDuration, " duration latency elapsed took "},
-    {Told::kFunction,
+    {OperationField::kDuration, " duration latency elapsed took "},
+    {OperationField::kFunction,
      " operation op f fn func function method action command cmd optype operationtype "},
-    {Told::kType, " type kind "},
-    {Told::kPhase, " event phase stage "},
-    {Told::kTime, " time ts timestamp at t "},
-    {Told::kKey, " key k register "},
-    {Told::kInput, " input in argument arg written new newvalue desired update to request req "},
-    {Told::kArguments, " arguments args params parameters "},
-    {Told::kExpected, " expected expect old oldvalue from compare "},
-    {Told::kOutput,
+    {OperationField::kType, " type kind "},
+    {OperationField::kPhase, " event phase stage "},
+    {OperationField::kTime, " time ts timestamp at t "},
+    {OperationField::kKey, " key k register "},
+    {OperationField::kInput, " input in argument arg written new newvalue desired update to request req "},
+    {OperationField::kArguments, " arguments args params parameters "},
+    {OperationField::kExpected, " expected expect old oldvalue from compare "},
+    {OperationField::kOutput,
      " output out result res response resp reply answer ret returnvalue returnedvalue "},
-    {Told::kValue, " value val v "},
-    {Told::kFound, " found exists "},
-    {Told::kOutcome, " outcome status ok success succeeded committed "},
-    {Told::kError, " error err exception "}};
+    {OperationField::kValue, " value val v "},
+    {OperationField::kFound, " found exists "},
+    {OperationField::kOutcome, " outcome status ok success succeeded committed "},
+    {OperationField::kError, " error err exception "}};
 
 // Splits off a unit suffix, as in start_ms, StartNs or end_us.
 std::pair<std::string_view, TimeUnit> without_unit(std::string_view name) {
@@ -64,15 +64,15 @@ std::string_view without_time(std::string_view name) {
   return name;
 }
 
-Told told_by_plain(std::string_view name) {
+OperationField field_named_plain(std::string_view name) {
   const auto row = std::ranges::find_if(
-      kNames, [&](const NamesRow& names) { return is_one_of(names.names, name); });
-  return row == std::end(kNames) ? Told::kNothing : row->told;
+      kNames, [&](const FieldNamesSpec& names) { return is_one_of(names.names, name); });
+  return row == std::end(kNames) ? OperationField::kNothing : row->field_id;
 }
 
-bool is_time(Told told) {
-  return told == Told::kCall || told == Told::kReturn || told == Told::kDuration ||
-         told == Told::kTime;
+bool is_time(OperationField field_id) {
+  return field_id == OperationField::kCall || field_id == OperationField::kReturn || field_id == OperationField::kDuration ||
+         field_id == OperationField::kTime;
 }
 
 }  // namespace
@@ -94,23 +94,23 @@ bool is_one_of(std::string_view words, std::string_view word) {
   return false;
 }
 
-ToldName told_by(std::string_view name, Side side) {
+FieldName field_named(std::string_view name, Side side) {
   const std::string plain = plain_name(name);
   if (plain.empty()) return {};
-  const Told told = told_by_plain(plain);
+  const OperationField field_id = field_named_plain(plain);
   if (side == Side::kWhole) {
-    if (told != Told::kNothing) return {told};
+    if (field_id != OperationField::kNothing) return {field_id};
     const auto [rest, unit] = without_unit(plain);
     for (const std::string_view name_of_time : {rest, without_time(rest)}) {
-      const Told time = told_by_plain(name_of_time);
+      const OperationField time = field_named_plain(name_of_time);
       if (is_time(time)) return {time, unit};
     }
     return {};
   }
   // Fields nested in an input or output are never times or clients.
-  if (is_time(told) || told == Told::kClient) return {};
-  if (told == Told::kValue) return {side == Side::kInput ? Told::kInput : Told::kOutput};
-  return {told};
+  if (is_time(field_id) || field_id == OperationField::kClient) return {};
+  if (field_id == OperationField::kValue) return {side == Side::kInput ? OperationField::kInput : OperationField::kOutput};
+  return {field_id};
 }
 
 }  // namespace ordeal::checkers

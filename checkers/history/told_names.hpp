@@ -10,7 +10,7 @@
 namespace ordeal::checkers {
 
 // The role of a field in a recorded operation, as inferred from the field's name.
-enum class Told : std::uint8_t {
+enum class OperationField : std::uint8_t {
   kClient,
   kCall,
   kReturn,
@@ -31,8 +31,8 @@ enum class Told : std::uint8_t {
   kNothing,  // an ignored field
 };
 
-struct ToldName {
-  Told told = Told::kNothing;
+struct FieldName {
+  OperationField field_id = OperationField::kNothing;
   TimeUnit unit = TimeUnit::kUntold;  // for a time, as in start_ms
 };
 
@@ -41,7 +41,7 @@ enum class Side : std::uint8_t { kWhole, kInput, kOutput };
 
 // Returns the role of the field called `name`. Ignores case and punctuation, so ClientId, client_id
 // and client-id are equivalent.
-ToldName told_by(std::string_view name, Side side = Side::kWhole);
+FieldName field_named(std::string_view name, Side side = Side::kWhole);
 
 // Returns the letters and digits of `name` in lower case.
 std::string plain_name(std::string_view name);

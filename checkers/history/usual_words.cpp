@@ -140,10 +140,10 @@ class SettledWords {
     bool tells = false;
     for (std::size_t i = 0; i < names_.size(); ++i) {
       if (!is_used_[i]) continue;
-      const bool is_telling = is_one_of(telling, names_[i]);
-      tells = tells || is_telling;
+      const bool is_announcing = is_one_of(telling, names_[i]);
+      tells = tells || is_announcing;
       const auto is_there = [&](Words words) { return is_one_of(words, names_[i]); };
-      if (!is_telling && !std::ranges::any_of(others, is_there)) return false;
+      if (!is_announcing && !std::ranges::any_of(others, is_there)) return false;
     }
     return tells;
   }
@@ -266,15 +266,15 @@ class SettledWords {
 
   // Interprets the result of a put-if-absent. True and false are left to settle_result().
   void put_if_absent(Operation& operation) const {
-    const Value told = operation.output;
-    if (!operation.is_ok() || is_answer(pool_, told)) return;
+    const Value reported = operation.output;
+    if (!operation.is_ok() || is_answer(pool_, reported)) return;
     operation.output = Value::nil();
-    if (told.is_nil()) {  // clients disagree on whether nil means success
+    if (reported.is_nil()) {  // clients disagree on whether nil means success
       operation.completion = Completion::kInfo;
-    } else if (told != operation.input) {
+    } else if (reported != operation.input) {
       operation.function = Function::kRead;
       operation.input = Value::nil();
-      operation.output = told;
+      operation.output = reported;
     }
   }
 

@@ -64,12 +64,12 @@ std::uint32_t ListStore::add(std::span<const Value> elements, std::size_t spare)
     chunks_.emplace_back(elements.begin(), elements.end());
     return id;
   }
-  const std::size_t room = elements.size() + spare;
-  if (!open_ || chunks_[*open_].capacity() - chunks_[*open_].size() < room) {
+  const std::size_t slot_capacity = elements.size() + spare;
+  if (!open_ || chunks_[*open_].capacity() - chunks_[*open_].size() < slot_capacity) {
     const std::size_t usual =
         std::min(kChunkElements, kFirstChunk << std::min(chunks_.size(), kDoublings));
     open_ = static_cast<std::uint32_t>(chunks_.size());
-    chunks_.emplace_back().reserve(std::max(usual, room));
+    chunks_.emplace_back().reserve(std::max(usual, slot_capacity));
   }
   std::vector<Value>& chunk = chunks_[*open_];
   places_.push_back({*open_, static_cast<std::uint16_t>(chunk.size()),
@@ -133,7 +133,7 @@ Value ValuePool::version_list(Value key, std::span<const Value> elements) {
   if (recent_versions_.empty()) recent_versions_.resize(kRecentVersions);
   Versions& recent = recent_versions_[key.hash() % kRecentVersions];
   std::span<const Value> held;
-  if (recent.key == key && recent.room >= elements.size()) held = lists_.elements(recent.longest);
+  if (recent.key == key && recent.slot_capacity >= elements.size()) held = lists_.elements(recent.longest);
   if (held.empty() || !begin_alike(held, elements)) {
     const std::uint32_t id = lists_.add(elements, elements.size());
     recent = {key, id, id, 2 * elements.size()};

@@ -137,7 +137,7 @@ class ValuePool {
     Value key;
     std::uint32_t latest = 0;
     std::uint32_t longest = 0;
-    std::size_t room = 0;  // capacity of the longest version's storage; 0 if unused
+    std::size_t slot_capacity = 0;  // capacity of the longest version's storage; 0 if unused
   };
   std::vector<Versions> recent_versions_;  // cache by hash of the key
 };

@@ -27,8 +27,8 @@ class SearchBudget {
   bool is_new(std::uint32_t rank, std::uint32_t state, std::span<const std::uint64_t> live,
               std::span<const std::uint64_t> used) {
     using Visit = ConfigurationCache::Visit;
-    const bool has_room = cache_.bytes() + bytes < limits_.memory_max;
-    const Visit visit = has_room ? cache_.visit(rank, state, live, used) : Visit::kFull;
+    const bool has_capacity = cache_.bytes() + bytes < limits_.memory_max;
+    const Visit visit = has_capacity ? cache_.visit(rank, state, live, used) : Visit::kFull;
     if (visit == Visit::kFull) exhausted_ = BudgetKind::kMemory;
     return visit == Visit::kNew;
   }
@@ -102,7 +102,7 @@ SearchOutcome search_depth_first(Game game) {
     frames.pop_back();
   }
   SearchOutcome outcome = game.budget().outcome(game.is_done());
-  game.tell(outcome);
+  game.fill_outcome(outcome);
   return outcome;
 }
 

@@ -42,7 +42,7 @@ std::string filled(const History& history, const ObjectReason& reason, std::stri
     return count_text(static_cast<std::uint64_t>(filling.value.as_integer()),
                       std::string(how.substr(1)));
   }
-  if (filling.id == kNobody) return history.value_text(filling.value);
+  if (filling.id == kNoOperationId) return history.value_text(filling.value);
   const Operation& operation = history.operation(filling.id);
   if (how == "began") return invoked_text(history, operation);
   if (how == "ended") return completed_text(history, operation);

@@ -46,7 +46,7 @@ struct ObjectReason {
     Filling(Value of) : value(of) {}        // NOLINT(google-explicit-constructor)
     Filling(const char* of) : words(of) {}  // NOLINT(google-explicit-constructor)
 
-    OperationId id = kNobody;
+    OperationId id = kNoOperationId;
     Value value;
     const char* words = nullptr;
   };

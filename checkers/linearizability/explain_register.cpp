@@ -23,7 +23,7 @@ class RefutationReasons {
         found_{refutation.code, culprit_, {}, ObjectExplanation::Naming::kOneRead} {}
 
   ObjectExplanation find() {
-    if (refutation_.kind == RefutationKind::kNobodyWrote) say_nobody_wrote();
+    if (refutation_.kind == RefutationKind::kValueNeverWritten) explain_never_written();
     if (refutation_.kind == RefutationKind::kOverwritten) say_overwritten(*refutation_.overwriter);
     if (refutation_.kind == RefutationKind::kUsedUp) say_used_up();
     return found_;
@@ -44,7 +44,7 @@ class RefutationReasons {
     return found;
   }
 
-  void say_nobody_wrote() {
+  void explain_never_written() {
     say({is_read_ ? "The read returned {1} ({0:ended})."
                   : "{0} succeeded ({0:ended}), so the value was {1} at some moment before.",
          {culprit_, value_}});
@@ -229,7 +229,7 @@ ObjectExplanation object_rules::impossible_read_in_transaction(const ObjectWitne
         return found;
       }
       const auto is_gone = [&](OperationId id) { return closure.is_overwritten(id, between); };
-      if (between == kNobody || !std::ranges::all_of(sources, is_gone)) continue;
+      if (between == kNoOperationId || !std::ranges::all_of(sources, is_gone)) continue;
       for (const OperationId writer : sources)
         found.reasons.push_back({kBefore, {writer, between}});
       found.reasons.push_back({kBefore, {between, reader}});

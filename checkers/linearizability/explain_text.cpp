@@ -41,7 +41,7 @@ class TextReasons {
     return task_.operation(position).function == Function::kRead;
   }
   // Returns `position` if it is a read, otherwise the first read that observes that write, or
-  // kNobody if there is none.
+  // kNoOperationId if there is none.
   Position read_of(Position position) const {
     return is_read(position) ? position : states_.places()[position].shown_by;
   }
@@ -120,11 +120,11 @@ class TextReasons {
     std::vector<ObjectReason> reasons;
     if (!is_initial) reasons.push_back(precedes(a.first_to_end, b.last_to_begin));
     reasons.push_back(precedes(b.first_to_end, a.last_to_begin));
-    std::vector<Position> told;
+    std::vector<Position> reported;
     for (const Position end : {a.last_to_begin, a.first_to_end, b.first_to_end, b.last_to_begin}) {
       if (is_initial && end != a.last_to_begin && end != b.first_to_end) continue;
-      if (read_of(end) == kNobody || std::ranges::count(told, read_of(end)) > 0) continue;
-      reasons.push_back(returned(told.emplace_back(read_of(end))));
+      if (read_of(end) == kNoOperationId || std::ranges::count(reported, read_of(end)) > 0) continue;
+      reasons.push_back(returned(reported.emplace_back(read_of(end))));
     }
     reasons.push_back(
         {!is_initial ? "Each of them was put or appended once: what was replaced, or had something "
@@ -134,7 +134,7 @@ class TextReasons {
              : "That is what was there before any put, and {0} is not in it.",
          {id(b.first_to_end)}});
     return {b.first_to_end == b.last_to_begin ? kStaleRead : kValueCameBack,
-            id(told.empty() ? a.last_to_begin : told.front()), reasons};
+            id(reported.empty() ? a.last_to_begin : reported.front()), reasons};
   }
 
   const ObjectWitness& witness_;

@@ -14,12 +14,12 @@ void flip(std::vector<std::uint64_t>& bits, std::uint32_t at) {
 }  // namespace
 
 Frontier::Frontier(const SearchTask& task) {
-  arrivals_.resize(task.size(), kNobody);
+  arrivals_.resize(task.size(), kNoOperationId);
   for (const std::uint32_t position : task.by_completion()) {
     entries_.push_back(task.participants[position]);
     arrivals_[position] = required_count_++;
   }
-  std::erase(arrivals_, kNobody);
+  std::erase(arrivals_, kNoOperationId);
   for (const Participant& participant : task.participants) {
     if (!participant.is_required()) entries_.push_back(participant);
   }
@@ -41,7 +41,7 @@ void Frontier::assign_slots() {
       if (entries_[arrivals_[next]].invoked > entries_[rank].completed) break;
       if (free_slots.empty()) {
         free_slots.push_back(slot_count());
-        occupant_.push_back(kNobody);
+        occupant_.push_back(kNoOperationId);
       }
       slots_[arrivals_[next]] = free_slots.back();
       free_slots.pop_back();
@@ -55,7 +55,7 @@ void Frontier::find_twins(const SearchTask& task) {
   const bool is_anonymous = task.model.is_anonymous(task.semantics);
   InternIndex requests;
   // indexed by the first of the identical operations
-  std::vector<std::uint32_t> latest(size() - required_count_, kNobody);
+  std::vector<std::uint32_t> latest(size() - required_count_, kNoOperationId);
   const auto optional = [&](std::uint32_t at) -> const Operation& {
     return task.operations[entries_[required_count_ + at].id];
   };
@@ -77,7 +77,7 @@ void Frontier::find_twins(const SearchTask& task) {
 // completion of rank_.
 void Frontier::seat_arrivals(bool are_there) {
   for (std::uint32_t at = arrived_[rank_]; at < arrived_[rank_ + 1]; ++at) {
-    occupant_[slots_[arrivals_[at]]] = are_there ? arrivals_[at] : kNobody;
+    occupant_[slots_[arrivals_[at]]] = are_there ? arrivals_[at] : kNoOperationId;
   }
 }
 
@@ -86,7 +86,7 @@ void Frontier::take(std::uint32_t entry) {
   flip(taken_, slots_[entry]);
   while (!is_done() && test(taken_, slots_[rank_])) {
     flip(taken_, slots_[rank_]);
-    occupant_[slots_[rank_++]] = kNobody;
+    occupant_[slots_[rank_++]] = kNoOperationId;
     seat_arrivals(true);
   }
 }

@@ -41,9 +41,9 @@ class Frontier {
   std::span<const std::uint64_t> taken() const { return taken_; }
   std::span<const std::uint64_t> used() const { return used_; }
 
-  // Returns the rank in this slot if real-time order allows it to be linearized next, or kNobody.
+  // Returns the rank in this slot if real-time order allows it to be linearized next, or kNoOperationId.
   std::uint32_t waiting_in(std::uint32_t slot) const {
-    return test(taken_, slot) ? kNobody : occupant_[slot];
+    return test(taken_, slot) ? kNoOperationId : occupant_[slot];
   }
 
   bool has_taken(std::uint32_t rank) const {
@@ -54,7 +54,7 @@ class Frontier {
   template <class Visit>
   void each_waiting(const Visit& visit) const {
     for (std::uint32_t slot = 0; slot < slot_count(); ++slot) {
-      if (const std::uint32_t rank = waiting_in(slot); rank != kNobody) visit(rank);
+      if (const std::uint32_t rank = waiting_in(slot); rank != kNoOperationId) visit(rank);
     }
   }
 
@@ -66,7 +66,7 @@ class Frontier {
     const EventNumber deadline = is_done() ? kNever : entries_[rank_].completed;
     for (std::uint32_t at = 0; at < earlier_twin_.size(); ++at) {
       if (entries_[required_count_ + at].invoked > deadline) return;
-      const bool waits_for_twin = earlier_twin_[at] != kNobody && !test(used_, earlier_twin_[at]);
+      const bool waits_for_twin = earlier_twin_[at] != kNoOperationId && !test(used_, earlier_twin_[at]);
       if (!test(used_, at) && !waits_for_twin) visit(required_count_ + at);
     }
   }
@@ -76,7 +76,7 @@ class Frontier {
   template <class TryTake>
   std::uint32_t take_greedily(const TryTake& try_take) {
     std::uint32_t passes = 0;
-    for (std::uint32_t before = kNobody; before != rank_ && !is_done(); ++passes) {
+    for (std::uint32_t before = kNoOperationId; before != rank_ && !is_done(); ++passes) {
       before = rank_;
       each_waiting(try_take);
     }
@@ -104,7 +104,7 @@ class Frontier {
   // per rank: index in arrivals_ of the first operation that it admits
   std::vector<std::uint32_t> arrived_;
   std::vector<std::uint32_t> slots_;         // by rank
-  // per optional operation: the previous identical one, or kNobody
+  // per optional operation: the previous identical one, or kNoOperationId
   std::vector<std::uint32_t> earlier_twin_;
 
   std::vector<std::uint64_t> taken_;  // per slot: above rank_ and linearized

@@ -22,7 +22,7 @@ constexpr std::uint64_t kStepsToExplain = 1'000'000;
 constexpr std::uint64_t kStepsOfFirstLook = 20'000;
 constexpr std::size_t kFewOperations = 1'000;
 
-void report_violation(const History& history, const ModelRow& model, const CheckOptions& options,
+void report_violation(const History& history, const ModelSpec& model, const CheckOptions& options,
                       std::span<const OperationId> ids, const SearchOutcome& outcome,
                       Report& report) {
   ObjectViolation violation{ids, outcome.suspects};
@@ -33,7 +33,7 @@ void report_violation(const History& history, const ModelRow& model, const Check
     for (const OperationId id : ids) {
       if (history.operation(id).invoke_event < end) violation.suspects.push_back(id);
     }
-    if (!model.tells_uses) violation.end = end;
+    if (!model.reports_uses) violation.end = end;
   }
   shrink_witness(history, model, options, violation, report);
   const SearchLimits few{std::min(options.steps_max, kStepsToExplain), options.memory_max};
@@ -55,7 +55,7 @@ std::string advice_for(const History& history, const KeyReport& key, OperationId
 // `steps_max` is below the budget in `options`, this is a quick first pass, and an unknown verdict
 // is not recorded in `report`.
 // REQUIRES: options.semantics holds this key's initial value.
-KeyReport check_key(const History& history, const ModelRow& model, const CheckOptions& options,
+KeyReport check_key(const History& history, const ModelSpec& model, const CheckOptions& options,
                     std::span<const OperationId> ids, std::uint64_t steps_max, Report& report) {
   KeyReport key;
   key.key = history.key_text(history.operation(ids.front()).key);
@@ -84,7 +84,7 @@ KeyReport check_key(const History& history, const ModelRow& model, const CheckOp
 
 // Makes a quick pass over all keys first, so that a hard key does not delay finding a violation in
 // an easy one. Once the history is known to be invalid, the remaining hard keys are left unknown.
-void check_keys(const History& history, const ModelRow& model, CheckOptions options,
+void check_keys(const History& history, const ModelSpec& model, CheckOptions options,
                 Report& report) {
   const Semantics semantics = options.semantics;
   const auto all = history.by_key();
@@ -119,7 +119,7 @@ std::string functions_of(const History& history) {
 }  // namespace
 
 Report check_linearizable(const History& history, const CheckOptions& options,
-                          const ModelRow& model) {
+                          const ModelSpec& model) {
   Report report;
   report.checker = "linearizable";
   report.model = model.name;
@@ -142,7 +142,7 @@ Report check_linearizable(const History& history, const CheckOptions& options,
 }
 
 Report check_linearizable(const History& history, const CheckOptions& options) {
-  const ModelRow* model =
+  const ModelSpec* model =
       options.model.empty() ? model_that_fits(history) : find_model(options.model);
   if (model != nullptr) return check_linearizable(history, options, *model);
   Report report;
@@ -153,7 +153,7 @@ Report check_linearizable(const History& history, const CheckOptions& options) {
                                                functions_of(history) + ')'
                                          : "no model is called \"" + options.model + '"';
   report.refusal += "; models:";
-  for (const ModelRow& row : linearizability_models()) (report.refusal += ' ') += row.name;
+  for (const ModelSpec& row : linearizability_models()) (report.refusal += ' ') += row.name;
   return report;
 }
 

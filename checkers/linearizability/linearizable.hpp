@@ -25,6 +25,6 @@ Report check_linearizable(const History& history, const CheckOptions& options);
 //   check_linearizable(history, options,
 //                      model_row<Counter>("counter", "counts", kFunctions))
 Report check_linearizable(const History& history, const CheckOptions& options,
-                          const ModelRow& model);
+                          const ModelSpec& model);
 
 }  // namespace ordeal::checkers

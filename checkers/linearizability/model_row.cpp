@@ -48,7 +48,7 @@ SearchTask without_unseen(SearchTask task) {
   return task;
 }
 
-bool has_function(const ModelRow& model, Function function) {
+bool has_function(const ModelSpec& model, Function function) {
   return std::ranges::find(model.functions, function) != model.functions.end();
 }
 
@@ -65,9 +65,9 @@ bool has_shape(const Operation& operation, ReadShape shape) {
 
 // Returns true if an add returned a total, as a counter does. A set's add returns 0 or 1.
 bool returned_sum(const Operation& operation) {
-  const Value told = operation.output;
-  return operation.function == Function::kAdd && operation.is_ok() && told.is_integer() &&
-         told != Value::integer(0) && told != Value::integer(1);
+  const Value reported = operation.output;
+  return operation.function == Function::kAdd && operation.is_ok() && reported.is_integer() &&
+         reported != Value::integer(0) && reported != Value::integer(1);
 }
 
 // Returns true if `list` is nil or a list of ["r" key value] and ["w" key value].
@@ -114,7 +114,7 @@ Misfit misfit_of(ReadShape shape, const Operation& operation, const ValuePool& p
 
 }  // namespace
 
-SearchTask ModelRow::task(Operations operations, Ids ids, const Semantics& semantics,
+SearchTask ModelSpec::task(Operations operations, Ids ids, const Semantics& semantics,
                           const SearchLimits& limits) const {
   SearchTask task{*this, operations, semantics, limits, {}};
   task.participants.reserve(ids.size());
@@ -130,26 +130,26 @@ SearchTask ModelRow::task(Operations operations, Ids ids, const Semantics& seman
   return task;
 }
 
-std::optional<SearchOutcome> ModelRow::decide(Operations operations, Ids ids,
+std::optional<SearchOutcome> ModelSpec::decide(Operations operations, Ids ids,
                                               const Semantics& semantics,
                                               const SearchLimits& limits) const {
   if (extras.decide == nullptr) return std::nullopt;
   return extras.decide(task(operations, ids, semantics, limits));
 }
 
-SearchOutcome ModelRow::search(Operations operations, Ids ids, const Semantics& semantics,
+SearchOutcome ModelSpec::search(Operations operations, Ids ids, const Semantics& semantics,
                                const SearchLimits& limits) const {
   const auto chosen = extras.search != nullptr ? extras.search : &search_in_real_time;
   return chosen(without_unseen(task(operations, ids, semantics, limits)));
 }
 
-SearchOutcome ModelRow::search_sequential(Operations operations, Ids ids,
+SearchOutcome ModelSpec::search_sequential(Operations operations, Ids ids,
                                           const Semantics& semantics,
                                           const SearchLimits& limits) const {
   return search_in_process_order(without_unseen(task(operations, ids, semantics, limits)));
 }
 
-std::optional<std::string> ModelRow::replay(Operations operations, Ids order,
+std::optional<std::string> ModelSpec::replay(Operations operations, Ids order,
                                             const Semantics& semantics,
                                             const ValuePool& pool) const {
   const std::unique_ptr<ModelStates> object = states(semantics);
@@ -160,7 +160,7 @@ std::optional<std::string> ModelRow::replay(Operations operations, Ids order,
   return object->text(pool);
 }
 
-const ModelRow* model_that_fits(const History& history) {
+const ModelSpec* model_that_fits(const History& history) {
   const std::span<const Operation> all = history.operations();
   // A history of only list reads does not identify the object, which could be a set, a bank or a
   // register of lists.
@@ -169,7 +169,7 @@ const ModelRow* model_that_fits(const History& history) {
       std::ranges::any_of(all, &Value::is_list, &Operation::output)) {
     return nullptr;
   }
-  for (const ModelRow& model : linearizability_models()) {
+  for (const ModelSpec& model : linearizability_models()) {
     const auto fits = [&](const Operation& operation) {
       return has_function(model, operation.function) && has_shape(operation, model.extras.reads) &&
              (model.extras.reads != ReadShape::kList || !returned_sum(operation));
@@ -179,7 +179,7 @@ const ModelRow* model_that_fits(const History& history) {
   return nullptr;
 }
 
-std::string refusal_of(const ModelRow& model, const History& history) {
+std::string refusal_of(const ModelSpec& model, const History& history) {
   for (OperationId id = 0; id < history.operations().size(); ++id) {
     const Operation& operation = history.operation(id);
     const bool has_it = has_function(model, operation.function);

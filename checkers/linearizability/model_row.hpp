@@ -39,7 +39,7 @@ struct ModelExtras {
 // A type-erased object model, so that the rest of the checker needs no templates. Create one with
 // model_row<M>(). Each function pointer constructs its own M from the given Semantics; model.hpp
 // describes what they mean.
-struct ModelRow {
+struct ModelSpec {
   std::string_view name;
   std::string_view about;
   std::span<const Function> functions;  // supported functions
@@ -53,7 +53,7 @@ struct ModelRow {
   bool (*skips_unseen)(const Semantics&) = nullptr;
   // True if the model declares dependencies between operations (Uses). Otherwise every update is
   // assumed to be needed, and witnesses can omit only reads.
-  bool tells_uses = false;
+  bool reports_uses = false;
   bool is_written_over = false;
 
   using Operations = std::span<const Operation>;
@@ -78,11 +78,11 @@ struct ModelRow {
                                     const ValuePool& pool) const;
 };
 
-// Creates the ModelRow for model type `M`.
+// Creates the ModelSpec for model type `M`.
 template <Model M>
-constexpr ModelRow model_row(std::string_view name, std::string_view about,
+constexpr ModelSpec model_row(std::string_view name, std::string_view about,
                              std::span<const Function> functions, ModelExtras extras = {}) {
-  ModelRow row{name, about, functions, extras};
+  ModelSpec row{name, about, functions, extras};
   row.states = [](const Semantics& semantics) {
     return std::unique_ptr<ModelStates>(new StatesOf<M>(semantics));
   };
@@ -97,29 +97,29 @@ constexpr ModelRow model_row(std::string_view name, std::string_view about,
   };
   row.is_anonymous = [](const Semantics& all) { return is_anonymous(model_with<M>(all)); };
   row.skips_unseen = [](const Semantics& all) { return skips_unseen(model_with<M>(all)); };
-  row.tells_uses = TellsUses<M> || TellsValues<M>;
+  row.reports_uses = ReportsUses<M> || ReportsValues<M>;
   row.is_written_over = kIsWrittenOver<M>;
   return row;
 }
 
 // Returns all object models: the table in object_models.cpp, followed by those from add_model().
-std::span<const ModelRow> linearizability_models();
+std::span<const ModelSpec> linearizability_models();
 
 // Registers a user-defined model. It is used when requested by name, or when no other model fits a
 // history. Returns false if the name is taken.
 // REQUIRES: no model has been looked up yet, because entries move (call this first in main()).
 // REQUIRES: the data that `model` refers to is never destroyed.
-bool add_model(const ModelRow& model);
+bool add_model(const ModelSpec& model);
 
 // Returns the model called `name`, or null if there is none.
-const ModelRow* find_model(std::string_view name);
+const ModelSpec* find_model(std::string_view name);
 
 // Returns the first model that supports every function in the history, or null if there is none.
-const ModelRow* model_that_fits(const History& history);
+const ModelSpec* model_that_fits(const History& history);
 
 // Returns an error message for the first operation that `model` cannot check, because the function
 // is unsupported or no state could produce its result. Returns an empty string if it can check all
 // operations.
-std::string refusal_of(const ModelRow& model, const History& history);
+std::string refusal_of(const ModelSpec& model, const History& history);
 
 }  // namespace ordeal::checkers

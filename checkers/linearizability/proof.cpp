@@ -11,7 +11,7 @@ namespace {
 // Returns the updates that the certificate's subhistory still lacks. The verifier does not know the
 // dependencies between operations of a user-defined model, so it requires every update to the
 // subhistory's objects that was invoked before the subhistory ends.
-std::vector<OperationId> changes_beside(const History& history, const ModelRow& model,
+std::vector<OperationId> changes_beside(const History& history, const ModelSpec& model,
                                         const Semantics& semantics, const Certificate& proof) {
   std::vector<bool> is_of_part(history.key_count());
   const auto object_of = [&](OperationId id) {
@@ -31,7 +31,7 @@ std::vector<OperationId> changes_beside(const History& history, const ModelRow& 
 
 // Sets proof.part to the witness, minus operations that had no effect (they serve only the
 // explanation), plus the operations that the verifier requires.
-void fill_part(const History& history, const ModelRow& model, const Semantics& semantics,
+void fill_part(const History& history, const ModelSpec& model, const Semantics& semantics,
                ObjectOrder order, const Report& report, Certificate& proof) {
   EventNumber last_end = 0;
   for (const Participant& member :
@@ -44,7 +44,7 @@ void fill_part(const History& history, const ModelRow& model, const Semantics& s
   // Added operations may require others, so iterate to a fixed point. The verifier does not search
   // a subhistory larger than kPartMax, unless it can check it by summation.
   for (std::size_t size = 0; size != proof.part.size();) {
-    if (proof.part.size() > kPartMax && model.tells_uses) return;
+    if (proof.part.size() > kPartMax && model.reports_uses) return;
     size = proof.part.size();
     const std::vector<OperationId> missing = is_plain_object(history, model.name)
                                                  ? missing_from_part(history, claim, proof)
@@ -56,7 +56,7 @@ void fill_part(const History& history, const ModelRow& model, const Semantics& s
 
 }  // namespace
 
-void attach_proof(const History& history, const ModelRow& model, const CheckOptions& options,
+void attach_proof(const History& history, const ModelSpec& model, const CheckOptions& options,
                   ObjectOrder order, std::vector<std::vector<OperationId>> orders, Report& report) {
   if (!options.keep_order || report.verdict == Verdict::kUnknown) return;
   Certificate proof;
@@ -70,10 +70,10 @@ void attach_proof(const History& history, const ModelRow& model, const CheckOpti
 }
 
 Verification verify_by_model(const History& history, const Claim& claim,
-                             const Certificate& certificate, const ModelRow& model) {
+                             const Certificate& certificate, const ModelSpec& model) {
   const Semantics& switches = claim.switches;
   const auto part = [&](OperationId id) { return model.part(history.operation(id), switches); };
-  OwnModel own;
+  CustomModel own;
   own.can_do = [&](std::span<const OperationId> order) {
     return model.replay(history.operations(), order, switches, history.values()).has_value();
   };

@@ -17,12 +17,12 @@ namespace ordeal::checkers {
 // Sets report.proof if options.keep_order is true. A valid verdict is proved by `orders`. An
 // invalid verdict is proved by the witness plus every other operation that could explain one of its
 // members.
-void attach_proof(const History& history, const ModelRow& model, const CheckOptions& options,
+void attach_proof(const History& history, const ModelSpec& model, const CheckOptions& options,
                   ObjectOrder order, std::vector<std::vector<OperationId>> orders, Report& report);
 
 // Verifies a certificate for a model that the verifier does not implement. The orders are replayed
 // on the model itself, so the result trusts the model but no other code that produced the verdict.
 Verification verify_by_model(const History& history, const Claim& claim,
-                             const Certificate& certificate, const ModelRow& model);
+                             const Certificate& certificate, const ModelSpec& model);
 
 }  // namespace ordeal::checkers

@@ -12,7 +12,7 @@ namespace {
 
 // An operation that proves that the register held `value` at some point during its interval.
 struct Showing : Participant {
-  std::uint32_t value = kNobody;
+  std::uint32_t value = kNoOperationId;
 };
 
 // An index that answers the query: among the operations that completed before a given event and
@@ -121,7 +121,7 @@ class RegisterFacts {
       return task_.operations[observer.id].function == Function::kCas ? kImpossibleCas : of_read;
     };
     if (sources == 0 && observer.value != kInitial) {
-      return Refutation{RefutationKind::kNobodyWrote, code(kUnwrittenValue), observer.id};
+      return Refutation{RefutationKind::kValueNeverWritten, code(kUnwrittenValue), observer.id};
     }
     if (const auto by = overwriter(observer, sources == 0 ? 0 : std::prev(end)->completed)) {
       return Refutation{RefutationKind::kOverwritten, code(kStaleRead), observer.id, by};

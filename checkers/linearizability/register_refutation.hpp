@@ -15,18 +15,18 @@ namespace ordeal::checkers {
 // the observed value and were invoked before the observer completed. Each kind is sound for any
 // history:
 //
-// - kNobodyWrote: The observer has no source, and the value is not the initial value.
+// - kValueNeverWritten: The observer has no source, and the value is not the initial value.
 // - kOverwritten: `overwriter` wrote or observed a different value and completed before the
 //   observer was invoked. Every source took effect before `overwriter` was invoked: either the
 //   source had completed, or it is the only source and `sighting`, which observed its value, had
 //   completed.
 // - kUsedUp: More ok cas operations replaced a value than there were writes of it (plus one for the
 //   initial value). `replacers` lists them, excluding the culprit.
-enum class RefutationKind : std::uint8_t { kNobodyWrote, kOverwritten, kUsedUp };
+enum class RefutationKind : std::uint8_t { kValueNeverWritten, kOverwritten, kUsedUp };
 
 // A proof that a register history is not linearizable; see RefutationKind.
 struct Refutation {
-  RefutationKind kind = RefutationKind::kNobodyWrote;
+  RefutationKind kind = RefutationKind::kValueNeverWritten;
   std::string_view code;    // LIN001 to LIN004, see codes.hpp
   OperationId culprit = 0;  // the observer; for kUsedUp, the first excess cas
   std::optional<OperationId> overwriter = {};

@@ -87,7 +87,7 @@ class RealTimeSearch {
     return budget_.is_new(frontier_.rank(), state_, frontier_.taken(), frontier_.used());
   }
 
-  void tell(SearchOutcome& outcome) const {
+  void fill_outcome(SearchOutcome& outcome) const {
     for (const Taken& taken : is_done() ? taken_ : longest_) {
       outcome.order.push_back(frontier_[taken.entry].id);
     }
@@ -189,7 +189,7 @@ class ProcessOrderSearch {
     return budget_.is_new(0, 0, words_, {});
   }
 
-  void tell(SearchOutcome& outcome) const {
+  void fill_outcome(SearchOutcome& outcome) const {
     for (const Taken& taken : taken_.size() > longest_.size() || is_done() ? taken_ : longest_) {
       if (taken.has_effect) outcome.order.push_back(taken.entry->participant.id);
     }

@@ -14,7 +14,7 @@
 namespace ordeal::checkers {
 
 // Sentinel for "no operation" or "no position".
-inline constexpr std::uint32_t kNobody = std::numeric_limits<std::uint32_t>::max();
+inline constexpr std::uint32_t kNoOperationId = std::numeric_limits<std::uint32_t>::max();
 
 // Packs two 32-bit numbers into one that sorts by `key`, then by `item`. Millions of these sort
 // much faster than pairs.
@@ -48,13 +48,13 @@ struct Participant {
 // overwritten long ago.
 enum class ObjectOrder : std::uint8_t { kRealTime, kProcess };
 
-struct ModelRow;
+struct ModelSpec;
 
 // The input to a search or specialized algorithm. It excludes operations that impose no constraint:
 // failed operations and indeterminate read-only operations. A *position* is an index into
 // `participants`.
 struct SearchTask {
-  const ModelRow& model;
+  const ModelSpec& model;
   std::span<const Operation> operations;  // the entire history
   const Semantics& semantics;
   SearchLimits limits;

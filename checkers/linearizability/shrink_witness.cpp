@@ -15,31 +15,31 @@ class WitnessShrinker {
  public:
   using Ids = WitnessClosure::Ids;
 
-  WitnessShrinker(const History& history, const ModelRow& model, const CheckOptions& options,
+  WitnessShrinker(const History& history, const ModelSpec& model, const CheckOptions& options,
                   const ObjectViolation& violation)
       : history_(history),
         model_(model),
         options_(options),
         violation_(violation),
         steps_left_(std::min(options.steps_max, std::max(kStepsMin, options.steps_max / kShare))),
-        ids_(begun_before(model.tells_uses ? violation.ids : violation.suspects, violation.end)),
+        ids_(begun_before(model.reports_uses ? violation.ids : violation.suspects, violation.end)),
         closure_(history, model, options.semantics, ids_, violation.order) {}
 
-  struct Shrunk {
+  struct ShrinkResult {
     Ids ids;
     bool is_minimal = false;
   };
 
-  Shrunk shrink() {
+  ShrinkResult shrink() {
     if (!options_.shrink) return {closure_.closed(violation_.suspects)};
     // A minimal set is left unchanged, so checking a witness on its own yields the same witness.
     if (is_minimal(ids_)) return {ids_, true};
-    Shrunk best = shrink(false);
+    ShrinkResult best = shrink(false);
     // Sources that were certainly overwritten can usually be omitted. Omitting them, however, may
     // require a member whose only purpose is to keep the rest a proof. Try both ways and keep the
     // smaller witness.
     if (model_.is_written_over && keeps_time() && best.ids.size() <= kTriedMax && may_try()) {
-      Shrunk other = shrink(true);
+      ShrinkResult other = shrink(true);
       const bool is_smaller = other.ids.size() < best.ids.size();
       if (other.is_minimal != best.is_minimal ? other.is_minimal : is_smaller) best = other;
     }
@@ -91,7 +91,7 @@ class WitnessShrinker {
     return model_.is_written_over ? fault_of(set, false).value_or("") : "";
   }
 
-  Shrunk shrink(bool overwritten) {
+  ShrinkResult shrink(bool overwritten) {
     Ids set = closure_.closed(closure_.units_of(violation_.suspects), overwritten);
     // Preserve the kind of violation first, then look for a smaller subset that is invalid for any
     // reason.
@@ -191,8 +191,8 @@ class WitnessShrinker {
       return std::ranges::find_first_of(theirs, changes) != theirs.end();
     };
     // keep every failed source
-    const bool is_told = !model_.is_written_over && !closure_.takes_part(id);
-    return closure_.is_needed(rest, id) && (is_told || std::ranges::none_of(rest, is_source_too));
+    const bool is_specified = !model_.is_written_over && !closure_.takes_part(id);
+    return closure_.is_needed(rest, id) && (is_specified || std::ranges::none_of(rest, is_source_too));
   }
 
   bool is_minimal(const Ids& set) {
@@ -211,7 +211,7 @@ class WitnessShrinker {
   }
 
   const History& history_;
-  const ModelRow& model_;
+  const ModelSpec& model_;
   const CheckOptions& options_;
   const ObjectViolation& violation_;
   std::uint64_t steps_left_;
@@ -222,7 +222,7 @@ class WitnessShrinker {
 
 }  // namespace
 
-void shrink_witness(const History& history, const ModelRow& model, const CheckOptions& options,
+void shrink_witness(const History& history, const ModelSpec& model, const CheckOptions& options,
                     const ObjectViolation& violation, Report& report) {
   auto shrunk = WitnessShrinker(history, model, options, violation).shrink();
   report.witness = std::move(shrunk.ids);

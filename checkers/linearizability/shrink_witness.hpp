@@ -31,7 +31,7 @@ struct ObjectViolation {
 // it makes the rest valid, unless another member depends on the removed one. The budget is a tenth
 // of options.steps_max, but at least a million steps. If options.shrink is false, the witness is
 // just the closure of the suspects.
-void shrink_witness(const History& history, const ModelRow& model, const CheckOptions& options,
+void shrink_witness(const History& history, const ModelSpec& model, const CheckOptions& options,
                     const ObjectViolation& violation, Report& report);
 
 }  // namespace ordeal::checkers

@@ -26,7 +26,7 @@ TextStates::TextStates(const SearchTask& task)
       places_(task.size()),
       texts_(task.size()),
       is_repeated_(task.size()),
-      next_(task.size() + 1, kNobody) {
+      next_(task.size() + 1, kNoOperationId) {
   for (std::uint32_t write = 0; write < task.size(); ++write) {
     if (task.operation(write).function == Function::kRead) continue;
     texts_[write] = KeyValue{task.semantics}.text_of(task.operation(write).input);
@@ -62,11 +62,11 @@ void TextStates::follow(std::uint32_t read) {
   ZonePlace place{ZonePlace::kInitialChain, 0, read};
   for (std::size_t at = 0; at < text.size(); at += texts_[state - 1].size()) {
     const std::uint32_t write = write_at(state, std::string_view(text).substr(at));
-    const bool is_put = write != kNobody && task_.operation(write).function == Function::kWrite;
-    if (write == kNobody || (is_put && state != kNothingYet)) return impossible_.push_back(read);
-    const bool is_new = places_[write].shown_by == kNobody;
+    const bool is_put = write != kNoOperationId && task_.operation(write).function == Function::kWrite;
+    if (write == kNoOperationId || (is_put && state != kNothingYet)) return impossible_.push_back(read);
+    const bool is_new = places_[write].shown_by == kNoOperationId;
     if (!is_put && next_[state] != write) {
-      if (!is_new || next_[state] != kNobody) {  // conflicts with this or another read
+      if (!is_new || next_[state] != kNoOperationId) {  // conflicts with this or another read
         const std::uint32_t other = places_[is_new ? next_[state] : write].shown_by;
         if (other != read) impossible_.push_back(other);
         return impossible_.push_back(read);
@@ -81,14 +81,14 @@ void TextStates::follow(std::uint32_t read) {
   places_[read] = {place.chain, place.block + 1};
 }
 
-// Returns the write whose string starts `rest`, or kNobody. Tries the known successor of `state`
+// Returns the write whose string starts `rest`, or kNoOperationId. Tries the known successor of `state`
 // first, which usually matches, before a binary search.
 std::uint32_t TextStates::write_at(std::uint32_t state, std::string_view rest) const {
-  if (next_[state] != kNobody && rest.starts_with(texts_[next_[state]])) return next_[state];
+  if (next_[state] != kNoOperationId && rest.starts_with(texts_[next_[state]])) return next_[state];
   const auto after = std::ranges::partition_point(
       by_text_, [&](std::uint32_t write) { return texts_[write] <= rest; });
   const bool fits = after != by_text_.begin() && rest.starts_with(texts_[*std::prev(after)]);
-  return fits ? *std::prev(after) : kNobody;
+  return fits ? *std::prev(after) : kNoOperationId;
 }
 
 TextStates::Making TextStates::making_of(std::uint32_t read) const {
@@ -96,7 +96,7 @@ TextStates::Making TextStates::making_of(std::uint32_t read) const {
   Making making;
   while (making.size < text.size()) {
     const std::uint32_t write = write_at(kNothingYet, std::string_view(text).substr(making.size));
-    if (write == kNobody) break;
+    if (write == kNoOperationId) break;
     making.writes.push_back(write);
     making.size += texts_[write].size();
   }

@@ -14,7 +14,7 @@ bool has(const std::vector<Uses::Name>& names, const Uses::Name& name) {
 
 }  // namespace
 
-WitnessClosure::WitnessClosure(const History& history, const ModelRow& model,
+WitnessClosure::WitnessClosure(const History& history, const ModelSpec& model,
                                const Semantics& semantics, std::span<const OperationId> ids,
                                ObjectOrder order)
     : history_(history),
@@ -106,7 +106,7 @@ std::span<const WitnessClosure::Change> WitnessClosure::changes_of(OperationId o
   const std::vector<Change>& all = is_any ? by_place_ : changes_;
   const Uses::Name name(need.first, is_any ? Value::nil() : need.second);
   return {std::ranges::lower_bound(all, Change{op(observer).key, name, 0}),
-          std::ranges::lower_bound(all, Change{op(observer).key, name, kNobody})};
+          std::ranges::lower_bound(all, Change{op(observer).key, name, kNoOperationId})};
 }
 
 WitnessClosure::Ids WitnessClosure::sources(OperationId observer, const Uses::Name& need) const {
@@ -129,18 +129,18 @@ OperationId WitnessClosure::overwriter(OperationId observer, Value place) const 
     if (at->object != before.object || at->name != before.name) break;
     if (end_of(at->id) < op(observer).invoke_event) return at->id;
   }
-  return kNobody;
+  return kNoOperationId;
 }
 
 bool WitnessClosure::is_overwritten(OperationId writer, OperationId by) const {
-  return by != kNobody && end_of(writer) < op(by).invoke_event;
+  return by != kNoOperationId && end_of(writer) < op(by).invoke_event;
 }
 
 WitnessClosure::Ids WitnessClosure::needed_for(OperationId observer, const Uses::Name& need,
                                                bool overwritten) const {
-  const OperationId by = overwritten ? kNobody : overwriter(observer, need.first);
+  const OperationId by = overwritten ? kNoOperationId : overwriter(observer, need.first);
   Ids needed = sources(observer, need);
-  const OperationId latest = needed.empty() ? kNobody : needed.back();
+  const OperationId latest = needed.empty() ? kNoOperationId : needed.back();
   std::erase_if(needed, [&](OperationId source) { return is_overwritten(source, by); });
   const Uses::Match match = uses(observer).match;
   // The value has no source, so include the closest candidate write for the explanation.
@@ -150,13 +150,13 @@ WitnessClosure::Ids WitnessClosure::needed_for(OperationId observer, const Uses:
                                               : semantics_.initial_of(need.first);
     if (match == Uses::Match::kPartOfText) {
       for (const Change& change : failed_or_late) needed.push_back(change.id);
-    } else if (latest != kNobody) {
+    } else if (latest != kNoOperationId) {
       needed.push_back(latest);
     } else if (model_.is_written_over && !failed_or_late.empty() && need.second != initial) {
       needed.push_back(failed_or_late.front().id);
     }
   }
-  if (by != kNobody) needed.push_back(by);
+  if (by != kNoOperationId) needed.push_back(by);
   return needed;
 }
 

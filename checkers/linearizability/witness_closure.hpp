@@ -22,7 +22,7 @@ class WitnessClosure {
  public:
   using Ids = std::vector<OperationId>;  // ascending
 
-  WitnessClosure(const History& history, const ModelRow& model, const Semantics& semantics,
+  WitnessClosure(const History& history, const ModelSpec& model, const Semantics& semantics,
                  std::span<const OperationId> ids, ObjectOrder order = ObjectOrder::kRealTime);
 
   // Returns `members` plus their transitive dependencies. If `overwritten` is true, also includes
@@ -47,7 +47,7 @@ class WitnessClosure {
   // Returns the operations that may have supplied the value `need` to `observer`.
   Ids sources(OperationId observer, const Uses::Name& need) const;
   // overwriter() returns the last-invoked write to register `place` that certainly took effect
-  // before `observer` was invoked, or kNobody. is_overwritten() returns true if `by` certainly took
+  // before `observer` was invoked, or kNoOperationId. is_overwritten() returns true if `by` certainly took
   // effect after `writer`.
   OperationId overwriter(OperationId observer, Value place) const;
   bool is_overwritten(OperationId writer, OperationId by) const;
@@ -68,7 +68,7 @@ class WitnessClosure {
   Ids needed_for(OperationId observer, const Uses::Name& need, bool overwritten) const;
 
   const History& history_;
-  const ModelRow& model_;
+  const ModelSpec& model_;
   const Semantics& semantics_;
   bool keeps_time_;
   std::map<OperationId, Value> held_;  // per lock operation: index of its critical section

@@ -9,10 +9,10 @@ namespace {
 std::vector<Zone> zones_of(const SearchTask& task, std::span<const ZonePlace> places) {
   std::vector<Zone> zones(places.size() + 1);
   for (std::uint32_t position = 0; position < places.size(); ++position) {
-    if (places[position].chain == kNobody) continue;
+    if (places[position].chain == kNoOperationId) continue;
     Zone& zone = zones[places[position].chain];
     zone.last_to_begin = position;
-    if (zone.first_to_end == kNobody ||
+    if (zone.first_to_end == kNoOperationId ||
         task.participants[position].completed < task.participants[zone.first_to_end].completed) {
       zone.first_to_end = position;
     }
@@ -25,7 +25,7 @@ std::vector<std::uint32_t> sorted_by_zone(const SearchTask& task, std::span<cons
                                           std::span<const Zone> zones) {
   std::vector<std::uint64_t> chains;  // keyed(earlier event of the zone, chain)
   for (std::uint32_t chain = 1; chain < zones.size(); ++chain) {
-    if (zones[chain].first_to_end == kNobody) continue;
+    if (zones[chain].first_to_end == kNoOperationId) continue;
     const EventNumber event = std::min(task.participants[zones[chain].first_to_end].completed,
                                        task.participants[zones[chain].last_to_begin].invoked);
     chains.push_back(keyed(event, chain));
@@ -35,7 +35,7 @@ std::vector<std::uint32_t> sorted_by_zone(const SearchTask& task, std::span<cons
   // per chain: its size, later its next output index
   std::vector<std::uint32_t> next(zones.size());
   for (const ZonePlace& place : places) {
-    if (place.chain != kNobody) ++next[place.chain];
+    if (place.chain != kNoOperationId) ++next[place.chain];
   }
   std::uint32_t count = 0;
   for (const std::uint64_t chain : chains) {
@@ -44,7 +44,7 @@ std::vector<std::uint32_t> sorted_by_zone(const SearchTask& task, std::span<cons
   std::vector<std::uint64_t> keys(count);  // keyed(block, position)
   for (std::uint32_t position = 0; position < places.size(); ++position) {
     const ZonePlace& place = places[position];
-    if (place.chain == kNobody) continue;
+    if (place.chain == kNoOperationId) continue;
     keys[next[place.chain]++] = keyed(place.block, position);
   }
   std::uint32_t begin = 0;
@@ -90,7 +90,7 @@ SearchOutcome refuted_at(const SearchTask& task, std::span<const ZonePlace> plac
                          std::span<const std::uint32_t> positions) {
   std::vector<OperationId> suspects;
   for (std::uint32_t position : positions) {
-    for (; position != kNobody; position = places[position].shown_by) {
+    for (; position != kNoOperationId; position = places[position].shown_by) {
       suspects.push_back(task.id(position));
     }
   }

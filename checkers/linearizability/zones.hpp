@@ -26,15 +26,15 @@ namespace ordeal::checkers {
 struct ZonePlace {
   static constexpr std::uint32_t kInitialChain = 0;
 
-  std::uint32_t chain = kNobody;  // kNobody if the operation is optional and omitted
+  std::uint32_t chain = kNoOperationId;  // kNoOperationId if the operation is optional and omitted
   std::uint32_t block = 0;
-  std::uint32_t shown_by = kNobody;  // position of an operation that proves this placement
+  std::uint32_t shown_by = kNoOperationId;  // position of an operation that proves this placement
 };
 
 // The positions of a chain's first operation to complete and last operation to be invoked.
 struct Zone {
-  std::uint32_t first_to_end = kNobody;
-  std::uint32_t last_to_begin = kNobody;
+  std::uint32_t first_to_end = kNoOperationId;
+  std::uint32_t last_to_begin = kNoOperationId;
 };
 
 // The reason that no order exists: `earlier` must be ordered first, but `later` completed before

@@ -68,8 +68,8 @@ struct Counter {
   // not an integer.
   static std::optional<WideInteger> number_after(const Operation& operation) {
     if (!operation.output.is_integer()) return std::nullopt;
-    const WideInteger told = operation.output.as_integer();
-    return operation.function == Function::kFetchAdd ? told + delta_of(operation) : told;
+    const WideInteger reported = operation.output.as_integer();
+    return operation.function == Function::kFetchAdd ? reported + delta_of(operation) : reported;
   }
 };
 

@@ -113,11 +113,11 @@ concept Model = requires(const M model, typename M::State state, const Operation
 };
 
 template <class M>
-concept TellsUses = requires(const M model, const Operation& op) {
+concept ReportsUses = requires(const M model, const Operation& op) {
   model.uses(op);
 };
 template <class M>
-concept TellsValues = requires(const M model, const Operation& op) {
+concept ReportsValues = requires(const M model, const Operation& op) {
   model.observed(op);
   model.produced(op);
 };
@@ -152,9 +152,9 @@ Uses uses_of(const M& model, const Operation& operation) {
   const auto name = [](std::optional<Value> value, std::vector<Uses::Name>& names) {
     if (value) names.emplace_back(Value::nil(), *value);
   };
-  if constexpr (TellsUses<M>) {
+  if constexpr (ReportsUses<M>) {
     return model.uses(operation);
-  } else if constexpr (TellsValues<M>) {
+  } else if constexpr (ReportsValues<M>) {
     name(model.observed(operation), uses.needs);
     name(model.produced(operation), uses.changes);
   } else {

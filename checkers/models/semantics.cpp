@@ -18,7 +18,7 @@ constexpr Names kDuplicates = {"forbidden", "allowed"};
 constexpr Names kUnseenMessages = {"allowed", "forbidden"};
 constexpr Names kSessions = {"bind-every-level", "bind-causal-and-session-levels"};
 
-constexpr std::size_t kKeysTold = 3;  // maximum per-key initial values shown in a report
+constexpr std::size_t kKeysShown = 3;  // maximum per-key initial values shown in a report
 
 template <class Switch>
 bool set(const Names& names, std::string_view value, Switch& chosen) {
@@ -38,10 +38,10 @@ std::string initial_text(const Semantics& semantics, const History& history) {
   std::string text = history.value_text(semantics.initial);
   if (semantics.initial_of_keys == nullptr) return text;
   const auto& keys = semantics.initial_of_keys->by_key;
-  std::size_t told = 0;
+  std::size_t reported = 0;
   for (const auto& [key, value] : keys) {
-    if (told++ == kKeysTold)
-      return text + " and " + std::to_string(keys.size() - kKeysTold) + " more";
+    if (reported++ == kKeysShown)
+      return text + " and " + std::to_string(keys.size() - kKeysShown) + " more";
     if (key.is_nil()) return history.value_text(value);  // the history has a single register
     text += ", " + history.values().plain(key) + '=' + history.value_text(value);
   }

@@ -67,7 +67,7 @@ struct Semantics {
   // REQUIRES: a string or list value belongs to the history's pool.
   Value initial;
   const InitialValues* initial_of_keys = nullptr;  // the history's per-key values, or null
-  bool is_initial_told = true;  // if false, read_history() infers it from the first reads
+  bool is_initial_specified = true;  // if false, read_history() infers it from the first reads
   FailMeaning fail = FailMeaning::kNeverHappened;
   FailedCas failed_cas = FailedCas::kNoInformation;
   NilRead nil_read = NilRead::kNothingThere;

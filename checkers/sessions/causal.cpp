@@ -100,14 +100,14 @@ SessionAnswer decide_causal(const SessionTable& table, const SessionQuestion& qu
   SessionAnswer answer{.steps = steps_of_clocks(table)};
   const Digraph causes(table.size(), table.edges());
   const auto order = topological_order(causes);
-  if (!order) return {tell_causal_cycle(table, causes)};
+  if (!order) return {explain_causal_cycle(table, causes)};
   const Chains chains = chains_of(table);
   SessionClocks clocks(causes, *order, chains);
   const std::vector<ForcedEdge> forced = forced_edges(table, clocks);
   const ForcedEdge* wrong = first_of_initial(table, forced);
   if (wrong == nullptr) wrong = first_overwritten(table, forced, clocks);
   if (wrong != nullptr) {
-    answer.violation = tell_overwritten_read(table, causes, *wrong);
+    answer.violation = explain_overwritten_read(table, causes, *wrong);
   } else if (question.options.keep_order) {
     answer.proof = proof_by_causes(table, *order);
   }
@@ -120,7 +120,7 @@ SessionAnswer decide_causal_convergence(const SessionTable& table,
   const std::vector<Edge> edges = table.edges();
   const Digraph causes(table.size(), edges);
   const auto order = topological_order(causes);
-  if (!order) return {tell_causal_cycle(table, causes)};
+  if (!order) return {explain_causal_cycle(table, causes)};
   if (answer.steps > question.options.steps_max || is_stopped()) return {.is_undecided = true};
   const Chains chains = chains_of(table);
   SessionClocks clocks(causes, *order, chains);
@@ -131,7 +131,7 @@ SessionAnswer decide_causal_convergence(const SessionTable& table,
     if (question.options.keep_order) answer.proof = proof_by_causes(table, *common);
     return answer;
   }
-  answer.violation = tell_forced_cycle(
+  answer.violation = explain_forced_cycle(
       table, edges, forced, false,
       {question.code, {}, {"In one order of the writes that explains all reads:"}});
   return answer;

@@ -35,7 +35,7 @@ struct SessionQuestion {
   SessionAnswer (*decide)(const SessionTable& table, const SessionQuestion& question);
   bool is_hard = false;  // deciding is much slower than one pass over the operations
   CheckOptions options = {};
-  bool is_told = true;  // false if the explanation of a violation will not be used
+  bool is_specified = true;  // false if the explanation of a violation will not be used
 };
 
 // Decides one of the four session guarantees, selected by `question.model`.

@@ -32,25 +32,25 @@ Path short_cycle(const Digraph& graph) {
   return merged(shortest_cycle(graph, edges_on_cycles(graph, kAllEdges, others), {}));
 }
 
-// Appends `reason`, the dependency that it describes and the dependency's two operations to `told`.
-void tell(const SessionTable& table, NodeId from, NodeId to, Dependency kind, std::string reason,
-          Occurrence& told) {
+// Appends `reason`, the dependency that it describes and the dependency's two operations to `explained`.
+void report_finding(const SessionTable& table, NodeId from, NodeId to, Dependency kind, std::string reason,
+          Occurrence& explained) {
   const DependencyStep step = {table.node(from).id, table.node(to).id, kind};
   const std::string key = table.history().key_text(KeyId{table.node(to).key});
-  told.steps.push_back({told.reasons.size(), step, kind == Dependency::kProcess ? "" : key});
-  told.reasons.push_back(std::move(reason));
-  told.operations.insert(told.operations.end(), {step.from, step.to});
+  explained.steps.push_back({explained.reasons.size(), step, kind == Dependency::kProcess ? "" : key});
+  explained.reasons.push_back(std::move(reason));
+  explained.operations.insert(explained.operations.end(), {step.from, step.to});
 }
 
 // Appends the explanation of one step of the causal order. Skips the step from the read of a cas to
 // its own write.
-void tell_cause(const SessionTable& table, const PathStep& step, Occurrence& told) {
+void explain_cause(const SessionTable& table, const PathStep& step, Occurrence& explained) {
   const auto [from, to, kind] = step;
   if (kind == EdgeKind::kWr) {
-    tell(table, from, to, Dependency::kWr, table.opening(to) + " saw " + table.ending(from), told);
+    report_finding(table, from, to, Dependency::kWr, table.opening(to) + " saw " + table.ending(from), explained);
   } else if (table.node(from).id != table.node(to).id) {
-    tell(table, from, to, Dependency::kProcess,
-         "After " + table.inside(from) + " its process went on with " + table.ending(to), told);
+    report_finding(table, from, to, Dependency::kProcess,
+         "After " + table.inside(from) + " its process went on with " + table.ending(to), explained);
   }
 }
 
@@ -76,30 +76,30 @@ Digraph graph_with(const SessionTable& table, std::vector<Edge> edges,
   return {table.size(), edges};
 }
 
-Occurrence tell_causal_cycle(const SessionTable& table, const Digraph& causes) {
-  Occurrence told{kCausalityCircle, {}};
-  for (const PathStep& step : short_cycle(causes)) tell_cause(table, step, told);
-  told.reasons.emplace_back("So each of these comes before itself.");
-  return told;
+Occurrence explain_causal_cycle(const SessionTable& table, const Digraph& causes) {
+  Occurrence explained{kCausalityCircle, {}};
+  for (const PathStep& step : short_cycle(causes)) explain_cause(table, step, explained);
+  explained.reasons.emplace_back("So each of these comes before itself.");
+  return explained;
 }
 
-Occurrence tell_overwritten_read(const SessionTable& table, const Digraph& causes,
+Occurrence explain_overwritten_read(const SessionTable& table, const Digraph& causes,
                                  const ForcedEdge& edge) {
   const bool is_initial = edge.later == kNoNode;
-  Occurrence told{is_initial ? kInitialAfterWrite : kOverwrittenRead, {table.node(edge.read).id}};
+  Occurrence explained{is_initial ? kInitialAfterWrite : kOverwrittenRead, {table.node(edge.read).id}};
   for (const Path& path : {is_initial ? Path() : path_between(causes, edge.later, edge.earlier),
                            path_between(causes, edge.earlier, edge.read)}) {
-    for (const PathStep& step : path) tell_cause(table, step, told);
+    for (const PathStep& step : path) explain_cause(table, step, explained);
   }
-  tell(table, edge.read, edge.earlier, Dependency::kRw,
+  report_finding(table, edge.read, edge.earlier, Dependency::kRw,
        "So " + table.inside(edge.read) + " depends on " + table.inside(edge.earlier) +
            (is_initial ? " and saw the initial value."
                        : ", which overwrote what it saw, " + table.ending(edge.later)),
-       told);
-  return told;
+       explained);
+  return explained;
 }
 
-Occurrence tell_forced_cycle(const SessionTable& table, const std::vector<Edge>& edges,
+Occurrence explain_forced_cycle(const SessionTable& table, const std::vector<Edge>& edges,
                              std::span<const ForcedEdge> forced, bool is_nested,
                              Occurrence opening) {
   if (is_nested) forced = first_contradiction(table, edges, forced);
@@ -107,24 +107,24 @@ Occurrence tell_forced_cycle(const SessionTable& table, const std::vector<Edge>&
     const auto before = std::span(forced.data(), is_nested ? edge : forced.data());
     return path_between(graph_with(table, edges, before), edge->earlier, edge->read);
   };
-  Occurrence told = std::move(opening);
+  Occurrence explained = std::move(opening);
   std::vector<const ForcedEdge*> used;
-  const auto tell_forced = [&](const PathStep& step) {
+  const auto explain_forced = [&](const PathStep& step) {
     const ForcedEdge* edge = &*std::ranges::find_if(forced, [&](const ForcedEdge& other) {
       return other.earlier == step.from && other.later == step.to;
     });
     if (std::ranges::find(used, edge) != used.end()) return;
     used.push_back(edge);
-    tell(table, step.from, step.to, Dependency::kWw,
+    report_finding(table, step.from, step.to, Dependency::kWw,
          table.opening(step.from) + " had to come before " + table.inside(step.to) + ", because " +
              table.inside(edge->read) + " came after the former and saw the latter.",
-         told);
+         explained);
   };
   const ForcedEdge* initial =
       !forced.empty() && forced.back().later == kNoNode ? &forced.back() : nullptr;
   for (const PathStep& step :
        initial ? path_to_read(initial) : short_cycle(graph_with(table, edges, forced))) {
-    step.kind == EdgeKind::kWw ? tell_forced(step) : tell_cause(table, step, told);
+    step.kind == EdgeKind::kWw ? explain_forced(step) : explain_cause(table, step, explained);
   }
   // Without a read of the initial value, the culprit is the last read that forces an edge.
   NodeId culprit = initial ? initial->read : kNoNode;
@@ -133,19 +133,19 @@ Occurrence tell_forced_cycle(const SessionTable& table, const std::vector<Edge>&
       culprit = used[i]->read;
     }
     for (const PathStep& step : path_to_read(used[i])) {
-      told.operations.push_back(table.node(step.to).id);
-      if (step.kind == EdgeKind::kWw) tell_forced(step);
+      explained.operations.push_back(table.node(step.to).id);
+      if (step.kind == EdgeKind::kWw) explain_forced(step);
     }
   }
-  if (culprit != kNoNode) told.operations.insert(told.operations.begin(), table.node(culprit).id);
+  if (culprit != kNoNode) explained.operations.insert(explained.operations.begin(), table.node(culprit).id);
   if (initial) {
-    tell(table, initial->read, initial->earlier, Dependency::kRw,
-         table.opening(initial->read) + " came after a write of its key all the same.", told);
+    report_finding(table, initial->read, initial->earlier, Dependency::kRw,
+         table.opening(initial->read) + " came after a write of its key all the same.", explained);
   } else {
-    told.reasons.emplace_back(
+    explained.reasons.emplace_back(
         "With who read from whom, that is a circle: no order of the writes fits.");
   }
-  return told;
+  return explained;
 }
 
 }  // namespace ordeal::checkers

@@ -29,11 +29,11 @@ Digraph graph_with(const SessionTable& table, std::vector<Edge> edges,
 
 // Returns an explanation of a cycle in the causal order `causes`.
 // REQUIRES: `causes` has a cycle.
-Occurrence tell_causal_cycle(const SessionTable& table, const Digraph& causes);
+Occurrence explain_causal_cycle(const SessionTable& table, const Digraph& causes);
 
 // Returns an explanation of a read whose source was overwritten in the read's causal past.
 // REQUIRES: `edge.later` causally precedes `edge.earlier`, or is the initial value.
-Occurrence tell_overwritten_read(const SessionTable& table, const Digraph& causes,
+Occurrence explain_overwritten_read(const SessionTable& table, const Digraph& causes,
                                  const ForcedEdge& edge);
 
 // Returns `opening`, extended with an explanation of why no order respects both `edges` and
@@ -41,7 +41,7 @@ Occurrence tell_overwritten_read(const SessionTable& table, const Digraph& cause
 // read) may use earlier forced edges.
 // REQUIRES: either the last forced edge, and no other, leads to the initial value, or the edges
 // form a cycle.
-Occurrence tell_forced_cycle(const SessionTable& table, const std::vector<Edge>& edges,
+Occurrence explain_forced_cycle(const SessionTable& table, const std::vector<Edge>& edges,
                              std::span<const ForcedEdge> forced, bool is_nested,
                              Occurrence opening);
 

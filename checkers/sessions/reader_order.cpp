@@ -134,7 +134,7 @@ SessionAnswer decide_reader_orders(const SessionTable& table, const SessionQuest
   const bool is_pram = question.model == SessionModel::kPram;
   if (!is_pram) {
     const Digraph causes(table.size(), table.edges());
-    if (!topological_order(causes)) return {tell_causal_cycle(table, causes)};
+    if (!topological_order(causes)) return {explain_causal_cycle(table, causes)};
   }
   const bool proves =
       question.options.keep_order && history.process_count() * table.size() <= kProofMax;
@@ -149,7 +149,7 @@ SessionAnswer decide_reader_orders(const SessionTable& table, const SessionQuest
     ReaderOrder order(table, reader, is_pram);
     if (!order.run()) {
       const std::string name = history.process_text(process);
-      answer.violation = tell_forced_cycle(
+      answer.violation = explain_forced_cycle(
           table, table.edges(is_pram ? reader : kNoNode), order.forced(), true,
           {question.code, {}, {"For the reads of " + name + " to be explained:"}});
       return answer;

@@ -107,7 +107,7 @@ SessionAnswer decide_sequential(const SessionTable& table, const SessionQuestion
   // history.
   std::vector<OperationId> ids;
   for (const SessionMember& member : table.members()) {
-    while (question.is_told && ids.size() < member.id) ids.push_back(OperationId(ids.size()));
+    while (question.is_specified && ids.size() < member.id) ids.push_back(OperationId(ids.size()));
     ids.push_back(member.id);
   }
   const History transactions = AsTransactions(table, question.options.semantics).run(ids);

@@ -21,7 +21,7 @@ namespace {
 
 class SequentialObjects {
  public:
-  SequentialObjects(const History& history, CheckOptions options, const ModelRow& model,
+  SequentialObjects(const History& history, CheckOptions options, const ModelSpec& model,
                     Report& report)
       : history_(history),
         options_(std::move(options)),
@@ -34,7 +34,7 @@ class SequentialObjects {
 
   // Fills in the report. Tries a linearization first, because real-time order greatly reduces the
   // search space; then checks small sub-histories, each object, and finally all objects together.
-  void judge() {
+  void evaluate() {
     KeyReport whole = whole_of(history_, report_, "search");
     auto order = find_linearization(history_, options_, model_, kStepsEach);
     if (!order && !finds_small_part()) order = search_all(whole);
@@ -53,7 +53,7 @@ class SequentialObjects {
   static constexpr std::size_t kSmallMax = 1'000;  // operations in a small sub-history
   // Longer histories skip most of the search for small sub-histories.
   static constexpr std::size_t kUnitsMax = 10'000;
-  static constexpr std::size_t kToldMax = 12;  // operations listed in one sentence
+  static constexpr std::size_t kDescribedMax = 12;  // operations listed in one sentence
 
   SearchOutcome search(std::span<const OperationId> ids, std::uint64_t steps_max) const {
     return model_.search_sequential(history_.operations(), ids, options_.semantics,
@@ -87,7 +87,7 @@ class SequentialObjects {
     quick.keep_order = false;
     if (fails(check_linearizable(history_, quick, model_).witness)) return true;
     if (all_.size() > kUnitsMax) return false;
-    if (model_.tells_uses && (std::ranges::any_of(by_process_and_key(), fails_soon) ||
+    if (model_.reports_uses && (std::ranges::any_of(by_process_and_key(), fails_soon) ||
                               std::ranges::any_of(closure.units_of(all_), fails_alone))) {
       return true;
     }
@@ -143,13 +143,13 @@ class SequentialObjects {
     report_.reasons.push_back(order.empty()
                                   ? "No operation can be the first."
                                   : "One order that gets furthest: " + list_of(order) + '.');
-    std::vector<bool> is_told(history_.process_count());
+    std::vector<bool> is_specified(history_.process_count());
     for (const OperationId id : report_.witness) {
       const Operation& operation = history_.operation(id);
       const auto process = static_cast<std::size_t>(operation.process);
       if (model_.part(operation, options_.semantics) != Part::kRequired) continue;
-      if (is_told[process] || std::ranges::count(order, id) > 0) continue;
-      is_told[process] = true;
+      if (is_specified[process] || std::ranges::count(order, id) > 0) continue;
+      is_specified[process] = true;
       if (!report_.culprit) report_.culprit = id;
       report_.reasons.push_back(list_of({&id, 1}) +
                                 ", the next of its process, does not fit there.");
@@ -161,8 +161,8 @@ class SequentialObjects {
   }
 
   std::string list_of(std::span<const OperationId> ids) const {
-    std::string text = ids.size() > kToldMax ? "..." : "";
-    for (const OperationId id : ids.last(std::min(ids.size(), kToldMax))) {
+    std::string text = ids.size() > kDescribedMax ? "..." : "";
+    for (const OperationId id : ids.last(std::min(ids.size(), kDescribedMax))) {
       const Operation& operation = history_.operation(id);
       if (!text.empty()) text += ", ";
       text += operation_text(history_, operation);
@@ -175,7 +175,7 @@ class SequentialObjects {
 
   const History& history_;
   CheckOptions options_;
-  const ModelRow& model_;
+  const ModelSpec& model_;
   Report& report_;
   Ids all_;
 };
@@ -183,7 +183,7 @@ class SequentialObjects {
 }  // namespace
 
 Report check_sequential_objects(const History& history, const CheckOptions& options,
-                                const ModelRow* model) {
+                                const ModelSpec* model) {
   if (model == nullptr) {
     model = options.model.empty() ? model_that_fits(history) : find_model(options.model);
   }
@@ -195,7 +195,7 @@ Report check_sequential_objects(const History& history, const CheckOptions& opti
   if (!report.refusal.empty()) return report.verdict = Verdict::kUnknown, report;
   report.switches = switches_of(options.semantics, history);
   count_evidence(history, report, options.semantics.failed_cas == FailedCas::kValueDiffered);
-  SequentialObjects(history, options, *model, report).judge();
+  SequentialObjects(history, options, *model, report).evaluate();
   return report;
 }
 

@@ -11,6 +11,6 @@ namespace ordeal::checkers {
 // `model` if it is not null, otherwise `options.model`, otherwise the first model that fits the
 // history. The verdict is unknown if no model applies or the search budget runs out.
 Report check_sequential_objects(const History& history, const CheckOptions& options,
-                                const ModelRow* model = nullptr);
+                                const ModelSpec* model = nullptr);
 
 }  // namespace ordeal::checkers

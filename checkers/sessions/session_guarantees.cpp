@@ -54,7 +54,7 @@ class GuaranteeScan {
         if (model_ == SessionModel::kReadYourWrites) learn(id, id, id);
         continue;
       }
-      judge(id);
+      evaluate(id);
       if (node.writer == kNoNode) continue;
       if (model_ == SessionModel::kMonotonicReads) {
         learn(node.writer, id, id);
@@ -88,7 +88,7 @@ class GuaranteeScan {
     }
   }
 
-  void judge(NodeId read) {
+  void evaluate(NodeId read) {
     const SessionNode& node = table_.node(read);
     if (node.writer == kNoNode) {
       const Mark& mark = by_key_[node.key];

@@ -96,15 +96,15 @@ std::vector<OperationId> SessionSources::candidates(OperationId read, std::size_
     return history_.operation(write.id).invoke_event < reader.complete_event;
   });
   std::vector<OperationId> all;
-  const auto has_room = [&] { return all.size() < count_max; };
+  const auto has_capacity = [&] { return all.size() < count_max; };
   for (const bool allows_own : {false, true}) {
     const auto add = [&](OperationId id) {
       const bool is_own = id >= read && history_.operation(id).process == reader.process;
       if (allows_own || !is_own) all.push_back(id);
     };
-    for (auto at = later; at != writes.begin() && has_room();) add((--at)->id);
+    for (auto at = later; at != writes.begin() && has_capacity();) add((--at)->id);
     if (value_seen(reader) == semantics_.initial_of(reader.key)) all.push_back(kInitialSource);
-    for (auto at = later; at != writes.end() && has_room(); ++at) add(at->id);
+    for (auto at = later; at != writes.end() && has_capacity(); ++at) add(at->id);
     if (!all.empty()) break;
   }
   return all;

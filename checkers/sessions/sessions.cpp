@@ -72,7 +72,7 @@ void report_core(const SessionSources& sources, SessionQuestion question, Source
   const bool shrinks = question.options.shrink;
   question.options.steps_max = kStepsPerPart;
   question.options.memory_max = kMemoryPerPart;
-  question.options.keep_order = question.options.shrink = question.is_told = false;
+  question.options.keep_order = question.options.shrink = question.is_specified = false;
   std::uint64_t tries = 0;
   std::uint64_t steps = 0;
   const auto is_wrong = [&](const std::vector<OperationId>& ids) {
@@ -85,11 +85,11 @@ void report_core(const SessionSources& sources, SessionQuestion question, Source
     return shrinks && tries < kSmallerPartsMax && steps < kStepsOfAllParts && !is_stopped();
   };
   const std::vector<OperationId> ids = leave_out(outcome.core, is_wrong, may_try);
-  question.is_told = true;
-  const auto told = tell_source_cases(sources, sources.part(ids), question);
-  report.witness_is_minimal = told && may_try();
-  Occurrence violation = told.value_or(*outcome.answer.violation);
-  if (!told && sources.are_ambiguous()) {
+  question.is_specified = true;
+  const auto explained = explain_source_cases(sources, sources.part(ids), question);
+  report.witness_is_minimal = explained && may_try();
+  Occurrence violation = explained.value_or(*outcome.answer.violation);
+  if (!explained && sources.are_ambiguous()) {
     violation.reasons.insert(violation.reasons.begin(),
                              "What was read, several can have written; whatever it was, some of "
                              "these operations are wrong. In the most plausible case:");
@@ -109,8 +109,8 @@ Certificate proof_by_witness(const History& history, const Report& report) {
 }
 
 // Returns true if some failed cas counts as evidence that its register held a different value.
-bool has_telling_failure(const History& history, const Semantics& semantics) {
-  const ModelRow& model = *find_model("cas-register");
+bool has_informative_failure(const History& history, const Semantics& semantics) {
+  const ModelSpec& model = *find_model("cas-register");
   return std::ranges::any_of(history.operations(), [&](const Operation& operation) {
     return operation.is_fail() && model.part(operation, semantics) == Part::kRequired;
   });
@@ -143,7 +143,7 @@ Report check_sessions(const History& history, const CheckOptions& options, Sessi
   // A violation found without the failed cas operations remains a violation with them. Any other
   // result requires a state-space search that includes them.
   if (model == SessionModel::kSequential && !outcome.answer.violation &&
-      has_telling_failure(history, options.semantics)) {
+      has_informative_failure(history, options.semantics)) {
     return check_sequential_objects(history, options);
   }
   std::optional<Certificate> proof = std::move(outcome.answer.proof);
@@ -174,7 +174,7 @@ bool fits_sessions(const History& history) {
 // effect after the next operation of its process.
 std::optional<std::vector<OperationId>> find_linearization(const History& history,
                                                            CheckOptions options,
-                                                           const ModelRow& model,
+                                                           const ModelSpec& model,
                                                            std::uint64_t steps_each) {
   if (!history.has_real_time()) return std::nullopt;
   options.shrink = false;

@@ -10,7 +10,7 @@
 
 namespace ordeal::checkers {
 
-struct ModelRow;
+struct ModelSpec;
 
 // The consistency models for registers that depend on process order but not on real time.
 //
@@ -77,7 +77,7 @@ Report check_sessions(const History& history, const CheckOptions& options) {
 // linearization was found or the history has no real-time information.
 std::optional<std::vector<OperationId>> find_linearization(const History& history,
                                                            CheckOptions options,
-                                                           const ModelRow& model,
+                                                           const ModelSpec& model,
                                                            std::uint64_t steps_each);
 
 }  // namespace ordeal::checkers

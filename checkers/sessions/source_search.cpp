@@ -15,10 +15,10 @@ namespace {
 
 constexpr std::uint64_t kStepsOfLook = 8;  // steps charged per operation visited
 constexpr std::size_t kShrunkMax = 64;  // larger violations become clauses unshrunk
-constexpr std::size_t kCasesTold = 8;
+constexpr std::size_t kCasesShown = 8;
 
 // Explains a read of a value that no operation can have written, which violates every model.
-Occurrence tell_unwritten(const SessionSources& sources, OperationId id) {
+Occurrence explain_unwritten(const SessionSources& sources, OperationId id) {
   const History& history = sources.history();
   const Operation& read = history.operation(id);
   const std::string seen =
@@ -41,7 +41,7 @@ SessionAnswer answer_of(const SessionSources& sources, const SessionTable& table
                         const SessionQuestion& question) {
   SessionAnswer answer = table.unwritten() == kNoNode
                              ? question.decide(table, question)
-                             : SessionAnswer{tell_unwritten(sources, table.unwritten())};
+                             : SessionAnswer{explain_unwritten(sources, table.unwritten())};
   if (answer.violation) table.add_observers(answer.violation->operations);
   answer.steps += (table.members().size() + 1) * kStepsOfLook;
   return answer;
@@ -207,13 +207,13 @@ class SourceCases {
   std::optional<Occurrence> run() {
     if (!fails("")) return std::nullopt;
     if (introduced_.empty()) return first_;
-    Occurrence told{first_.code, {first_.operations.front()}, std::move(opening_)};
-    for (const SessionMember& member : members_) told.operations.push_back(member.id);
-    told.reasons.insert(told.reasons.end(), reasons_.begin(), reasons_.end());
-    if (cases_ <= kCasesTold) return told;
-    told.reasons.push_back("So it goes in the other " + count_text(cases_ - kCasesTold, "case") +
+    Occurrence explained{first_.code, {first_.operations.front()}, std::move(opening_)};
+    for (const SessionMember& member : members_) explained.operations.push_back(member.id);
+    explained.reasons.insert(explained.reasons.end(), reasons_.begin(), reasons_.end());
+    if (cases_ <= kCasesShown) return explained;
+    explained.reasons.push_back("So it goes in the other " + count_text(cases_ - kCasesShown, "case") +
                            ", too.");
-    return told;
+    return explained;
   }
 
  private:
@@ -225,7 +225,7 @@ class SourceCases {
     steps_ += table.size() + 1;
     if (const auto violation = answer_of(sources_, table, question_).violation) {
       if (cases_ == 0) first_ = *violation;
-      if (++cases_ > kCasesTold) return true;
+      if (++cases_ > kCasesShown) return true;
       reasons_.push_back("Suppose that " + supposed + '.');
       reasons_.insert(reasons_.end(), violation->reasons.begin(), violation->reasons.end());
       return true;
@@ -285,7 +285,7 @@ SourceOutcome search_sources(const SessionSources& sources, std::vector<SessionM
   return SourceSearch(sources, std::move(members), question).run();
 }
 
-std::optional<Occurrence> tell_source_cases(const SessionSources& sources,
+std::optional<Occurrence> explain_source_cases(const SessionSources& sources,
                                             std::vector<SessionMember> members,
                                             const SessionQuestion& question) {
   return SourceCases(sources, std::move(members), question).run();

@@ -30,7 +30,7 @@ SourceOutcome search_sources(const SessionSources& sources, std::vector<SessionM
 // Explains a small set of `members` that violates the model under every assignment of sources. The
 // explanation is a case analysis: one case per possible source of a read, each with the resulting
 // violation. Returns nullopt if some case has no violation or the step budget runs out.
-std::optional<Occurrence> tell_source_cases(const SessionSources& sources,
+std::optional<Occurrence> explain_source_cases(const SessionSources& sources,
                                             std::vector<SessionMember> members,
                                             const SessionQuestion& question);
 

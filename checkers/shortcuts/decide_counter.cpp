@@ -16,16 +16,16 @@ class LateAdds {
  public:
   LateAdds(const SearchTask& task, WideInteger step)
       : task_(task),
-        told_(task.size(), kUntold),
+        reported_(task.size(), kUntold),
         is_placed_(task.size()),
-        add_of_count_(task.size() + 2, kNobody),
-        first_read_(task.size() + 2, kNobody),
+        add_of_count_(task.size() + 2, kNoOperationId),
+        first_read_(task.size() + 2, kNoOperationId),
         next_read_(task.size()) {
     for (std::uint32_t at = 0; at < task.size(); ++at) {
       if (!Counter::tells(task.operation(at))) continue;
-      told_[at] = count_of(Counter::number_after(task.operation(at)), step);
-      if (is_add(at)) add_of_count_[told_[at]] = at;
-      adds_are_told_ |= is_add(at);
+      reported_[at] = count_of(Counter::number_after(task.operation(at)), step);
+      if (is_add(at)) add_of_count_[reported_[at]] = at;
+      has_add_results_ |= is_add(at);
     }
   }
 
@@ -35,14 +35,14 @@ class LateAdds {
       while (arrived_ < task_.size() && task_.participants[arrived_].invoked < now)
         admit(arrived_++);
       while (!is_placed_[at]) {
-        if (told_[at] <= count_ || !place_add()) return refuted_until(now);
+        if (reported_[at] <= count_ || !place_add()) return refuted_until(now);
       }
     }
     return {.verdict = Verdict::kValid, .order = std::move(order_)};
   }
 
  private:
-  static constexpr std::uint32_t kUntold = kNobody;
+  static constexpr std::uint32_t kUntold = kNoOperationId;
 
   bool is_add(std::uint32_t at) const { return Counter::delta_of(task_.operation(at)) != 0; }
 
@@ -62,24 +62,24 @@ class LateAdds {
 
   void admit(std::uint32_t at) {
     if (is_add(at)) {
-      if (told_[at] == kUntold) untold_adds_.push(keyed(task_.participants[at].completed, at));
-    } else if (told_[at] == kUntold || told_[at] == count_) {
+      if (reported_[at] == kUntold) untold_adds_.push(keyed(task_.participants[at].completed, at));
+    } else if (reported_[at] == kUntold || reported_[at] == count_) {
       place(at);
     } else {
-      next_read_[at] = std::exchange(first_read_[told_[at]], at);
+      next_read_[at] = std::exchange(first_read_[reported_[at]], at);
     }
   }
 
   // Linearizes the next add and the reads waiting for it. Returns false if no add is available.
   bool place_add() {
     std::uint32_t add = add_of_count_[++count_];
-    if (add == kNobody && !untold_adds_.empty()) {
+    if (add == kNoOperationId && !untold_adds_.empty()) {
       add = item_of(untold_adds_.top());
       untold_adds_.pop();
     }
     if (add >= arrived_) return false;
     place(add);
-    for (std::uint32_t read = first_read_[count_]; read != kNobody; read = next_read_[read])
+    for (std::uint32_t read = first_read_[count_]; read != kNoOperationId; read = next_read_[read])
       place(read);
     return true;
   }
@@ -90,14 +90,14 @@ class LateAdds {
     std::vector<OperationId> suspects;
     for (std::uint32_t at = 0; at < task_.size(); ++at) {
       const bool is_early = is_add(at) ? at < arrived_ : task_.participants[at].completed <= now;
-      if (is_early || (adds_are_told_ && is_add(at))) suspects.push_back(task_.id(at));
+      if (is_early || (has_add_results_ && is_add(at))) suspects.push_back(task_.id(at));
     }
     return refuted_by(std::move(suspects));
   }
 
   const SearchTask& task_;
-  std::vector<std::uint32_t> told_;  // by position: the count implied by the result
-  bool adds_are_told_ = false;
+  std::vector<std::uint32_t> reported_;  // by position: the count implied by the result
+  bool has_add_results_ = false;
   std::vector<bool> is_placed_;
   std::vector<std::uint32_t> add_of_count_;  // by count: the add whose result implies it
   std::vector<std::uint32_t> first_read_;  // by count: head of the list of waiting reads

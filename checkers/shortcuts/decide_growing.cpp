@@ -19,7 +19,7 @@ namespace {
 class GrowingChain {
  public:
   GrowingChain(const SearchTask& task, bool is_list)
-      : task_(task), is_list_(is_list), places_(task.size()), seen_by_(task.size(), kNobody) {}
+      : task_(task), is_list_(is_list), places_(task.size()), seen_by_(task.size(), kNoOperationId) {}
 
   std::optional<SearchOutcome> decide() {
     std::vector<std::uint64_t> reads;  // (size, position) pairs
@@ -35,15 +35,15 @@ class GrowingChain {
     }
     for (const std::uint32_t add : adds_) {
       const Operation& operation = task_.operation(add);
-      const bool is_told = !is_list_ && operation.is_ok() && !operation.output.is_nil();
-      if (is_told && operation.output != Value::integer(1)) return refuted_by({task_.id(add)});
+      const bool is_specified = !is_list_ && operation.is_ok() && !operation.output.is_nil();
+      if (is_specified && operation.output != Value::integer(1)) return refuted_by({task_.id(add)});
     }
     std::ranges::sort(reads);
-    std::uint32_t before = kNobody;
+    std::uint32_t before = kNoOperationId;
     for (const std::uint64_t key : reads) {
       const auto read = item_of(key);
       const std::uint32_t other = contradiction(before, read);
-      if (other != kNobody) return refuted_by({task_.id(other), task_.id(read)});
+      if (other != kNoOperationId) return refuted_by({task_.id(other), task_.id(read)});
       before = read;
     }
     return decide_by_zones(task_, places_);
@@ -51,13 +51,13 @@ class GrowingChain {
 
  private:
   std::span<const Value> elements_of(std::uint32_t read) const {
-    const bool is_list = read != kNobody && task_.operation(read).output.is_list();
+    const bool is_list = read != kNoOperationId && task_.operation(read).output.is_list();
     if (!is_list || task_.semantics.values == nullptr) return {};
     return task_.semantics.values->elements_of(task_.operation(read).output);
   }
 
   // Places `read` and the adds of its new elements. Returns `read` if its result is impossible,
-  // `before` if it does not extend the result of `before`, and `kNobody` on success.
+  // `before` if it does not extend the result of `before`, and `kNoOperationId` on success.
   std::uint32_t contradiction(std::uint32_t before, std::uint32_t read) {
     const std::span<const Value> known = elements_of(before);
     const std::span<const Value> all = elements_of(read);
@@ -68,13 +68,13 @@ class GrowingChain {
       if (value >= adds_.size()) return read;
       const std::uint32_t add = adds_[value];
       const std::uint32_t seen_by = std::exchange(seen_by_[add], read);
-      if (seen_by == read || (is_list_ && seen_by != kNobody)) return read;  // duplicate
+      if (seen_by == read || (is_list_ && seen_by != kNoOperationId)) return read;  // duplicate
       const auto size = static_cast<std::uint32_t>(is_list_ ? at + 1 : all.size());
-      if (seen_by == kNobody) places_[add] = {ZonePlace::kInitialChain, 2 * size, read};
-      old += seen_by != kNobody;
+      if (seen_by == kNoOperationId) places_[add] = {ZonePlace::kInitialChain, 2 * size, read};
+      old += seen_by != kNoOperationId;
     }
     places_[read] = {ZonePlace::kInitialChain, 2 * static_cast<std::uint32_t>(all.size()) + 1};
-    return old == known.size() ? kNobody : before;
+    return old == known.size() ? kNoOperationId : before;
   }
 
   const SearchTask& task_;

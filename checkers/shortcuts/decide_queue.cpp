@@ -10,7 +10,7 @@ namespace {
 // The real-time order of all puts, or of all takes: x precedes y if x ends before y begins.
 class Precedence {
  public:
-  Precedence(const std::vector<Stay>& stays, Span Stay::*operation) {
+  Precedence(const std::vector<PresenceInterval>& stays, Span PresenceInterval::*operation) {
     for (std::uint64_t at = 0; at < stays.size(); ++at) {
       by_first_.push_back(keyed((stays[at].*operation).first, at));
       by_last_.push_back(keyed((stays[at].*operation).last, at));
@@ -40,8 +40,8 @@ class Precedence {
 // Narrows each stay so that it lies entirely before or entirely after each moment at which the
 // queue is empty, choosing "after" if both are possible.
 // REQUIRES: `empties` is sorted by moment.
-void keep_apart(std::vector<Stay>& stays, const std::vector<Placed>& empties) {
-  for (Stay& stay : stays) {
+void keep_apart(std::vector<PresenceInterval>& stays, const std::vector<Placed>& empties) {
+  for (PresenceInterval& stay : stays) {
     const auto next = std::ranges::upper_bound(empties, stay.put.last, {}, &Placed::at);
     if (next != empties.begin()) {
       stay.put.first = std::max(stay.put.first, std::prev(next)->at + 1);
@@ -53,12 +53,12 @@ void keep_apart(std::vector<Stay>& stays, const std::vector<Placed>& empties) {
 
 // Finds an order of the values that respects the real-time order of both puts and takes, or two
 // values for which these orders conflict.
-SearchOutcome line_up(const Traffic& traffic, std::vector<Stay> stays) {
+SearchOutcome line_up(const ContainerOperations& traffic, std::vector<PresenceInterval> stays) {
   std::vector<Placed> placed;
   if (auto refuted = place_empties(traffic, stays, placed)) return *refuted;
   keep_apart(stays, placed);
-  Precedence puts(stays, &Stay::put);
-  Precedence takes(stays, &Stay::take);
+  Precedence puts(stays, &PresenceInterval::put);
+  Precedence takes(stays, &PresenceInterval::take);
   std::vector<bool> is_gone(stays.size());
   std::vector<std::uint8_t> released(stays.size());
   std::vector<std::uint32_t> ready;
@@ -72,7 +72,7 @@ SearchOutcome line_up(const Traffic& traffic, std::vector<Stay> stays) {
     const std::uint32_t first_put = puts.release(is_gone, release);
     const std::uint32_t first_taken = takes.release(is_gone, release);
     if (ready.empty()) return refuted_by({stays[first_put].put.id, stays[first_taken].put.id});
-    const Stay& stay = stays[ready.back()];
+    const PresenceInterval& stay = stays[ready.back()];
     is_gone[ready.back()] = true;
     ready.pop_back();
     put_at = std::max(put_at, stay.put.first);
@@ -86,7 +86,7 @@ SearchOutcome line_up(const Traffic& traffic, std::vector<Stay> stays) {
 }  // namespace
 
 std::optional<SearchOutcome> decide_queue(const SearchTask& task) {
-  return decide_stays(Traffic(task), &line_up);
+  return decide_stays(ContainerOperations(task), &line_up);
 }
 
 }  // namespace ordeal::checkers::shortcuts

@@ -19,38 +19,38 @@ class RegisterChains {
   std::optional<SearchOutcome> decide() {
     if (!number_values() || !keep_what_was_seen()) return std::nullopt;
     for (std::uint32_t cas = 0; cas < task_.size(); ++cas) {
-      if (!is_kept(cas) || seen_[cas] == kNobody || written_[cas] == kNobody) continue;
+      if (!is_kept(cas) || seen_[cas] == kNoOperationId || written_[cas] == kNoOperationId) continue;
       const std::uint32_t rival = std::exchange(values_[seen_[cas]].replacer, cas);
-      if (rival != kNobody) return refuted_at(task_, places_, std::array{rival, cas});
+      if (rival != kNoOperationId) return refuted_at(task_, places_, std::array{rival, cas});
     }
     follow(ZonePlace::kInitialChain, 0);
     for (std::uint32_t write = 0; write < task_.size(); ++write) {
-      if (!is_kept(write) || seen_[write] != kNobody) continue;
+      if (!is_kept(write) || seen_[write] != kNoOperationId) continue;
       places_[write].chain = write + 1;
       follow(write + 1, written_[write]);
     }
     for (std::uint32_t observer = 0; observer < task_.size(); ++observer) {
-      if (!is_kept(observer) || places_[observer].chain != kNobody) continue;
+      if (!is_kept(observer) || places_[observer].chain != kNoOperationId) continue;
       const Written& value = values_[seen_[observer]];
       // The value was never written, or cas operations observe each other in a cycle.
-      if (value.chain == kNobody) return refuted_at(task_, places_, std::array{observer});
+      if (value.chain == kNoOperationId) return refuted_at(task_, places_, std::array{observer});
       places_[observer] = {value.chain, value.block + 1};
     }
     return decide_by_zones(task_, places_);
   }
 
  private:
-  static constexpr std::uint32_t kSeveral = kNobody - 1;
+  static constexpr std::uint32_t kSeveral = kNoOperationId - 1;
 
   struct Written {
-    std::uint32_t writer = kNobody;  // or `kSeveral`; the initial value counts as one write
-    std::uint32_t replacer = kNobody;
-    std::uint32_t chain = kNobody;
+    std::uint32_t writer = kNoOperationId;  // or `kSeveral`; the initial value counts as one write
+    std::uint32_t replacer = kNoOperationId;
+    std::uint32_t chain = kNoOperationId;
     std::uint32_t block = 0;
   };
 
   bool is_kept(std::uint32_t position) const {
-    return task_.participants[position].is_required() || places_[position].shown_by != kNobody;
+    return task_.participants[position].is_required() || places_[position].shown_by != kNoOperationId;
   }
 
   // Assigns ids to the values and finds their writers. Returns false if a failed cas counts as
@@ -63,14 +63,14 @@ class RegisterChains {
       const Operation& operation = task_.operation(position);
       if (model.is_evidence(operation)) return false;
       const auto seen = model.observed(operation);
-      seen_.push_back(seen ? numbers.id_of(*seen) : kNobody);
-      written_.push_back(model.is_read_only(operation) ? kNobody : numbers.id_of(operation.input));
+      seen_.push_back(seen ? numbers.id_of(*seen) : kNoOperationId);
+      written_.push_back(model.is_read_only(operation) ? kNoOperationId : numbers.id_of(operation.input));
     }
     values_.resize(numbers.size());
     for (std::uint32_t position = 0; position < task_.size(); ++position) {
-      if (written_[position] == kNobody) continue;
+      if (written_[position] == kNoOperationId) continue;
       std::uint32_t& writer = values_[written_[position]].writer;
-      writer = writer != kNobody || written_[position] == 0 ? kSeveral : position;
+      writer = writer != kNoOperationId || written_[position] == 0 ? kSeveral : position;
     }
     return true;
   }
@@ -79,10 +79,10 @@ class RegisterChains {
   // observed. Returns false if an observed value has several writers.
   bool keep_what_was_seen() {
     for (std::uint32_t position = 0; position < task_.size(); ++position) {
-      for (std::uint32_t at = position; is_kept(at) && seen_[at] != kNobody;) {
+      for (std::uint32_t at = position; is_kept(at) && seen_[at] != kNoOperationId;) {
         const std::uint32_t writer = values_[seen_[at]].writer;
         if (writer == kSeveral) return false;
-        if (writer == kNobody || is_kept(writer)) break;
+        if (writer == kNoOperationId || is_kept(writer)) break;
         places_[writer].shown_by = std::exchange(at, writer);
       }
     }
@@ -95,7 +95,7 @@ class RegisterChains {
       values_[value].chain = chain;
       values_[value].block = block;
       const std::uint32_t cas = values_[value].replacer;
-      if (cas == kNobody) return;
+      if (cas == kNoOperationId) return;
       places_[cas] = {chain, block + 2, places_[cas].shown_by};
       value = written_[cas];
     }
@@ -103,7 +103,7 @@ class RegisterChains {
 
   const SearchTask& task_;
   std::vector<ZonePlace> places_;
-  std::vector<std::uint32_t> seen_;  // by position: a value id, or `kNobody`
+  std::vector<std::uint32_t> seen_;  // by position: a value id, or `kNoOperationId`
   std::vector<std::uint32_t> written_;
   std::vector<Written> values_;
 };

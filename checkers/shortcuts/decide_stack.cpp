@@ -13,16 +13,16 @@ namespace {
 // its leaves.
 class Depths {
  public:
-  Depths(const Traffic& traffic, const std::vector<Stay>& stays)
+  Depths(const ContainerOperations& traffic, const std::vector<PresenceInterval>& stays)
       : leaves_(std::bit_ceil(gap_of(traffic.never) + 1)), nodes_(2 * std::size_t{leaves_}) {
-    for (const Stay& stay : stays) {
+    for (const PresenceInterval& stay : stays) {
       change(gap_of(stay.put.last) + 1, 1);
       change(gap_of(stay.take.first), -1);
     }
     for (std::size_t node = leaves_ - 1; node > 0; --node) pull(node);
   }
 
-  void remove(const Stay& stay) {
+  void remove(const PresenceInterval& stay) {
     std::size_t a = change(gap_of(stay.put.last) + 1, -1);
     std::size_t b = change(gap_of(stay.take.first), 1);
     while ((a /= 2) > 0) {
@@ -71,25 +71,25 @@ class Depths {
 // values above it.
 // REQUIRES: every value is certainly on the stack for some interval, and `stays` is sorted by the
 // invocation of the puts.
-SearchOutcome take_apart(const Traffic& traffic, const std::vector<Stay>& stays,
+SearchOutcome take_apart(const ContainerOperations& traffic, const std::vector<PresenceInterval>& stays,
                          std::vector<Placed> placed) {
   Depths depths(traffic, stays);
-  std::vector<const Stay*> pending;  // remaining stays whose put has been invoked
+  std::vector<const PresenceInterval*> pending;  // remaining stays whose put has been invoked
   std::size_t next = 0;
   for (std::size_t turn = 0; turn < stays.size(); ++turn) {
     Moment put_at = traffic.never;  // start of the first non-empty interval
-    for (const Stay* stay : pending) put_at = std::min(put_at, stay->put.last);
+    for (const PresenceInterval* stay : pending) put_at = std::min(put_at, stay->put.last);
     for (; next < stays.size() && stays[next].put.first <= put_at; ++next) {
       put_at = std::min(put_at, pending.emplace_back(&stays[next])->put.last);
     }
     const Moment taken_at = 4 * depths.first_empty(gap_of(put_at) + 1) + 1;
-    const auto bottom = std::ranges::find_if(pending, [&](const Stay* stay) {
+    const auto bottom = std::ranges::find_if(pending, [&](const PresenceInterval* stay) {
       return stay->put.last < taken_at && stay->take.last >= taken_at;
     });
     if (bottom == pending.end()) {
       for (; next < stays.size(); ++next) pending.push_back(&stays[next]);
       std::vector<OperationId> suspects;
-      for (const Stay* stay : pending) {
+      for (const PresenceInterval* stay : pending) {
         if (stay->put.last < taken_at) suspects.push_back(stay->put.id);
       }
       return refuted_by(std::move(suspects));
@@ -103,14 +103,14 @@ SearchOutcome take_apart(const Traffic& traffic, const std::vector<Stay>& stays,
   return {.verdict = Verdict::kValid, .order = in_order(std::move(placed))};
 }
 
-SearchOutcome pile_up(const Traffic& traffic, std::vector<Stay> stays) {
+SearchOutcome pile_up(const ContainerOperations& traffic, std::vector<PresenceInterval> stays) {
   std::vector<Placed> placed;
   if (auto refuted = place_empties(traffic, stays, placed)) return *refuted;
   placed.reserve(placed.size() + 2 * stays.size());
   // A value that can be pushed and popped at the same moment does not affect other values. It is
   // ordered last among the operations at that moment.
   std::uint64_t turn = stays.size();
-  std::erase_if(stays, [&](const Stay& stay) {
+  std::erase_if(stays, [&](const PresenceInterval& stay) {
     if (stay.put.last < stay.take.first) return false;
     placed.push_back({stay.take.first, ++turn, stay.put.id});
     placed.push_back({stay.take.first, ++turn, stay.take.id});
@@ -122,7 +122,7 @@ SearchOutcome pile_up(const Traffic& traffic, std::vector<Stay> stays) {
 }  // namespace
 
 std::optional<SearchOutcome> decide_stack(const SearchTask& task) {
-  return decide_stays(Traffic(task), &pile_up);
+  return decide_stays(ContainerOperations(task), &pile_up);
 }
 
 }  // namespace ordeal::checkers::shortcuts

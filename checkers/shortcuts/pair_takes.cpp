@@ -19,7 +19,7 @@ struct Window {
 
 class Pairing {
  public:
-  explicit Pairing(Manner manner) : manner_(manner) {}
+  explicit Pairing(PairingStrategy manner) : manner_(manner) {}
 
   Pairs pairs;
   // The pending puts, the pending takes, and the puts whose value is in the queue.
@@ -61,31 +61,31 @@ class Pairing {
     pairs.has_guessed |= !taken_.empty() && (taken_.size() > 1 || !putters.empty());
     if (taken_.empty() && putters.empty()) {
       pairs.has_all_puts = false;
-    } else if (taken_.empty() || (manner_ == Manner::kPutSooner && !putters.empty())) {
+    } else if (taken_.empty() || (manner_ == PairingStrategy::kPutSooner && !putters.empty())) {
       pair(putters);
-    } else if (manner_ == Manner::kGenerous) {
+    } else if (manner_ == PairingStrategy::kGenerous) {
       takers.pop();
       ++owed_;
     } else {
-      pairs.stays[taken_.back().stay] = Stay(taken_.back().put, takers.top().span);
+      pairs.stays[taken_.back().stay] = PresenceInterval(taken_.back().put, takers.top().span);
       takers.pop();
       takers.push(taken_.back().take);
       taken_.pop_back();
     }
   }
 
-  Manner manner_;
+  PairingStrategy manner_;
   std::size_t owed_ = 0;  // for `kGenerous`: takes that still lack their own put
   std::vector<Taken> taken_;
 };
 
 }  // namespace
 
-Pairs pair_takes(const Traffic& traffic, std::span<const Span> puts, std::span<const Span> takes,
-                 Cover& cover, Manner manner) {
+Pairs pair_takes(const ContainerOperations& traffic, std::span<const Span> puts, std::span<const Span> takes,
+                 Cover& cover, PairingStrategy manner) {
   const auto begin_of = [&](const Span& span) { return cover.open_gap(gap_of(span.first)); };
   const auto end_of = [&](const Span& put) { return cover.open_gap(gap_of(put.last) + 1); };
-  std::vector<std::uint32_t> gaps = {kNobody};
+  std::vector<std::uint32_t> gaps = {kNoOperationId};
   for (const Span& put : puts) gaps.insert(gaps.end(), {begin_of(put), end_of(put)});
   for (const Span& take : takes) {
     if (gaps.emplace_back(begin_of(take)) > gap_of(take.last)) return {{}, false};
@@ -93,7 +93,7 @@ Pairs pair_takes(const Traffic& traffic, std::span<const Span> puts, std::span<c
   std::ranges::sort(gaps);
   gaps.erase(std::unique(gaps.begin(), gaps.end()), gaps.end());
   Pairing pairing(manner);
-  for (std::size_t at = 0; gaps[at] != kNobody && pairing.pairs.has_all_puts; ++at) {
+  for (std::size_t at = 0; gaps[at] != kNoOperationId && pairing.pairs.has_all_puts; ++at) {
     for (; !puts.empty() && begin_of(puts[0]) <= gaps[at]; puts = puts.subspan(1)) {
       pairing.putters.push({end_of(puts[0]), puts[0]});
     }

@@ -12,11 +12,11 @@ namespace ordeal::checkers::shortcuts {
 // - `kPutSooner`: use a pending put.
 // - `kTakeLater`: use the copy of an earlier take that can still be delayed.
 // - `kGenerous`: let both takes have that copy (a relaxation).
-enum class Manner : std::uint8_t { kPutSooner, kTakeLater, kGenerous };
+enum class PairingStrategy : std::uint8_t { kPutSooner, kTakeLater, kGenerous };
 
 // The result of `pair_takes()`.
 struct Pairs {
-  std::vector<Stay> stays;
+  std::vector<PresenceInterval> stays;
   bool has_all_puts = true;  // false if some take has no possible put
   bool has_guessed = false;  // a choice was made that may affect the verdict
 };
@@ -34,7 +34,7 @@ struct Pairs {
 // than in any legal order, so an invalid verdict under that strategy is definitive.
 //
 // REQUIRES: `puts` and `takes` are sorted by invocation.
-Pairs pair_takes(const Traffic& traffic, std::span<const Span> puts, std::span<const Span> takes,
-                 Cover& cover, Manner manner);
+Pairs pair_takes(const ContainerOperations& traffic, std::span<const Span> puts, std::span<const Span> takes,
+                 Cover& cover, PairingStrategy manner);
 
 }  // namespace ordeal::checkers::shortcuts

@@ -19,7 +19,7 @@ RegisterUses::RegisterUses(const SearchTask& task, const Frontier& frontier, std
     if (model.is_evidence(operation)) entry.kind = Kind::kSeesAnother;
     sees_otherwise_ |= model.is_evidence(operation);
     if (model.is_read_only(operation)) continue;
-    entry.kind = entry.seen == kNobody ? Kind::kWrites : Kind::kReplaces;
+    entry.kind = entry.seen == kNoOperationId ? Kind::kWrites : Kind::kReplaces;
     entry.made = values.id_of(operation.input);
   }
   values_.resize(values.size());
@@ -58,7 +58,7 @@ std::uint32_t RegisterUses::next_observer(std::uint32_t value, std::uint32_t fro
     ++looks_;
     if (!frontier_.has_taken(at->rank)) return at->rank;
   }
-  return kNobody;
+  return kNoOperationId;
 }
 
 bool RegisterUses::may_come_again(std::uint32_t value, EventNumber before,
@@ -75,7 +75,7 @@ bool RegisterUses::may_come_again(std::uint32_t value, EventNumber before,
 }
 
 bool RegisterUses::is_seen_by_all_now(std::uint32_t write, std::uint32_t seen_by) const {
-  if (seen_by == kNobody || !frontier_[write].is_required()) return false;
+  if (seen_by == kNoOperationId || !frontier_[write].is_required()) return false;
   const std::uint32_t value = entries_[write].made;
   const EventNumber soonest = frontier_[seen_by].completed;
   if (values_[value].is_replaced || may_come_again(value, soonest, write)) return false;

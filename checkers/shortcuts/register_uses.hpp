@@ -21,8 +21,8 @@ class RegisterUses {
   // One operation, with the ids of the values that it observes (`seen`) and writes (`made`).
   struct Entry {
     Kind kind = Kind::kSees;
-    std::uint32_t seen = kNobody;  // for `kSeesAnother`, the value that was not found
-    std::uint32_t made = kNobody;
+    std::uint32_t seen = kNoOperationId;  // for `kSeesAnother`, the value that was not found
+    std::uint32_t made = kNoOperationId;
 
     bool writes() const { return kind == Kind::kWrites; }
     bool changes() const { return writes() || kind == Kind::kReplaces; }
@@ -40,12 +40,12 @@ class RegisterUses {
   bool sees_otherwise() const { return sees_otherwise_; }
 
   // Returns the first rank at or after `from` that observes `value` and is not yet linearized, or
-  // `kNobody` if there is none.
+  // `kNoOperationId` if there is none.
   std::uint32_t next_observer(std::uint32_t value, std::uint32_t from) const;
 
   // Returns true if an operation other than `but`, invoked before event `before`, can still write
   // `value`.
-  bool may_come_again(std::uint32_t value, EventNumber before, std::uint32_t but = kNobody) const;
+  bool may_come_again(std::uint32_t value, EventNumber before, std::uint32_t but = kNoOperationId) const;
 
   // Returns true if every operation that can observe `write` can do so now. `seen_by` is the first
   // of these observers to complete. This holds if no other write can be the source of `seen_by`,

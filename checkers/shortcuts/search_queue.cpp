@@ -14,8 +14,8 @@ namespace {
 class Side : public Frontier {
  public:
   // Value id of a take that found the queue empty.
-  static constexpr std::uint32_t kNothing = kNobody - 1;
-  static constexpr std::uint32_t kAnything = kNobody - 2;  // Value id of an indeterminate take.
+  static constexpr std::uint32_t kNothing = kNoOperationId - 1;
+  static constexpr std::uint32_t kAnything = kNoOperationId - 2;  // Value id of an indeterminate take.
 
   Side(const SearchTask& task, bool puts, ValueIndex& values)
       : Frontier(only(task, puts)), within_(required_count()) {
@@ -41,14 +41,14 @@ class Side : public Frontier {
   EventNumber deadline() const { return is_done() ? kNever : (*this)[rank()].completed; }
 
   // Returns the first pending take, in slot order, that found the queue empty and was invoked
-  // before `event`, or `kNobody` if there is none.
+  // before `event`, or `kNoOperationId` if there is none.
   std::uint32_t empty_before(EventNumber event) const {
     for (std::uint32_t slot = 0; slot < slot_count(); ++slot) {
       const std::uint32_t take = waiting_in(slot);
-      if (take != kNobody && values_[take] == kNothing && (*this)[take].invoked < event)
+      if (take != kNoOperationId && values_[take] == kNothing && (*this)[take].invoked < event)
         return take;
     }
-    return kNobody;
+    return kNoOperationId;
   }
 
   // Returns the operations that can be linearized next. The result is valid until the next call.
@@ -114,8 +114,8 @@ class QueueSearch {
 
   // A put and a take of the same value, or just a take that found the queue empty.
   struct Choice {
-    std::uint32_t put = kNobody;
-    std::uint32_t take = kNobody;
+    std::uint32_t put = kNoOperationId;
+    std::uint32_t take = kNoOperationId;
     EventNumber put_at = 0;  // linearized right after this event
     EventNumber taken_at = 0;  // never before `put_at`
   };
@@ -142,7 +142,7 @@ class QueueSearch {
 
   void undo_to(std::size_t count) {
     for (; taken() > count; taken_.pop_back()) {
-      if (latest().put != kNobody) puts_.take_back(latest().put);
+      if (latest().put != kNoOperationId) puts_.take_back(latest().put);
       takes_.take_back(latest().take);
     }
   }
@@ -165,11 +165,11 @@ class QueueSearch {
     return budget_.is_new(puts_.rank(), takes_.rank(), live_, used_);
   }
 
-  void tell(SearchOutcome& outcome) const {
+  void fill_outcome(SearchOutcome& outcome) const {
     if (!is_done()) return void(outcome.stuck_at = deepest_.id);
     std::vector<Placed> placed;
     for (const Choice& made : taken_) {
-      if (made.put != kNobody) placed.push_back({made.put_at, placed.size(), puts_[made.put].id});
+      if (made.put != kNoOperationId) placed.push_back({made.put_at, placed.size(), puts_[made.put].id});
       placed.push_back({made.taken_at, placed.size(), takes_[made.take].id});
     }
     for (std::uint32_t rank = puts_.rank(); rank < puts_.required_count(); ++rank) {
@@ -185,7 +185,7 @@ class QueueSearch {
 
   void make(const Choice& choice) {
     taken_.push_back(choice);
-    if (choice.put != kNobody) puts_.take(choice.put);
+    if (choice.put != kNoOperationId) puts_.take(choice.put);
     takes_.take(choice.take);
   }
 
@@ -194,10 +194,10 @@ class QueueSearch {
   bool take_nothing() {
     if (latest().taken_at >= puts_.deadline()) return false;
     const std::uint32_t take = takes_.empty_before(puts_.deadline());
-    if (take == kNobody) return false;
+    if (take == kNoOperationId) return false;
     const EventNumber at = std::max(latest().taken_at, takes_[take].invoked);
     ++budget_.steps;
-    make({kNobody, take, at, at});
+    make({kNoOperationId, take, at, at});
     return true;
   }
 
@@ -220,7 +220,7 @@ class QueueSearch {
       }
       if (pairs != 1 || found_.size() == before || take.is_overtaken) continue;
       if (std::ranges::count(takes, take.value, &Side::Waiting::value) > 1) continue;
-      if (!leaves_room(found_.back())) continue;
+      if (!leaves_capacity(found_.back())) continue;
       make(found_.back());
       return true;
     }
@@ -229,9 +229,9 @@ class QueueSearch {
 
   // Returns true if `pair` does not delay a pending empty take, which would in turn delay later
   // puts.
-  bool leaves_room(const Choice& pair) const {
+  bool leaves_capacity(const Choice& pair) const {
     return pair.taken_at == latest().taken_at || pair.taken_at < puts_.deadline() ||
-           takes_.empty_before(pair.taken_at) == kNobody;
+           takes_.empty_before(pair.taken_at) == kNoOperationId;
   }
 
   ValueIndex values_;

@@ -40,9 +40,9 @@ class RegisterSearch {
     const std::uint32_t missed = choice.is_unseen ? uses_[choice.entry].made : now_.held;
     move(choice);
     settle();
-    const std::uint32_t hopeless = is_done() ? kNobody : hopeless_observer(missed);
-    if (hopeless != kNobody) deepest_ = std::max(deepest_, hopeless);
-    return hopeless == kNobody;
+    const std::uint32_t hopeless = is_done() ? kNoOperationId : hopeless_observer(missed);
+    if (hopeless != kNoOperationId) deepest_ = std::max(deepest_, hopeless);
+    return hopeless == kNoOperationId;
   }
 
   void undo_to(std::size_t count) {
@@ -74,7 +74,7 @@ class RegisterSearch {
     std::ranges::fill(used_, 0);
     for (std::uint32_t slot = 0; slot < frontier_.slot_count(); ++slot) {
       const std::uint32_t rank = frontier_.waiting_in(slot);
-      if (rank == kNobody || !uses_[rank].writes() || is_replaceable(rank)) continue;
+      if (rank == kNoOperationId || !uses_[rank].writes() || is_replaceable(rank)) continue;
       used_[slot / 64] |= std::uint64_t{1} << (slot % 64);
     }
     std::ranges::copy(frontier_.used(), used_.begin() + std::ssize(frontier_.taken()));
@@ -82,14 +82,14 @@ class RegisterSearch {
     return budget_.is_new(frontier_.rank(), 2 * now_.held + now_.is_owed, frontier_.taken(), used_);
   }
 
-  void tell(SearchOutcome& outcome) const {
+  void fill_outcome(SearchOutcome& outcome) const {
     if (!is_done()) return void(outcome.stuck_at = frontier_[deepest_].id);
     std::vector<Placed> placed;
     std::uint32_t latest_write = 0;
     for (std::uint32_t at = 0; at < taken_.size(); ++at) {
       const Choice& choice = taken_[at].choice;
       if (!choice.is_unseen && uses_[choice.entry].writes()) latest_write = at;
-      placed.push_back({choice.is_unseen ? latest_write : at, choice.is_unseen ? at : kNobody,
+      placed.push_back({choice.is_unseen ? latest_write : at, choice.is_unseen ? at : kNoOperationId,
                         frontier_[choice.entry].id});
     }
     outcome.order = in_order(std::move(placed));
@@ -130,12 +130,12 @@ class RegisterSearch {
     frontier_.take(choice.entry);
   }
 
-  // Returns a remaining operation that can no longer be linearized, or `kNobody`. Such an operation
+  // Returns a remaining operation that can no longer be linearized, or `kNoOperationId`. Such an operation
   // observes either a value that can never be written again, or the current value after it must
   // have been replaced. `missed` is the value that was just replaced or hidden.
   std::uint32_t hopeless_observer(std::uint32_t missed) {
     const auto is_last_chance = [&](std::uint32_t value, std::uint32_t observer) {
-      return observer != kNobody && !uses_.may_come_again(value, frontier_[observer].completed);
+      return observer != kNoOperationId && !uses_.may_come_again(value, frontier_[observer].completed);
     };
     if (missed != now_.held) {
       const std::uint32_t next = uses_.next_observer(missed, frontier_.rank());
@@ -152,7 +152,7 @@ class RegisterSearch {
       ++budget_.steps;
       if (!has_time(rank) && !frontier_.has_taken(rank)) return last;
     }
-    return kNobody;
+    return kNoOperationId;
   }
 
   void consider(std::uint32_t entry, std::vector<Choice>& choices) {
@@ -163,7 +163,7 @@ class RegisterSearch {
       choices.push_back({entry, entry, true});
     if (change.writes() && now_.is_owed) return;
     bool has_twin = false;  // an identical operation completes earlier, so it goes first
-    std::uint32_t seen_by = kNobody;
+    std::uint32_t seen_by = kNoOperationId;
     frontier_.each_waiting([&](std::uint32_t rank) {
       has_twin |= rank < entry && uses_[rank] == change;
       if (rank < seen_by && uses_[rank].sees(change.made)) seen_by = rank;
@@ -171,7 +171,7 @@ class RegisterSearch {
     if (has_twin) return;
     budget_.steps += frontier_.slot_count() / 8;
     bool is_of_use =
-        seen_by != kNobody || (change.writes() ? is_at_rank : frontier_[entry].is_required());
+        seen_by != kNoOperationId || (change.writes() ? is_at_rank : frontier_[entry].is_required());
     if (!is_of_use) {  // an indeterminate cas may still observe the value
       frontier_.each_optional(
           [&](std::uint32_t cas) { is_of_use |= uses_[cas].sees(change.made); });

@@ -11,14 +11,14 @@ namespace {
 // a relaxation that assumes one indeterminate take per value, each as early as the first.
 enum class Doubt : std::uint8_t { kFirstPut, kSmallest, kLastPut, kAll };
 
-std::vector<Stay> with_takes_in_doubt(const Traffic& traffic, std::vector<Stay> stays,
+std::vector<PresenceInterval> with_takes_in_doubt(const ContainerOperations& traffic, std::vector<PresenceInterval> stays,
                                       Doubt doubt) {
-  std::vector<Stay*> left;
-  for (Stay& stay : stays) {
+  std::vector<PresenceInterval*> left;
+  for (PresenceInterval& stay : stays) {
     if (!stay.is_taken()) left.push_back(&stay);
   }
-  std::sort(left.begin(), left.end(), [&](const Stay* a, const Stay* b) {
-    const auto key = [&](const Stay* stay) {
+  std::sort(left.begin(), left.end(), [&](const PresenceInterval* a, const PresenceInterval* b) {
+    const auto key = [&](const PresenceInterval* stay) {
       const Value value = traffic.operations[stay->put.id].input;
       return std::pair(doubt == Doubt::kSmallest ? value : Value::nil(), stay->put.last);
     };
@@ -26,14 +26,14 @@ std::vector<Stay> with_takes_in_doubt(const Traffic& traffic, std::vector<Stay> 
   });
   if (doubt != Doubt::kAll) left.resize(std::min(left.size(), traffic.takes_in_doubt.size()));
   for (std::size_t at = 0; at < left.size(); ++at) {
-    *left[at] = Stay(left[at]->put, traffic.takes_in_doubt[doubt == Doubt::kAll ? 0 : at]);
+    *left[at] = PresenceInterval(left[at]->put, traffic.takes_in_doubt[doubt == Doubt::kAll ? 0 : at]);
   }
   return stays;
 }
 
 // Fills `stays` by matching puts and takes by value. Returns a take that is impossible on its own,
 // or an empty vector if there is none. Returns nullopt if the values do not determine the pairs.
-std::optional<std::vector<OperationId>> pair_up(const Traffic& traffic, std::vector<Stay>& stays) {
+std::optional<std::vector<OperationId>> pair_up(const ContainerOperations& traffic, std::vector<PresenceInterval>& stays) {
   std::vector<OperationId> impossible;
   ValueIndex values;
   std::vector<const Span*> take_of;  // by value id; values never taken have larger ids
@@ -63,10 +63,10 @@ std::optional<std::vector<OperationId>> pair_up(const Traffic& traffic, std::vec
 
 }  // namespace
 
-Traffic::Traffic(const SearchTask& task) : operations(task.operations) {
+ContainerOperations::ContainerOperations(const SearchTask& task) : operations(task.operations) {
   const std::vector<std::uint32_t> by_completion = task.by_completion();
   never = 4 * static_cast<Moment>(task.size() + by_completion.size()) + 1;
-  no_take = {kNobody, never, never};
+  no_take = {kNoOperationId, never, never};
   std::vector<Span> spans(task.size());
   for (std::uint32_t begun = 0, ended = 0; begun + ended < gap_of(never);) {
     const Moment event = 4 * (begun + ended);
@@ -89,16 +89,16 @@ Traffic::Traffic(const SearchTask& task) : operations(task.operations) {
   }
 }
 
-SearchOutcome refuted_by_cover(std::span<const Stay> stays, const Span& span) {
-  std::vector<const Stay*> inside;
-  for (const Stay& stay : stays) {
+SearchOutcome refuted_by_cover(std::span<const PresenceInterval> stays, const Span& span) {
+  std::vector<const PresenceInterval*> inside;
+  for (const PresenceInterval& stay : stays) {
     if (stay.take.first > span.first && stay.put.last < span.last) inside.push_back(&stay);
   }
-  std::ranges::sort(inside, {}, [](const Stay* stay) { return stay->put.last; });
+  std::ranges::sort(inside, {}, [](const PresenceInterval* stay) { return stay->put.last; });
   std::vector<OperationId> suspects = {span.id};
   auto next = inside.begin();
   for (Moment covered = span.first + 1; covered <= span.last && next != inside.end();) {
-    const Stay* longest = *next++;  // among the stays that cover this moment
+    const PresenceInterval* longest = *next++;  // among the stays that cover this moment
     for (; next != inside.end() && (*next)->put.last < covered; ++next) {
       if ((*next)->take.first > longest->take.first) longest = *next;
     }
@@ -108,11 +108,11 @@ SearchOutcome refuted_by_cover(std::span<const Stay> stays, const Span& span) {
   return refuted_by(std::move(suspects));
 }
 
-std::optional<SearchOutcome> place_empties(const Traffic& traffic, std::span<const Stay> stays,
+std::optional<SearchOutcome> place_empties(const ContainerOperations& traffic, std::span<const PresenceInterval> stays,
                                            std::vector<Placed>& placed) {
   if (traffic.empties.empty()) return std::nullopt;
   Cover cover(traffic);
-  for (const Stay& stay : stays) cover.add(stay.put.last, stay.take.first);
+  for (const PresenceInterval& stay : stays) cover.add(stay.put.last, stay.take.first);
   for (const Span& empty : traffic.empties) {
     placed.push_back({cover.first_empty(empty), empty.id, empty.id});
     if (placed.back().at > empty.last) return refuted_by_cover(stays, empty);
@@ -120,10 +120,10 @@ std::optional<SearchOutcome> place_empties(const Traffic& traffic, std::span<con
   return std::nullopt;
 }
 
-std::optional<SearchOutcome> decide_stays(const Traffic& traffic,
-                                          SearchOutcome (*decide)(const Traffic&,
-                                                                  std::vector<Stay>)) {
-  std::vector<Stay> stays;
+std::optional<SearchOutcome> decide_stays(const ContainerOperations& traffic,
+                                          SearchOutcome (*decide)(const ContainerOperations&,
+                                                                  std::vector<PresenceInterval>)) {
+  std::vector<PresenceInterval> stays;
   const auto impossible = pair_up(traffic, stays);
   if (!impossible) return std::nullopt;
   if (!impossible->empty()) return refuted_by(*impossible);

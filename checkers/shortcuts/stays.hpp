@@ -28,30 +28,30 @@ constexpr std::uint32_t gap_of(Moment moment) { return moment / 4; }
 
 // An operation and the closed interval of moments in which it can be linearized.
 struct Span {
-  OperationId id = kNobody;
+  OperationId id = kNoOperationId;
   Moment first = 0;
   Moment last = 0;
 };
 
 // The lifetime of one value in the container: its put and its take. The value is certainly in the
 // container between `put.last` and `take.first`, if that interval is not empty.
-struct Stay {
+struct PresenceInterval {
   // Narrows the spans so that the take starts no earlier than the put, and the put ends no later
   // than the take.
-  Stay(Span its_put, Span its_take) : put(its_put), take(its_take) {
+  PresenceInterval(Span its_put, Span its_take) : put(its_put), take(its_take) {
     take.first = std::max(take.first, put.first);
     put.last = std::min(put.last, take.last);
   }
 
   Span put;
-  Span take;  // `Traffic::no_take` if the value is never taken
+  Span take;  // `ContainerOperations::no_take` if the value is never taken
 
-  bool is_taken() const { return take.id != kNobody; }
+  bool is_taken() const { return take.id != kNoOperationId; }
 };
 
 // The operations on a container, grouped by kind. Each group is sorted by invocation.
-struct Traffic {
-  explicit Traffic(const SearchTask& task);
+struct ContainerOperations {
+  explicit ContainerOperations(const SearchTask& task);
 
   std::span<const Operation> operations;
   std::vector<Span> puts;
@@ -64,10 +64,10 @@ struct Traffic {
 
 // The set of gaps in which the container is certainly non-empty ("covered"); all other gaps are
 // "open". The set only grows. Covered gaps link to the next open gap (union-find). The gap of
-// `Traffic::never` is always open.
+// `ContainerOperations::never` is always open.
 class Cover {
  public:
-  explicit Cover(const Traffic& traffic) : next_(gap_of(traffic.never) + 1) {
+  explicit Cover(const ContainerOperations& traffic) : next_(gap_of(traffic.never) + 1) {
     std::iota(next_.begin(), next_.end(), 0U);
   }
 
@@ -95,12 +95,12 @@ class Cover {
 // Returns an invalid outcome for an operation `span` that needs a moment at which none of `stays`
 // is in the container. The suspects are that operation and the puts of a sequence of stays that
 // together cover the span. The witness construction adds the matching takes.
-SearchOutcome refuted_by_cover(std::span<const Stay> stays, const Span& span);
+SearchOutcome refuted_by_cover(std::span<const PresenceInterval> stays, const Span& span);
 
 // Appends the takes that found the container empty to `placed`, each as early as `stays` allows.
 // Returns an invalid outcome if one of them cannot be placed within its span, and nullopt on
 // success.
-std::optional<SearchOutcome> place_empties(const Traffic& traffic, std::span<const Stay> stays,
+std::optional<SearchOutcome> place_empties(const ContainerOperations& traffic, std::span<const PresenceInterval> stays,
                                            std::vector<Placed>& placed);
 
 // Pairs puts with takes and calls `decide`, the container-specific algorithm, with the stays in
@@ -110,8 +110,8 @@ std::optional<SearchOutcome> place_empties(const Traffic& traffic, std::span<con
 //
 // Returns nullopt if none of these assignments is valid but another might be, if a value was put
 // twice and also taken, or if nil was put.
-std::optional<SearchOutcome> decide_stays(const Traffic& traffic,
-                                          SearchOutcome (*decide)(const Traffic&,
-                                                                  std::vector<Stay>));
+std::optional<SearchOutcome> decide_stays(const ContainerOperations& traffic,
+                                          SearchOutcome (*decide)(const ContainerOperations&,
+                                                                  std::vector<PresenceInterval>));
 
 }  // namespace ordeal::checkers::shortcuts

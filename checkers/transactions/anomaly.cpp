@@ -7,7 +7,7 @@ namespace {
 
 using enum Anomaly;
 
-constexpr std::array<AnomalyRow, kAnomalyCount> kAnomalyRows = {{
+constexpr std::array<AnomalySpec, kAnomalyCount> kAnomalySpecs = {{
     {kG0, "G0", "TXN001"},
     {kG1c, "G1c", "TXN002"},
     {kGSingle, "G-single-item", "TXN003"},
@@ -44,10 +44,10 @@ constexpr std::array<AnomalyRow, kAnomalyCount> kAnomalyRows = {{
 
 }  // namespace
 
-std::span<const AnomalyRow> anomalies() { return kAnomalyRows; }
+std::span<const AnomalySpec> anomalies() { return kAnomalySpecs; }
 
-const AnomalyRow& row_of(Anomaly anomaly) {
-  return kAnomalyRows[static_cast<std::size_t>(anomaly)];
+const AnomalySpec& row_of(Anomaly anomaly) {
+  return kAnomalySpecs[static_cast<std::size_t>(anomaly)];
 }
 
 }  // namespace ordeal::checkers

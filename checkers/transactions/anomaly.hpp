@@ -57,15 +57,15 @@ constexpr Anomaly cycle_anomaly(Anomaly plain, CycleVariant variant) {
 constexpr bool is_cycle(Anomaly anomaly) { return anomaly <= Anomaly::kG2Realtime; }
 
 // The name and diagnostic code of an anomaly.
-struct AnomalyRow {
+struct AnomalySpec {
   Anomaly anomaly;
   std::string_view name;  // Elle's name, e.g. "G-single-item-realtime", "lost-update"
   std::string_view code;  // e.g. "TXN203"; titles are in codes.cpp
 };
 
 // Returns the descriptors of all anomalies, in enum order.
-std::span<const AnomalyRow> anomalies();
-const AnomalyRow& row_of(Anomaly anomaly);
+std::span<const AnomalySpec> anomalies();
+const AnomalySpec& row_of(Anomaly anomaly);
 
 // A set of anomalies, stored as a 64-bit mask.
 class AnomalySet {

@@ -14,7 +14,7 @@ namespace {
 template <class Quality>
 std::vector<std::string_view> levels_with(const Quality& quality) {
   std::vector<std::string_view> names;
-  for (const LevelRow& row : levels()) {
+  for (const LevelSpec& row : levels()) {
     if (quality(row.level)) names.push_back(row.name);
   }
   return names;
@@ -29,23 +29,23 @@ class LevelCheck {
         options_(options),
         level_(level),
         sessions_(examination.binds_processes(Level::kReadUncommitted)),
-        judgement_(examination.judged_by(level, options)),
+        check_outcome_(examination.checked_by(level, options)),
         report_(report) {}
 
   void run() {
-    report_.verdict = judgement_.verdict;
-    if (!judgement_.core.empty()) {
+    report_.verdict = check_outcome_.verdict;
+    if (!check_outcome_.core.empty()) {
       witness_ =
-          shrink_to_witness(examination_, level_, Anomaly::kNoOrder, judgement_.core, options_);
-      log_no_order(examination_, level_, witness_.transactions, options_, judgement_.log);
+          shrink_to_witness(examination_, level_, Anomaly::kNoOrder, check_outcome_.core, options_);
+      log_no_order(examination_, level_, witness_.transactions, options_, check_outcome_.log);
     }
     record_switches();
     report_whole();
     const Finding* worst = report_.verdict == Verdict::kInvalid ? &finding_to_explain() : nullptr;
-    for (const Finding& finding : judgement_.log.findings()) {
-      const Explanation told = explain_finding(examination_.certain(), finding);
-      list_anomaly(finding, told);
-      if (&finding == worst) report_violation(finding, told);
+    for (const Finding& finding : check_outcome_.log.findings()) {
+      const Explanation explained = explain_finding(examination_.certain(), finding);
+      list_anomaly(finding, explained);
+      if (&finding == worst) report_violation(finding, explained);
     }
     report_models();
     if (options_.keep_order && report_.verdict == Verdict::kValid) prove_order();
@@ -67,18 +67,18 @@ class LevelCheck {
     if (implies(level, level_, sessions_)) forbidden = forbidden | kNoOrder;
     for (const Anomaly rests_on_it :
          {kFracturedRead, kNonMonotonicRead, kCausalityViolation, kPrefixViolation}) {
-      if (judgement_.sessions && !is_bound) forbidden = forbidden.without(rests_on_it);
+      if (check_outcome_.sessions && !is_bound) forbidden = forbidden.without(rests_on_it);
     }
-    return forbidden & judgement_.log.found();
+    return forbidden & check_outcome_.log.found();
   }
 
   bool is_satisfied(Level level) const {
-    const bool sessions = judgement_.sessions;
+    const bool sessions = check_outcome_.sessions;
     const bool is_unseen = examination_.binds_processes(level) && !sessions;
     if (is_unseen || lacks_real_time(level) || !violations_of(level).empty()) return false;
-    if (judgement_.log.has_any(forbidden_by(level, sessions))) return false;
+    if (check_outcome_.log.has_any(forbidden_by(level, sessions))) return false;
     return !examination_.needs_search(level) ||
-           (judgement_.order_found && implies(*judgement_.order_found, level, sessions));
+           (check_outcome_.order_found && implies(*check_outcome_.order_found, level, sessions));
   }
 
   void report_models() {
@@ -110,7 +110,7 @@ class LevelCheck {
       ++counts[static_cast<std::size_t>(operation.completion)];
     }
     report_.evidence = {{"txn ok", counts[0]}, {"txn fail", counts[1]}, {"txn info", counts[2]}};
-    std::string doubt = judgement_.unclear;
+    std::string doubt = check_outcome_.unclear;
     if (counts[0] == 0) doubt = "no transaction succeeded: there is nothing to judge";
     if (doubt.empty() && lacks_real_time(level_)) {
       doubt =
@@ -124,40 +124,40 @@ class LevelCheck {
     report_.keys.push_back(whole_of(history_, report_, "dependencies"));
     if (report_.verdict != Verdict::kUnknown || !doubt.empty()) return;
     report_.exhausted =
-        exhaustion_of(judgement_.exhausted, options_, report_.keys.front(),
+        exhaustion_of(check_outcome_.exhausted, options_, report_.keys.front(),
                       ": neither was an order of the transactions found, nor that there is none");
   }
 
-  void list_anomaly(const Finding& finding, const Explanation& told) {
-    const AnomalyRow& row = row_of(finding.anomaly);
+  void list_anomaly(const Finding& finding, const Explanation& explained) {
+    const AnomalySpec& row = row_of(finding.anomaly);
     report_.anomalies.push_back(
         {.name = std::string(row.name),
          .code = std::string(row.code),
          .title = std::string(title_of(row.code)),
-         .count = judgement_.log.count(finding.anomaly),
+         .count = check_outcome_.log.count(finding.anomaly),
          .is_forbidden = violations_of(level_).has(finding.anomaly),
-         .operations = told.named.empty() ? finding.transactions : told.named,
-         .reasons = told.reasons,
-         .steps = told.steps});
+         .operations = explained.named.empty() ? finding.transactions : explained.named,
+         .reasons = explained.reasons,
+         .steps = explained.steps});
   }
 
   // Returns the forbidden anomaly with the fewest transactions. In a partial history, a garbage
   // read is chosen last, because its writer may simply have been cut off.
   const Finding& finding_to_explain() const {
     const AnomalySet violations = violations_of(level_);
-    return *std::ranges::min_element(judgement_.log.findings(), {}, [&](const Finding& finding) {
+    return *std::ranges::min_element(check_outcome_.log.findings(), {}, [&](const Finding& finding) {
       const bool may_be_cut = history_.is_partial() && finding.anomaly == Anomaly::kGarbageRead;
       return std::tuple(!violations.has(finding.anomaly), may_be_cut, finding.transactions.size());
     });
   }
 
-  void report_violation(const Finding& finding, const Explanation& told) {
-    const AnomalyRow& row = row_of(finding.anomaly);
+  void report_violation(const Finding& finding, const Explanation& explained) {
+    const AnomalySpec& row = row_of(finding.anomaly);
     report_.code = row.code;
     report_.title = title_of(row.code);
-    report_.named = told.named;
-    report_.reasons = told.reasons;
-    report_.steps = told.steps;
+    report_.named = explained.named;
+    report_.reasons = explained.reasons;
+    report_.steps = explained.steps;
     if (finding.anomaly != Anomaly::kNoOrder) {
       const auto forbidding =
           levels_with([&](Level level) { return violations_of(level).has(finding.anomaly); });
@@ -168,9 +168,9 @@ class LevelCheck {
       report_.reasons.push_back(std::string(row.name) + " is forbidden by " + names +
                                 " and everything stronger");
     }
-    if (judgement_.core.empty()) {
+    if (check_outcome_.core.empty()) {
       std::vector<TxnId> suspects = finding.transactions;
-      suspects.insert(suspects.end(), told.evidence.begin(), told.evidence.end());
+      suspects.insert(suspects.end(), explained.evidence.begin(), explained.evidence.end());
       witness_ = shrink_to_witness(examination_, level_, finding.anomaly, suspects, options_);
     }
     report_.witness = witness_.transactions;
@@ -179,7 +179,7 @@ class LevelCheck {
         std::ranges::binary_search(report_.witness, finding.transactions.front());
     report_.culprit = is_member ? finding.transactions.front() : report_.witness.front();
     if (options_.keep_order)
-      report_.proof = certificate_of(examination_.facts(), finding, told.evidence);
+      report_.proof = certificate_of(examination_.facts(), finding, explained.evidence);
   }
 
   // Attaches the order as a certificate. Attaches none if only a commit order is known, reads are
@@ -187,13 +187,13 @@ class LevelCheck {
   // determine those sources.
   void prove_order() {
     const TransactionFacts& facts = examination_.facts();
-    const bool hides_sources = judgement_.is_commit_order && facts.is_ambiguous &&
-                               !binds_each_reader_alone(judgement_.order_found.value_or(level_));
-    if (judgement_.order.empty() || hides_sources) return;
+    const bool hides_sources = check_outcome_.is_commit_order && facts.is_ambiguous &&
+                               !binds_each_reader_alone(check_outcome_.order_found.value_or(level_));
+    if (check_outcome_.order.empty() || hides_sources) return;
     auto proof = std::make_shared<Certificate>();
-    proof->has_snapshots = std::ssize(judgement_.order) > std::ranges::count(facts.happened, true);
-    proof->is_commit_order = judgement_.is_commit_order;
-    proof->orders.push_back(std::move(judgement_.order));
+    proof->has_snapshots = std::ssize(check_outcome_.order) > std::ranges::count(facts.happened, true);
+    proof->is_commit_order = check_outcome_.is_commit_order;
+    proof->orders.push_back(std::move(check_outcome_.order));
     report_.proof = std::move(proof);
   }
 
@@ -202,7 +202,7 @@ class LevelCheck {
   const CheckOptions& options_;
   Level level_;
   bool sessions_;  // process order applies to every level
-  LevelJudgement judgement_;
+  LevelOutcome check_outcome_;
   TransactionWitness witness_;
   Report& report_;
 };

@@ -161,14 +161,14 @@ bool TransactionExamination::is_refuted(const View& view, Level level) const {
 // Most register histories have an order that respects process order, and such an order also proves
 // levels that do not require it, so it is tried first. Any other result may depend on process
 // order, so a level that does not require it is then checked again without it.
-LevelJudgement TransactionExamination::judged_by(Level level, const CheckOptions& options) {
-  if (facts_->has_lists()) return judged_in(view_of(false), level, options);
-  LevelJudgement bound = judged_in(view_of(true), level, options);
+LevelOutcome TransactionExamination::checked_by(Level level, const CheckOptions& options) {
+  if (facts_->has_lists()) return checked_in(view_of(false), level, options);
+  LevelOutcome bound = checked_in(view_of(true), level, options);
   if (binds_processes(level) || bound.verdict == Verdict::kValid) return bound;
-  return judged_in(view_of(false), level, options);
+  return checked_in(view_of(false), level, options);
 }
 
-LevelJudgement TransactionExamination::judged_in(View& view, Level level,
+LevelOutcome TransactionExamination::checked_in(View& view, Level level,
                                                  const CheckOptions& options) {
   const bool is_settled = settled_ && (!needs_search(level) || implies(*settled_, level, false));
   const auto found = is_settled            ? settled_
@@ -177,17 +177,17 @@ LevelJudgement TransactionExamination::judged_in(View& view, Level level,
   // An order with snapshots already proves that the forced version orders are acyclic.
   const bool is_of_commits = found && rule_for(*found, view.sessions).allows_stale_reads();
   if (!found || is_of_commits) force_orders(view);
-  LevelJudgement judgement{view.log, view.sessions};
-  judgement.order_found = found;
+  LevelOutcome check_outcome{view.log, view.sessions};
+  check_outcome.order_found = found;
   if (found && implies(*found, level, view.sessions)) {
-    judgement.order = sought_.at(rule_for(*found, view.sessions)).order.transactions;
-    judgement.is_commit_order = is_of_commits;
+    check_outcome.order = sought_.at(rule_for(*found, view.sessions)).order.transactions;
+    check_outcome.is_commit_order = is_of_commits;
   } else if (!is_refuted(view, level)) {
-    if (needs_search(level)) explain_failed_search(view, level, judgement);
-    if (!needs_search(level) && options.keep_order) sort_for(view, level, judgement);
+    if (needs_search(level)) explain_failed_search(view, level, check_outcome);
+    if (!needs_search(level) && options.keep_order) sort_for(view, level, check_outcome);
   }
-  if (view.log.has_any(forbidden_by(level, view.sessions))) judgement.verdict = Verdict::kInvalid;
-  return judgement;
+  if (view.log.has_any(forbidden_by(level, view.sessions))) check_outcome.verdict = Verdict::kInvalid;
+  return check_outcome;
 }
 
 // Returns `level` or a stronger level for which an order exists, or nullopt if none is found. A
@@ -242,24 +242,24 @@ const ValueOrder& TransactionExamination::order_for(const OrderRule& rule,
 }
 
 void TransactionExamination::explain_failed_search(const View& view, Level level,
-                                                   LevelJudgement& judgement) {
+                                                   LevelOutcome& check_outcome) {
   const ValueOrder& found = sought_[rule_for(searched_for(level), view.sessions)].order;
-  judgement.verdict = Verdict::kUnknown;
+  check_outcome.verdict = Verdict::kUnknown;
   if (found.verdict == Verdict::kUnknown && !is_refuted(view, searched_for(level))) {
-    judgement.exhausted = found.exhausted;
+    check_outcome.exhausted = found.exhausted;
   } else if (has_doubtful_order(*facts_, certain())) {
-    judgement.unclear =
+    check_outcome.unclear =
         "values come again, so that it cannot be told whether a transaction in doubt was seen; "
         "with all of those there is no order of the transactions";
   } else if (!asks_for_order(level)) {
-    judgement.unclear =
+    check_outcome.unclear =
         "values come again, so that who wrote what was read cannot be told: no order of commits "
         "was found for " +
         std::string(row_of(searched_for(level)).name) +
         ", which does not prove that the history violates " + std::string(row_of(level).name);
   } else {
-    judgement.verdict = Verdict::kInvalid;
-    judgement.core = found.transactions;
+    check_outcome.verdict = Verdict::kInvalid;
+    check_outcome.core = found.transactions;
   }
 }
 
@@ -267,7 +267,7 @@ void TransactionExamination::explain_failed_search(const View& view, Level level
 // its constraints. Prefers a serial order as the simplest, and uses a commit order as a last
 // resort.
 void TransactionExamination::sort_for(const View& view, Level level,
-                                      LevelJudgement& judgement) const {
+                                      LevelOutcome& check_outcome) const {
   OrderRule rule = rule_for(level, view.sessions);
   const OrderRule serial{Moments::kOne, rule.sessions, rule.realtime};
   if (facts_->has_lists()) {
@@ -276,17 +276,17 @@ void TransactionExamination::sort_for(const View& view, Level level,
         rule.moments == Moments::kPrefix ||
         (rule.has_two_moments() && !is_refuted(view, Level::kSnapshotIsolation));
     if (!view.log.has_any(forbidden_by(Level::kSerializable, false))) {
-      judgement.order = sorted(serial, rule.kinds());
+      check_outcome.order = sorted(serial, rule.kinds());
     }
-    if (judgement.order.empty() && has_snapshots) judgement.order = sorted(rule, rule.kinds());
-    if (!judgement.order.empty()) return;
+    if (check_outcome.order.empty() && has_snapshots) check_outcome.order = sorted(rule, rule.kinds());
+    if (!check_outcome.order.empty()) return;
   }
-  judgement.is_commit_order = true;
+  check_outcome.is_commit_order = true;
   const bool follows_reads = level != Level::kReadUncommitted;
   const unsigned kinds =
       bit(EdgeKind::kWw) | (follows_reads ? bit(EdgeKind::kWr) : 0U) | bit(EdgeKind::kProcess);
   const OrderRule commits{rule.separates_writers() ? Moments::kParallel : Moments::kOne};
-  judgement.order = view.commit_order && follows_reads
+  check_outcome.order = view.commit_order && follows_reads
                         ? *view.commit_order
                         : sorted(commits, static_cast<EdgeKinds>(kinds & rule.kinds()));
 }

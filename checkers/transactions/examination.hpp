@@ -13,7 +13,7 @@
 namespace ordeal::checkers {
 
 // The result of checking a history against one isolation level.
-struct LevelJudgement {
+struct LevelOutcome {
   FindingLog log;  // all anomalies found, including those that the level allows
   // True if the anomalies and the order assume that process order applies to every level.
   bool sessions = false;
@@ -62,7 +62,7 @@ class TransactionExamination {
   const Subgraph& dependencies() const { return dependencies_; }
 
   // Checks the history against `level`. Uses only `keep_order` and the budget from `options`.
-  LevelJudgement judged_by(Level level, const CheckOptions& options);
+  LevelOutcome checked_by(Level level, const CheckOptions& options);
   // Returns true if process order applies to `level` and to all anomalies that it forbids.
   bool binds_processes(Level level) const;
   // Returns true if `level` can be violated without a named anomaly, so that only finding an order
@@ -89,11 +89,11 @@ class TransactionExamination {
   View& view_of(bool sessions);
   void force_orders(View& view) const;
   bool is_refuted(const View& view, Level level) const;
-  LevelJudgement judged_in(View& view, Level level, const CheckOptions& options);
+  LevelOutcome checked_in(View& view, Level level, const CheckOptions& options);
   std::optional<Level> level_with_order(View& view, Level level, const CheckOptions& options);
   const ValueOrder& order_for(const OrderRule& rule, const CheckOptions& options);
-  void explain_failed_search(const View& view, Level level, LevelJudgement& judgement);
-  void sort_for(const View& view, Level level, LevelJudgement& judgement) const;
+  void explain_failed_search(const View& view, Level level, LevelOutcome& check_outcome);
+  void sort_for(const View& view, Level level, LevelOutcome& check_outcome) const;
   std::vector<TxnId> sorted(const OrderRule& rule, EdgeKinds kinds) const;
 
   TransactionTable table_;

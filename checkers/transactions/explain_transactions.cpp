@@ -10,11 +10,11 @@ namespace {
 constexpr std::size_t kIntroducedMax = 12;  // most transactions listed for a no-order anomaly
 constexpr std::size_t kCasesMax = 8;  // longest no-order proof that is printed
 
-class FindingTeller : TransactionWords {
+class AnomalyExplainer : TransactionFormatter {
  public:
-  FindingTeller(const TransactionFacts& facts, const Finding& finding)
-      : TransactionWords(facts), finding_(finding) {
-    told_.evidence = finding.evidence;
+  AnomalyExplainer(const TransactionFacts& facts, const Finding& finding)
+      : TransactionFormatter(facts), finding_(finding) {
+    explained_.evidence = finding.evidence;
   }
 
   Explanation run() {
@@ -22,20 +22,20 @@ class FindingTeller : TransactionWords {
         finding_.cases.size() <= kCasesMax || finding_.anomaly != Anomaly::kNoOrder;
     if (!finding_.cycle.empty() && finding_.write == kNone) {
       for (const DependencyStep& step : finding_.cycle) introduce(step.from);
-      tell_cycle(finding_.cycle);
+      explain_cycle(finding_.cycle);
     } else if (!finding_.cases.empty() && has_few_cases) {
       for (const CertifiedCase& each : finding_.cases) {
         for (const DependencyStep& step : each.cycle) introduce(step.from);
       }
       std::span<const CertifiedCase> cases = finding_.cases;
-      tell_case(cases);
+      explain_case(cases);
     } else {
       if (finding_.transactions.size() <= kIntroducedMax) {
         for (const TxnId txn : finding_.transactions) introduce(txn);
       }
-      told_.reasons.push_back(sentence());
+      explained_.reasons.push_back(sentence());
     }
-    return std::move(told_);
+    return std::move(explained_);
   }
 
  private:
@@ -77,7 +77,7 @@ class FindingTeller : TransactionWords {
                ", and both replaced it: neither saw the other, so one update is lost";
       case Anomaly::kIncompatibleOrder:
         return "T1 and " + name(finding_.transactions.back()) + " read " + it +
-               ", and neither list is the beginning of the other" + parting();
+               ", and neither list is the beginning of the other" + divergence_text();
       case Anomaly::kCyclicVersions:
         return "T1 read the initial version of " + it +
                ", and comes after T2, which had to do with a later one";
@@ -127,7 +127,7 @@ class FindingTeller : TransactionWords {
 
   // Describes where the lists of two reads diverge, e.g. `: number 3 is 2 in the one and 5 in the
   // other`. Returns an empty string if they do not.
-  std::string parting() const {
+  std::string divergence_text() const {
     const auto is_list = [&](const MicroOperation& micro) {
       return micro.kind == MicroKind::kRead && micro.key == finding_.key && micro.what != kNone;
     };
@@ -151,20 +151,20 @@ class FindingTeller : TransactionWords {
   }
 
   // Explains the first of `cases` and its subcases, and removes them from the span.
-  void tell_case(std::span<const CertifiedCase>& cases) {
+  void explain_case(std::span<const CertifiedCase>& cases) {
     const CertifiedCase& one = cases.front();
     cases = cases.subspan(1);
-    if (!one.cycle.empty()) return tell_cycle(one.cycle);
+    if (!one.cycle.empty()) return explain_cycle(one.cycle);
     const std::uint32_t common = key_of_both(one.first, one.second);
-    supposed_.push_back({{one.first, one.second}, common, told_.reasons.size()});
-    told_.reasons.push_back(name(one.first) + " and " + name(one.second) +
+    supposed_.push_back({{one.first, one.second}, common, explained_.reasons.size()});
+    explained_.reasons.push_back(name(one.first) + " and " + name(one.second) +
                             (facts_.has_lists() ? " both appended to " : " both wrote ") +
                             key(common) + ", and no read shows which was first. Suppose " +
                             order_text(supposed_.back().step) + '.');
-    tell_case(cases);
-    supposed_.back() = {{one.second, one.first}, common, told_.reasons.size()};
-    told_.reasons.push_back("So " + order_text(supposed_.back().step) + '.');
-    tell_case(cases);
+    explain_case(cases);
+    supposed_.back() = {{one.second, one.first}, common, explained_.reasons.size()};
+    explained_.reasons.push_back("So " + order_text(supposed_.back().step) + '.');
+    explain_case(cases);
     supposed_.pop_back();
   }
 
@@ -182,7 +182,7 @@ class FindingTeller : TransactionWords {
 
   // Adds one sentence per step. An assumed step already has a sentence, and gets another only if it
   // closes the cycle.
-  void tell_cycle(std::span<const DependencyStep> cycle) {
+  void explain_cycle(std::span<const DependencyStep> cycle) {
     for (const DependencyStep& step : cycle) {
       const auto supposed = std::ranges::find_if(supposed_, [&](const Supposed& each) {
         return each.step.from == step.from && each.step.to == step.to &&
@@ -192,10 +192,10 @@ class FindingTeller : TransactionWords {
       const bool is_last = &step == &cycle.back();
       const Reason why = is_supposed ? Reason{"", supposed->key} : reason(step);
       const bool is_said = is_supposed && !is_last;
-      told_.steps.push_back({is_said ? supposed->sentence : told_.reasons.size(), step,
+      explained_.steps.push_back({is_said ? supposed->sentence : explained_.reasons.size(), step,
                              why.key == kNone ? "" : key_text(table_, why.key)});
       if (is_said) continue;
-      told_.reasons.push_back((is_last ? "However, " : "") + order_text(step) +
+      explained_.reasons.push_back((is_last ? "However, " : "") + order_text(step) +
                               (is_supposed ? ", as supposed" : ", because " + why.words) +
                               (is_last ? ": a contradiction." : "."));
     }
@@ -232,7 +232,7 @@ class FindingTeller : TransactionWords {
       if (read.length == kNone) continue;
       for (const WriteId write : facts_.versions[read.key].first(read.length)) {
         if (table_.writer(write) != writer) continue;
-        told_.evidence.push_back(facts_.source_of(read));  // orders the two appends
+        explained_.evidence.push_back(facts_.source_of(read));  // orders the two appends
         return observed(write);
       }
     }
@@ -249,7 +249,7 @@ class FindingTeller : TransactionWords {
         if (is_append && facts_.place[micro.what] < place) before = micro.what;
       }
       if (before == kNone) continue;
-      told_.evidence.push_back(facts_.longest_reader[later.key]);
+      explained_.evidence.push_back(facts_.longest_reader[later.key]);
       const std::string when = place != kNone
                                    ? " after " + name(from) + " appended " + value(before)
                                    : ", which nobody had seen yet when " + name(from) +
@@ -265,7 +265,7 @@ class FindingTeller : TransactionWords {
         if (micro.kind != MicroKind::kWrite || micro.key != read.key) continue;
         const std::uint32_t place = facts_.place[micro.what];
         if (read.length == kNone || place < read.length) continue;
-        if (place != kNone) told_.evidence.push_back(facts_.longest_reader[read.key]);
+        if (place != kNone) explained_.evidence.push_back(facts_.longest_reader[read.key]);
         const bool is_seen_once = std::ranges::any_of(facts_.reads[reader], [&](const auto& other) {
           return other.key == read.key && other.length != kNone && place < other.length;
         });
@@ -284,7 +284,7 @@ class FindingTeller : TransactionWords {
       if (order.from != from || order.to != to) continue;
       std::string way;
       for (const DependencyStep& step : order.path) {
-        told_.evidence.push_back(step.to);
+        explained_.evidence.push_back(step.to);
         if (step.to != order.reader)
           way += (way.empty() ? ", by way of operation " : ", ") + std::to_string(step.to);
       }
@@ -341,7 +341,7 @@ class FindingTeller : TransactionWords {
   }
 
   std::string why_assumed(const AssumedOrder& order) {
-    told_.evidence.insert(told_.evidence.end(), {order.from, order.earlier, order.later});
+    explained_.evidence.insert(explained_.evidence.end(), {order.from, order.earlier, order.later});
     const ProcessId process = table_.process(order.later);
     return ": operation " + std::to_string(order.earlier) +
            " had to do with the one, and operation " + std::to_string(order.later) +
@@ -357,7 +357,7 @@ class FindingTeller : TransactionWords {
 }  // namespace
 
 Explanation explain_finding(const TransactionFacts& facts, const Finding& finding) {
-  return FindingTeller(facts, finding).run();
+  return AnomalyExplainer(facts, finding).run();
 }
 
 std::string text_of_duplicate(const TransactionTable& table) {

@@ -8,7 +8,7 @@ namespace {
 using enum Anomaly;
 using enum Level;
 
-constexpr std::array<LevelRow, kLevelCount> kLevelRows = {{
+constexpr std::array<LevelSpec, kLevelCount> kLevelSpecs = {{
     {kReadUncommitted, "read-uncommitted",
      "writes of transactions do not form a circle, and each transaction sees its own (Adya; Elle "
      "asks for that from read-atomic on)"},
@@ -92,9 +92,9 @@ constexpr auto kForbiddenInSessions = [] {
 
 }  // namespace
 
-std::span<const LevelRow> levels() { return kLevelRows; }
+std::span<const LevelSpec> levels() { return kLevelSpecs; }
 
-const LevelRow& row_of(Level level) { return kLevelRows[static_cast<std::size_t>(level)]; }
+const LevelSpec& row_of(Level level) { return kLevelSpecs[static_cast<std::size_t>(level)]; }
 
 AnomalySet forbidden_by(Level level, bool sessions) {
   return (sessions ? kForbiddenInSessions : kForbidden)[static_cast<std::size_t>(level)];

@@ -32,7 +32,7 @@ enum class Level : std::uint8_t {
 inline constexpr std::size_t kLevelCount = 17;
 
 // Describes a level: its name and a one-line description for users.
-struct LevelRow {
+struct LevelSpec {
   Level level;
   // For example, `snapshot-isolation`.
   std::string_view name;
@@ -40,8 +40,8 @@ struct LevelRow {
 };
 
 // Returns the descriptors of all levels, in enum order.
-std::span<const LevelRow> levels();
-const LevelRow& row_of(Level level);
+std::span<const LevelSpec> levels();
+const LevelSpec& row_of(Level level);
 
 // Returns the anomalies that `level` forbids. If `sessions` is true, process order applies to every
 // level (Biswas and Enea 2019). Otherwise it applies only to the causal, strong-session and strong

@@ -50,7 +50,7 @@ class SideBySide {
       if (candidates.empty()) {
         if (go_back()) continue;
         choices_.clear();
-        candidates.push_back(least_harmful());
+        candidates.push_back(lowest_penalty());
       }
       const TxnId txn = candidates.back();
       candidates.pop_back();
@@ -129,7 +129,7 @@ class SideBySide {
   std::vector<TxnId> find_candidates() {
     std::vector<TxnId> candidates;
     each_next([&](std::size_t process, TxnId txn) {
-      if (harm_of(process, txn) > 0) return true;
+      if (penalty_of(process, txn) > 0) return true;
       const bool is_safe = std::ranges::all_of(
           facts_.writes[txn], [&](const auto& write) { return readers_[write.version].all == 0; });
       if (is_safe) candidates.clear();
@@ -140,23 +140,23 @@ class SideBySide {
     return candidates;
   }
 
-  TxnId least_harmful() {
+  TxnId lowest_penalty() {
     TxnId best = kNone;
     int least = 0;
     each_next([&](std::size_t process, TxnId txn) {
-      const int harm = harm_of(process, txn);
-      if (best == kNone || harm < least) {
+      const int penalty = penalty_of(process, txn);
+      if (best == kNone || penalty < least) {
         best = txn;
-        least = harm;
+        least = penalty;
       }
       return true;
     });
     return best;
   }
 
-  // `harm_of()` returns the number of reads that would become unexplainable if `txn` came next.
+  // `penalty_of()` returns the number of reads that would become unexplainable if `txn` came next.
   static constexpr int kMisses = 1'000'000;  // returned if its own reads are not explained
-  int harm_of(std::size_t process, TxnId txn) {
+  int penalty_of(std::size_t process, TxnId txn) {
     // A read whose value is overwritten for good has failed already. Waiting for it would hold up
     // its process while the others run ahead, and so make ever more reads fail.
     const auto is_open = [&](const ExternalRead& read) {
@@ -169,7 +169,7 @@ class SideBySide {
       awaited = *open;
       return kMisses;
     }
-    int harm = 0;
+    int penalty = 0;
     for (const FinalWrite& write : facts_.writes[txn]) {
       const WriteId lost = latest_[write.key];
       if (lost == write.version) continue;
@@ -180,9 +180,9 @@ class SideBySide {
       const auto own = std::ranges::count_if(reads, [&](const ExternalRead& read) {
         return read.key == write.key && read.sees(lost);
       });
-      harm += std::max(0, waiting - static_cast<int>(own));
+      penalty += std::max(0, waiting - static_cast<int>(own));
     }
-    return std::min(harm, kMisses - 1);
+    return std::min(penalty, kMisses - 1);
   }
 
   void perform(TxnId txn) {

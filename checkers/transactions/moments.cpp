@@ -18,9 +18,9 @@ OrderRule rule_of(Level level, bool sessions) {
   OrderRule rule{moments, sessions || is_about_sessions(level), needs_real_time(level)};
   if (binds_each_reader_alone(level)) {
     const AnomalySet forbidden = forbidden_by(level, sessions);
-    rule.knowledge = forbidden.has(Anomaly::kFracturedRead)      ? Knowledge::kAllReads
-                     : forbidden.has(Anomaly::kNonMonotonicRead) ? Knowledge::kEarlierReads
-                                                                 : Knowledge::kNothing;
+    rule.knowledge = forbidden.has(Anomaly::kFracturedRead)      ? VisibilityRule::kAllReads
+                     : forbidden.has(Anomaly::kNonMonotonicRead) ? VisibilityRule::kEarlierReads
+                                                                 : VisibilityRule::kNothing;
   }
   return rule;
 }

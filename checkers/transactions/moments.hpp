@@ -23,7 +23,7 @@ enum class Moments : std::uint8_t {
 
 // The transactions whose writes a reader must observe. With `kByMoments`, `Moments` alone
 // determines them.
-enum class Knowledge : std::uint8_t {
+enum class VisibilityRule : std::uint8_t {
   kByMoments,
   kNothing,  // read committed
   kEarlierReads,  // monotonic atomic view: the sources of its earlier reads
@@ -35,7 +35,7 @@ struct OrderRule {
   Moments moments = Moments::kOne;
   bool sessions = false;  // the order respects process order
   bool realtime = false;  // the order respects real-time order
-  Knowledge knowledge = Knowledge::kByMoments;
+  VisibilityRule knowledge = VisibilityRule::kByMoments;
 
   auto operator<=>(const OrderRule&) const = default;
   bool has_two_moments() const {
@@ -47,7 +47,7 @@ struct OrderRule {
     return moments == Moments::kSnapshots || moments == Moments::kParallel;
   }
   bool allows_stale_reads() const {
-    return moments == Moments::kParallel || knowledge != Knowledge::kByMoments;
+    return moments == Moments::kParallel || knowledge != VisibilityRule::kByMoments;
   }
   // Returns the kinds of dependency graph edges that constrain the order.
   EdgeKinds kinds() const;

@@ -22,9 +22,9 @@ inline std::string write_text(const TransactionTable& table, WriteId write) {
 // A base class with formatting helpers for explanations. Transactions are named T1, T2, ... in the
 // order in which they are passed to `introduce()`, which must precede any use of the name.
 // REQUIRES: the facts outlive this object.
-class TransactionWords {
+class TransactionFormatter {
  protected:
-  explicit TransactionWords(const TransactionFacts& facts)
+  explicit TransactionFormatter(const TransactionFacts& facts)
       : facts_(facts), table_(facts.table), history_(table_.history()) {}
 
   std::string name(TxnId txn) const { return 'T' + std::to_string(numbers_.at(txn)); }
@@ -42,7 +42,7 @@ class TransactionWords {
   // c3: append 5 to key 4, read key 233 -> [1 2]".
   void introduce(TxnId txn) {
     if (!numbers_.emplace(txn, numbers_.size() + 1).second) return;
-    told_.named.push_back(txn);
+    explained_.named.push_back(txn);
     std::string text = name(txn) + " is operation " + std::to_string(txn) + ", by " +
                        history_.process_text(table_.process(txn)) + ':';
     if (!table_.is_ok(txn)) text += table_.is_failed(txn) ? " (failed)" : " (in doubt)";
@@ -50,13 +50,13 @@ class TransactionWords {
     for (std::size_t i = 0; i < std::min(all.size(), kMicroOperationsMax); ++i) {
       text += (i == 0 ? " " : ", ") + text_of(all[i]);
     }
-    told_.reasons.push_back(all.size() > kMicroOperationsMax ? text + ", ..." : text);
+    explained_.reasons.push_back(all.size() > kMicroOperationsMax ? text + ", ..." : text);
   }
 
   const TransactionFacts& facts_;
   const TransactionTable& table_;
   const History& history_;
-  Explanation told_;
+  Explanation explained_;
 
  private:
   static constexpr std::size_t kMicroOperationsMax = 8;  // printed per transaction

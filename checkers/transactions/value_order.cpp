@@ -28,7 +28,7 @@ class LazySearch final : public ValueOrderSearch {
         moments_(rule.has_two_moments() ? 2 : 1),
         solver_(line_of(likely)),
         keys_(table_.key_count()) {
-    if (rule.knowledge != Knowledge::kByMoments) stale_.emplace(facts, rule, solver_);
+    if (rule.knowledge != VisibilityRule::kByMoments) stale_.emplace(facts, rule, solver_);
     begin(versions);
   }
 
@@ -37,7 +37,7 @@ class LazySearch final : public ValueOrderSearch {
       if (solver_.bytes() > options.memory_max) return {Verdict::kUnknown, BudgetKind::kMemory};
       const std::uint64_t steps = solver_.steps() + played_ + (stale_ ? stale_->steps() : 0);
       if (is_stopped() || steps > options.steps_max) return {};
-      stale_ ? mend_stale_reads() : mend_reads();
+      stale_ ? repair_stale_reads() : repair_reads();
       if (is_right_)
         return {Verdict::kValid, BudgetKind::kNothing, transactions_of(solver_.line())};
     }
@@ -163,7 +163,7 @@ class LazySearch final : public ValueOrderSearch {
   // Repairs the violations in one window of the line. Sets is_right_ if none is left anywhere.
   // A backjump undoes all later decisions, however distant, so a round over the whole line keeps
   // its progress only in the first unsettled region. Hence only the first few rounds are whole.
-  void mend_reads() {
+  void repair_reads() {
     const bool is_whole = is_parallel_ || rounds_++ < kWholeRounds;
     next_place_ = std::min({next_place_, solver_.take_first_changed_place(), first_violation_});
     if (is_parallel_) next_place_ = 0;
@@ -176,7 +176,7 @@ class LazySearch final : public ValueOrderSearch {
     is_right_ = is_right_ && next_place_ == solver_.line().size();
   }
 
-  void mend_stale_reads() {
+  void repair_stale_reads() {
     const std::vector<TxnId> readers = stale_->unexplained();
     is_right_ = readers.empty();
     for (const TxnId reader : readers) explain_stale(reader);
@@ -380,7 +380,7 @@ class LazySearch final : public ValueOrderSearch {
   bool is_parallel_;
   std::uint32_t moments_;  // nodes per transaction
   OrderSolver solver_;
-  std::optional<StaleReads> stale_;  // set unless the rule has `Knowledge::kByMoments`
+  std::optional<StaleReads> stale_;  // set unless the rule has `VisibilityRule::kByMoments`
   // By index of a read with several sources: a statement for each possible source. Only looked up.
   std::unordered_map<std::uint32_t, std::vector<Statement>> choices_;
   // Results of the latest replay.

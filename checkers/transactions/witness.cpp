@@ -87,8 +87,8 @@ TransactionWitness shrink_to_witness(const TransactionExamination& whole, Level 
   int tries = 0;
   const auto shows_it = [&](const std::vector<TxnId>& ids) {
     ++tries;
-    const LevelJudgement judged = Selection(whole, ids, brief).examination.judged_by(level, brief);
-    return has_no_order ? !judged.core.empty() : judged.log.found().has(anomaly);
+    const LevelOutcome evaluated = Selection(whole, ids, brief).examination.checked_by(level, brief);
+    return has_no_order ? !evaluated.core.empty() : evaluated.log.found().has(anomaly);
   };
   if (!shows_it(suspects)) {  // the anomaly needs further transactions
     if (whole.facts().table.size() > kSuspectsMax) return {std::move(suspects), false};

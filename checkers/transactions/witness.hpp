@@ -16,7 +16,7 @@ struct TransactionWitness {
 };
 
 // Returns a witness for `anomaly` by removing unneeded transactions from `suspects`. The suspects
-// are the transactions and evidence of a `Finding`, or the `core` of a `LevelJudgement`; they may
+// are the transactions and evidence of a `Finding`, or the `core` of a `LevelOutcome`; they may
 // be unsorted and contain duplicates.
 TransactionWitness shrink_to_witness(const TransactionExamination& whole, Level level,
                                      Anomaly anomaly, std::vector<TxnId> suspects,

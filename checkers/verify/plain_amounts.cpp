@@ -86,7 +86,7 @@ ExactSum amount_added(const Operation& operation) {
 // Every read must sum to the total, and may contain only accounts that appear in a transfer or in
 // the first read with the correct sum. If no total was configured, the most frequent sum is used;
 // ties go to the sum that was read first.
-Judgement judge_bank(const History& history, const Claim& claim) {
+CheckOutcome reference_check_bank(const History& history, const Claim& claim) {
   std::vector<Balances> reads;
   std::set<Value> accounts;
   for (const Operation& operation : history.operations()) {
@@ -147,7 +147,7 @@ bool is_no_sum(const History& history, const Claim& claim, const Operation& read
 // A read must return at least the sum of the adds that completed before it began, and at most the
 // sum of the adds that may have taken effect before it completed; for negative amounts the bounds
 // are swapped. In the `eventual` model, a non-final read may miss any add.
-Judgement judge_counter(const History& history, const Claim& claim) {
+CheckOutcome reference_check_counter(const History& history, const Claim& claim) {
   struct Counter {
     Amounts certain_up, certain_down, possible_up, possible_down;
   };
@@ -185,8 +185,8 @@ Judgement judge_counter(const History& history, const Claim& claim) {
     const ExactSum highest = begin + down + counter.possible_up.before(read.complete_event);
     if (read.output.is_nil()) return lowest > 0 || highest < 0;
     if (!read.output.is_integer()) return true;
-    const bool tells_before = read.function == Function::kFetchAdd;
-    const ExactSum number = read.output.as_integer() + (tells_before ? own : 0);
+    const bool returns_previous = read.function == Function::kFetchAdd;
+    const ExactSum number = read.output.as_integer() + (returns_previous ? own : 0);
     const ExactSum more = number - begin;
     return number < lowest || number > highest ||
            (claim.model == "eventual" && final.has(read) && is_no_sum(history, claim, read, more));

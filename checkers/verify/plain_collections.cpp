@@ -105,7 +105,7 @@ bool came_too_soon(Item& item, bool has_real_time, bool may_come_twice) {
 // An added element must stay in the set. It is lost if the last read began after the element was
 // known to be present, but missed it. No read may return an element that was never added, or the
 // same element twice.
-Judgement judge_set(const History& history, const Claim& claim) {
+CheckOutcome reference_check_set(const History& history, const Claim& claim) {
   std::map<KeyId, Set> sets;
   std::map<KeyId, OperationId> last_read;
   const auto counts = [&](const Operation& read) {
@@ -143,25 +143,25 @@ Judgement judge_set(const History& history, const Claim& claim) {
 // Every dequeued element must have been enqueued earlier, and at least as often. For `total-queue`,
 // every enqueued element must also be dequeued, unless an indeterminate dequeue may have removed
 // it.
-Judgement judge_queue(const History& history, const Claim& claim) {
+CheckOutcome reference_check_queue(const History& history, const Claim& claim) {
   const bool may_come_twice =
       claim.checker != "queue" && claim.switches.duplicates == Duplicates::kAllowed;
   std::map<KeyId, Queue> queues;
   for (const Operation& operation : history.operations()) {
     note(history, claim, operation, queues[operation.key]);
   }
-  Judgement judgement = Judgement::kKept;
+  CheckOutcome check_outcome = CheckOutcome::kKept;
   for (auto& [key, queue] : queues) {
     std::uint64_t missing = 0;
     for (auto& [value, item] : queue.items) {
-      if (came_too_soon(item, history.has_real_time(), may_come_twice)) return Judgement::kBroken;
+      if (came_too_soon(item, history.has_real_time(), may_come_twice)) return CheckOutcome::kBroken;
       missing += item.certain > item.out.size() ? item.certain - item.out.size() : 0;
     }
     if (claim.checker == "queue" || missing == 0) continue;
-    if (!queue.has_doubtful_drain && missing > queue.in_doubt) return Judgement::kBroken;
-    judgement = Judgement::kOpen;
+    if (!queue.has_doubtful_drain && missing > queue.in_doubt) return CheckOutcome::kBroken;
+    check_outcome = CheckOutcome::kOpen;
   }
-  return judgement;
+  return check_outcome;
 }
 
 }  // namespace ordeal::checkers

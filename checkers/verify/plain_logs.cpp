@@ -150,8 +150,8 @@ class PlainLogs {
       left[one.id];
       if (!one.is_poll || !history_.operation(one.id).is_ok()) continue;
       const std::set<OperationId>& from = senders_.at(one.name());
-      const bool is_told = from.size() == 1 && !history_.operation(*from.begin()).is_fail();
-      if (is_told) left[one.id].push_back(*from.begin());
+      const bool is_specified = from.size() == 1 && !history_.operation(*from.begin()).is_fail();
+      if (is_specified) left[one.id].push_back(*from.begin());
     }
     // Without real time, events are comparable only within a process.
     std::map<ProcessId, std::set<EventNumber>> ends;

@@ -158,29 +158,29 @@ bool PlainObject::perform_on_set(const PlainRules& rules, const Operation& opera
   const bool adds = operation.function == Function::kAdd;
   if (adds && !was_inside) heap_.insert(operation.input);
   if (operation.function == Function::kRemove) heap_.erase(operation.input);
-  const bool told = operation.is_ok() && !operation.output.is_nil();
+  const bool reported = operation.is_ok() && !operation.output.is_nil();
   const bool is_echo = operation.function == Function::kRead && operation.output == operation.input;
-  if (told && is_echo && operation.input != Value::integer(0)) return was_inside;
-  return !told || operation.output == Value::integer(was_inside != adds ? 1 : 0);
+  if (reported && is_echo && operation.input != Value::integer(0)) return was_inside;
+  return !reported || operation.output == Value::integer(was_inside != adds ? 1 : 0);
 }
 
 bool PlainObject::perform_on_counter(const PlainRules& rules, const Operation& operation) {
   const ExactSum before = number_;
   number_ += amount_added(operation);
   const ExactSum expected = operation.function == Function::kFetchAdd ? before : number_;
-  return !rules.tells_number(operation) ||
+  return !rules.returns_number(operation) ||
          (operation.output.is_integer() && operation.output.as_integer() == expected);
 }
 
 bool PlainObject::perform_on_registers(const PlainRules& rules, const Operation& operation) {
-  const bool is_told = operation.is_ok() && operation.output.is_list();
-  const Value done = is_told ? operation.output : operation.input;
+  const bool is_specified = operation.is_ok() && operation.output.is_list();
+  const Value done = is_specified ? operation.output : operation.input;
   return std::ranges::all_of(rules.elements(done), [&](Value part) {
     const auto words = rules.elements(part);
     if (words.size() != 3) return false;
     if (!rules.is_read(part)) return registers_.insert_or_assign(words[1], words[2]), true;
     const auto at = registers_.find(words[1]);
-    return !is_told || (words[2].is_nil() && rules.may_be_unread()) ||
+    return !is_specified || (words[2].is_nil() && rules.may_be_unread()) ||
            words[2] == (at == registers_.end() ? rules.initial_of(words[1]) : at->second);
   });
 }

@@ -57,7 +57,7 @@ class PlainRules {
   bool changes(const Operation& operation) const;
   bool replaces(const Operation& operation) const;
   // Returns true if a counter operation returned the counter's value.
-  static bool tells_number(const Operation& operation) {
+  static bool returns_number(const Operation& operation) {
     const bool reads = operation.function == Function::kRead;
     return operation.is_ok() && (reads || !operation.output.is_nil());
   }

@@ -6,7 +6,7 @@
 namespace ordeal::checkers {
 
 Problem problem_with_places(const History& history, const std::vector<OperationId>& order,
-                            const std::vector<Turns>& turns, KeptOrder kept) {
+                            const std::vector<OccurrenceCount>& turns, KeptOrder kept) {
   std::vector<std::size_t> had(turns.size());
   std::vector<OperationId> latest(history.process_count(), kNoOne);
   std::vector<EventNumber> begun(history.key_count());  // by key: latest invocation so far

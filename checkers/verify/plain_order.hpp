@@ -34,7 +34,7 @@ inline Verification verified_unless(Problem problem) {
 
 // How often an operation must appear in an order: exactly `count` times or, unless `must` is true,
 // not at all.
-struct Turns {
+struct OccurrenceCount {
   std::size_t count = 1;  // 0 if it did not take effect or is uninformative
   bool must = false;
 };
@@ -49,7 +49,7 @@ struct KeptOrder {
 // occurrence of the later one.
 // REQUIRES: `turns` has an entry for every operation.
 Problem problem_with_places(const History& history, const std::vector<OperationId>& order,
-                            const std::vector<Turns>& turns, KeptOrder kept);
+                            const std::vector<OccurrenceCount>& turns, KeptOrder kept);
 
 // Checks that `part` is non-empty, strictly ascending, and contains only operations of `history`.
 Problem problem_with_members(const History& history, const std::vector<OperationId>& part);

@@ -6,7 +6,7 @@
 namespace ordeal::checkers {
 
 // A read that observes a write must also observe all writes that completed before that write began.
-Judgement judge_causal_reverse(const History& history, const Claim&) {
+CheckOutcome reference_check_causal_reverse(const History& history, const Claim&) {
   struct Writes {
     std::map<Value, EventNumber> begun;
     std::map<EventNumber, Value> over;
@@ -37,7 +37,7 @@ Judgement judge_causal_reverse(const History& history, const Claim&) {
 
 // A read queries the rows from last to first, so after it has found one row, no further row may be
 // missing.
-Judgement judge_sequential_inserts(const History& history, const Claim&) {
+CheckOutcome reference_check_sequential_inserts(const History& history, const Claim&) {
   return broken_if(std::ranges::any_of(history.operations(), [&](const Operation& read) {
     if (!read.is_ok() || !is_called(history, read, "read")) return false;
     bool is_there = false;

@@ -17,9 +17,9 @@ PlainSteps::PlainSteps(const History& alone, const PlainSteps& whole,
   for (const OperationId id : part) {
     for (const PlainStep& read : whole.reads(id)) {
       const auto writer = whole.writer(read.key, read.value);
-      const bool is_told =
+      const bool is_specified =
           writer && (*writer == kNoOne || std::ranges::find(part, *writer) != part.end());
-      if (!is_told) untold_.emplace(read.key, read.value);
+      if (!is_specified) untold_.emplace(read.key, read.value);
     }
   }
   note_steps();
@@ -87,8 +87,8 @@ bool PlainSteps::is_seen_by_any(OperationId id, std::set<OperationId>& asked) co
   return false;
 }
 
-std::vector<Turns> PlainSteps::turns(std::size_t count) const {
-  std::vector<Turns> all;
+std::vector<OccurrenceCount> PlainSteps::turns(std::size_t count) const {
+  std::vector<OccurrenceCount> all;
   for (OperationId id = 0; id < size(); ++id) {
     all.push_back({never_happened(id) ? 0 : count, operation(id).is_ok()});
   }

@@ -73,7 +73,7 @@ class PlainSteps {
   }
 
   // Returns how often each operation must appear in an order: `count` times if it took effect.
-  std::vector<Turns> turns(std::size_t count) const;
+  std::vector<OccurrenceCount> turns(std::size_t count) const;
 
   // Returns the steps of operation `id`. Reads are included only if their result is known.
   std::span<const PlainStep> steps(OperationId id) const {

@@ -8,7 +8,7 @@
 namespace ordeal::checkers {
 
 // No id may be generated twice.
-Judgement judge_unique_ids(const History& history, const Claim&) {
+CheckOutcome reference_check_unique_ids(const History& history, const Claim&) {
   std::set<Value> given;
   return broken_if(std::ranges::any_of(history.operations(), [&](const Operation& operation) {
     const bool is_given = operation.is_ok() && !operation.output.is_nil();
@@ -17,7 +17,7 @@ Judgement judge_unique_ids(const History& history, const Claim&) {
 }
 
 // Every response is the request, or a map whose first field "echo" is the request.
-Judgement judge_echo(const History& history, const Claim&) {
+CheckOutcome reference_check_echo(const History& history, const Claim&) {
   const ValuePool& pool = history.values();
   return broken_if(std::ranges::any_of(history.operations(), [&](const Operation& echo) {
     if (!echo.is_ok() || pool.is_same(echo.input, echo.output)) return false;
@@ -31,7 +31,7 @@ Judgement judge_echo(const History& history, const Claim&) {
 }
 
 // At most one insert of each pair may succeed.
-Judgement judge_write_skew(const History& history, const Claim&) {
+CheckOutcome reference_check_write_skew(const History& history, const Claim&) {
   std::set<std::pair<KeyId, Value>> pairs;
   return broken_if(std::ranges::any_of(history.operations(), [&](const Operation& insert) {
     const auto parts = elements_in(history, insert.input);
@@ -41,7 +41,7 @@ Judgement judge_write_skew(const History& history, const Claim&) {
 }
 
 // All decisions must agree. A commit requires that all votes precede it and that no vote is "no".
-Judgement judge_atomic_commit(const History& history, const Claim&) {
+CheckOutcome reference_check_atomic_commit(const History& history, const Claim&) {
   struct Transaction {
     bool aborts = false;
     EventNumber committed = kNever;  // completion of the first commit decision
@@ -72,7 +72,7 @@ Judgement judge_atomic_commit(const History& history, const Claim&) {
 }
 
 // For any two reads of the same keys, one must observe every write that the other observes.
-Judgement judge_long_fork(const History& history, const Claim&) {
+CheckOutcome reference_check_long_fork(const History& history, const Claim&) {
   std::map<std::vector<Value>, std::set<std::vector<bool>>> views;  // by set of keys
   for (const Operation& operation : history.operations()) {
     if (!operation.is_ok()) continue;

@@ -10,7 +10,7 @@ namespace ordeal::checkers {
 
 // Whether a history satisfies a workload's invariants. `kOpen` means that the history does not
 // determine this.
-enum class Judgement : std::uint8_t { kKept, kOpen, kBroken };
+enum class CheckOutcome : std::uint8_t { kKept, kOpen, kBroken };
 
 // By operation: true if it belongs to the sub-history named by a certificate.
 using Members = std::vector<bool>;
@@ -18,18 +18,18 @@ using Members = std::vector<bool>;
 // The verifier's reference implementations of the workload checkers, independent of the checkers
 // themselves. Each examines the whole history in the simplest possible way.
 // REQUIRES: the checker of the same name accepted the history as input.
-Judgement judge_unique_ids(const History& history, const Claim& claim);
-Judgement judge_echo(const History& history, const Claim& claim);
-Judgement judge_write_skew(const History& history, const Claim& claim);
-Judgement judge_atomic_commit(const History& history, const Claim& claim);
-Judgement judge_long_fork(const History& history, const Claim& claim);
+CheckOutcome reference_check_unique_ids(const History& history, const Claim& claim);
+CheckOutcome reference_check_echo(const History& history, const Claim& claim);
+CheckOutcome reference_check_write_skew(const History& history, const Claim& claim);
+CheckOutcome reference_check_atomic_commit(const History& history, const Claim& claim);
+CheckOutcome reference_check_long_fork(const History& history, const Claim& claim);
 // These are defined in plain_rows.cpp, plain_amounts.cpp and plain_collections.cpp.
-Judgement judge_causal_reverse(const History& history, const Claim& claim);
-Judgement judge_sequential_inserts(const History& history, const Claim& claim);
-Judgement judge_bank(const History& history, const Claim& claim);
-Judgement judge_counter(const History& history, const Claim& claim);
-Judgement judge_set(const History& history, const Claim& claim);
-Judgement judge_queue(const History& history, const Claim& claim);
+CheckOutcome reference_check_causal_reverse(const History& history, const Claim& claim);
+CheckOutcome reference_check_sequential_inserts(const History& history, const Claim& claim);
+CheckOutcome reference_check_bank(const History& history, const Claim& claim);
+CheckOutcome reference_check_counter(const History& history, const Claim& claim);
+CheckOutcome reference_check_set(const History& history, const Claim& claim);
+CheckOutcome reference_check_queue(const History& history, const Claim& claim);
 
 // Reference implementations for the workloads whose witnesses need the rest of the history as
 // context: Kafka-style logs, locks and replica convergence. Each returns true if `members` exhibits
@@ -47,8 +47,8 @@ inline bool may_have_happened(const Operation& operation, const Claim& claim) {
 inline std::span<const Value> elements_in(const History& history, Value list) {
   return list.is_list() ? history.values().elements_of(list) : std::span<const Value>();
 }
-constexpr Judgement broken_if(bool is_broken) {
-  return is_broken ? Judgement::kBroken : Judgement::kKept;
+constexpr CheckOutcome broken_if(bool is_broken) {
+  return is_broken ? CheckOutcome::kBroken : CheckOutcome::kKept;
 }
 
 }  // namespace ordeal::checkers

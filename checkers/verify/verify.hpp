@@ -43,7 +43,7 @@ Verification verify_linearizability(const History& history, const Claim& claim,
 
 // A user-defined object model, described by callbacks because the verifier does not know its
 // operations.
-struct OwnModel {
+struct CustomModel {
   // Returns true if the given operations form a legal sequence from the initial state.
   std::function<bool(std::span<const OperationId>)> can_do;
   std::function<bool(OperationId)> must_happen;
@@ -55,7 +55,7 @@ struct OwnModel {
 // The orders of a sub-history are tried one by one, and the sub-history must include every relevant
 // operation that may modify its objects.
 Verification verify_own_model(const History& history, const Claim& claim,
-                              const Certificate& certificate, const OwnModel& model);
+                              const Certificate& certificate, const CustomModel& model);
 
 // Verifies a certificate for an isolation level, for transactions on lists or registers. The
 // outcomes are those of `verify_linearizability()`.

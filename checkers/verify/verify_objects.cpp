@@ -55,7 +55,7 @@ Problem problem_with_keys(const History& history,
 
 Problem problem_with_orders(const History& history, const PlainRules& rules, bool is_sequential,
                             const std::vector<std::vector<OperationId>>& orders) {
-  std::vector<Turns> turns;
+  std::vector<OccurrenceCount> turns;
   for (const Operation& operation : history.operations()) {
     const Fate fate = rules.fate(operation);
     turns.push_back({fate == Fate::kSaysNothing ? 0U : 1U, fate == Fate::kHappened});
@@ -82,7 +82,7 @@ void add_up_what_was_first(const History& history, const PlainRules& rules, cons
   EventNumber first_told = kNever;
   for (const OperationId id : part) {
     const Operation& member = history.operation(id);
-    if (rules.tells_number(member)) first_told = std::min(first_told, member.invoke_event);
+    if (rules.returns_number(member)) first_told = std::min(first_told, member.invoke_event);
   }
   std::erase_if(part, [&](OperationId id) {
     return needs.end_of(history.operation(id)) < first_told && objects.perform(id);

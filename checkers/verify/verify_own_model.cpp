@@ -9,15 +9,15 @@ namespace ordeal::checkers {
 namespace {
 
 // Returns true if `order`, restricted to each key, is legal.
-bool can_do(const History& history, const OwnModel& model, const std::vector<OperationId>& order) {
+bool can_do(const History& history, const CustomModel& model, const std::vector<OperationId>& order) {
   std::map<KeyId, std::vector<OperationId>> by_key;
   for (const OperationId id : order) by_key[history.operation(id).key].push_back(id);
   return std::ranges::all_of(by_key, [&](const auto& one) { return model.can_do(one.second); });
 }
 
-Problem problem_with_own_orders(const History& history, const OwnModel& model, bool is_sequential,
+Problem problem_with_own_orders(const History& history, const CustomModel& model, bool is_sequential,
                                 const std::vector<std::vector<OperationId>>& orders) {
-  std::vector<Turns> turns;
+  std::vector<OccurrenceCount> turns;
   for (OperationId id = 0; id < history.operations().size(); ++id) {
     turns.push_back({model.may_happen(id) ? 1U : 0U, model.must_happen(id)});
   }
@@ -33,7 +33,7 @@ Problem problem_with_own_orders(const History& history, const OwnModel& model, b
 // whole sequence.
 class OwnObjects {
  public:
-  OwnObjects(const History& history, const OwnModel& model) : history_(&history), model_(&model) {}
+  OwnObjects(const History& history, const CustomModel& model) : history_(&history), model_(&model) {}
   bool perform(OperationId id) {
     order_.push_back(id);
     return can_do(*history_, *model_, order_);
@@ -41,11 +41,11 @@ class OwnObjects {
 
  private:
   const History* history_;
-  const OwnModel* model_;
+  const CustomModel* model_;
   std::vector<OperationId> order_;
 };
 
-Verification verify_own_part(const History& history, const OwnModel& model, bool is_sequential,
+Verification verify_own_part(const History& history, const CustomModel& model, bool is_sequential,
                              const Certificate& certificate) {
   const std::vector<OperationId>& part = certificate.part;
   // Returns the event by which the operation had certainly taken effect, or `kNever` if it had not
@@ -77,7 +77,7 @@ Verification verify_own_part(const History& history, const OwnModel& model, bool
 }  // namespace
 
 Verification verify_own_model(const History& history, const Claim& claim,
-                              const Certificate& certificate, const OwnModel& model) {
+                              const Certificate& certificate, const CustomModel& model) {
   const bool is_sequential = claim.checker == "sequential-consistency";
   if (!is_sequential && claim.checker != "linearizable") return refused("it is not about that");
   if (!is_sequential && !history.has_real_time()) {

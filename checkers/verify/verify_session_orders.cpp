@@ -17,7 +17,7 @@ std::string untold(OperationId id) {
 // source and follow it. Otherwise the order determines the source.
 Problem problem_with_replay(const PlainSteps& steps, const std::vector<OperationId>& order,
                             std::optional<std::size_t> reader, bool keeps_causes) {
-  std::vector<Turns> turns;
+  std::vector<OccurrenceCount> turns;
   for (OperationId id = 0; id < steps.size(); ++id) {
     const std::size_t count = steps.steps(id).size();
     turns.push_back(
@@ -28,11 +28,11 @@ Problem problem_with_replay(const PlainSteps& steps, const std::vector<Operation
   std::vector<OperationId> latest(steps.history().key_count(), kNoOne);  // by key: latest write
   for (const OperationId id : order) {
     OperationId& writer = latest[static_cast<std::size_t>(steps.operation(id).key)];
-    const bool is_judged = !reader || *reader == steps.process_of(id);
+    const bool is_evaluated = !reader || *reader == steps.process_of(id);
     for (const PlainStep& step : reader ? steps.steps(id).subspan(done[id], 1) : steps.steps(id)) {
       ++done[id];
       if (step.writes) writer = id;
-      if (step.writes || (!is_judged && !keeps_causes)) continue;
+      if (step.writes || (!is_evaluated && !keeps_causes)) continue;
       const Value held =
           writer == kNoOne ? steps.initial_of(step.key) : steps.operation(writer).input;
       if (!keeps_causes && held == step.value) continue;
@@ -41,7 +41,7 @@ Problem problem_with_replay(const PlainSteps& steps, const std::vector<Operation
       if (keeps_causes && *source != kNoOne && done[*source] != steps.steps(*source).size()) {
         return name(id) + " comes before what it read";
       }
-      if (!keeps_causes || (is_judged && writer != *source)) {
+      if (!keeps_causes || (is_evaluated && writer != *source)) {
         return name(id) + " cannot have read that there";
       }
     }
@@ -65,7 +65,7 @@ class CausalOrderOfAll {
         writes_(steps.history().key_count()) {}
 
   Problem verify(const std::vector<OperationId>& order) {
-    std::vector<Turns> turns = steps_.turns(1);
+    std::vector<OccurrenceCount> turns = steps_.turns(1);
     for (OperationId id = 0; id < turns.size(); ++id) turns[id].must &= !steps_.steps(id).empty();
     Problem problem = problem_with_places(steps_.history(), order, turns, {true});
     for (std::size_t i = 0; i < order.size() && !problem; ++i) {

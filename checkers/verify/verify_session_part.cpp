@@ -84,14 +84,14 @@ class FewRegisters {
     return such_as([&](std::size_t i) { return bool{steps_[i].before[i]}; }).none();
   }
 
-  // Returns true if some order of the `chosen` steps respects `before` and explains the `judged`
+  // Returns true if some order of the `chosen` steps respects `before` and explains the `evaluated`
   // reads.
-  bool has_order(const Steps& chosen, const Steps& judged) {
+  bool has_order(const Steps& chosen, const Steps& evaluated) {
     dead_.clear();
-    return goes_on(chosen, judged, {});
+    return goes_on(chosen, evaluated, {});
   }
 
-  bool goes_on(const Steps& left, const Steps& judged, const Latest& latest) {
+  bool goes_on(const Steps& left, const Steps& evaluated, const Latest& latest) {
     if (left.none()) return true;
     if (!were_all_tried() || !dead_.emplace(left.to_string(), latest).second) return false;
     ++tries_;
@@ -99,11 +99,11 @@ class FewRegisters {
       const Step& step = steps_[i];
       if (!left[i] || (step.before & left).any()) continue;
       const OperationId held = latest.contains(step.key) ? latest.at(step.key) : kNoOne;
-      if (!step.writes && judged[i] && held != step.source) continue;
+      if (!step.writes && evaluated[i] && held != step.source) continue;
       const bool is_cas = is_cas_atomic_ && i + 1 < steps_.size() && steps_[i + 1].id == step.id;
       Latest next = latest;
       if (step.writes || is_cas) next[step.key] = step.id;
-      if (goes_on(Steps(left).reset(i).reset(is_cas ? i + 1 : i), judged, next)) return true;
+      if (goes_on(Steps(left).reset(i).reset(is_cas ? i + 1 : i), evaluated, next)) return true;
     }
     return false;
   }

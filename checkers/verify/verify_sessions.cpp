@@ -29,10 +29,10 @@ class PartInCases {
       if (whole_.operation(id).is_ok()) may_have.insert(id);
       for (const PlainStep& read : whole_.reads(id)) {
         auto candidates = whole_.candidates(id, read);
-        const bool is_told = std::ranges::all_of(candidates, [&](OperationId writer) {
+        const bool is_specified = std::ranges::all_of(candidates, [&](OperationId writer) {
           return writer == kNoOne || std::ranges::binary_search(part_, writer);
         });
-        if (!is_told) continue;
+        if (!is_specified) continue;
         may_have.insert(candidates.begin(), candidates.end());
         if (candidates.empty()) candidates.push_back(kMissing);
         choices_.emplace_back(id, std::move(candidates));

@@ -5,26 +5,26 @@
 namespace ordeal::checkers {
 namespace {
 
-// A workload's reference implementation. Exactly one function is set: `judge` checks any history,
+// A workload's reference implementation. Exactly one function is set: `evaluate` checks any history,
 // and `is_broken` checks a sub-history in the context of the full history.
 struct PlainWorkload {
   std::string_view checker;
-  Judgement (*judge)(const History& history, const Claim& claim) = nullptr;
+  CheckOutcome (*evaluate)(const History& history, const Claim& claim) = nullptr;
   bool (*is_broken)(const History& history, const Claim& claim, const Members& members) = nullptr;
 };
-constexpr PlainWorkload kWorkloads[] = {{"unique-ids", &judge_unique_ids},
-                                        {"echo", &judge_echo},
-                                        {"write-skew", &judge_write_skew},
-                                        {"bank", &judge_bank},
-                                        {"counter", &judge_counter},
-                                        {"long-fork", &judge_long_fork},
-                                        {"causal-reverse", &judge_causal_reverse},
-                                        {"sequential-inserts", &judge_sequential_inserts},
-                                        {"atomic-commit", &judge_atomic_commit},
-                                        {"set", &judge_set},
-                                        {"set-full", &judge_set},
-                                        {"queue", &judge_queue},
-                                        {"total-queue", &judge_queue},
+constexpr PlainWorkload kWorkloads[] = {{"unique-ids", &reference_check_unique_ids},
+                                        {"echo", &reference_check_echo},
+                                        {"write-skew", &reference_check_write_skew},
+                                        {"bank", &reference_check_bank},
+                                        {"counter", &reference_check_counter},
+                                        {"long-fork", &reference_check_long_fork},
+                                        {"causal-reverse", &reference_check_causal_reverse},
+                                        {"sequential-inserts", &reference_check_sequential_inserts},
+                                        {"atomic-commit", &reference_check_atomic_commit},
+                                        {"set", &reference_check_set},
+                                        {"set-full", &reference_check_set},
+                                        {"queue", &reference_check_queue},
+                                        {"total-queue", &reference_check_queue},
                                         {"kafka", nullptr, &are_logs_broken},
                                         {"mutex", nullptr, &are_locks_broken},
                                         {"convergence", nullptr, &has_diverged}};
@@ -34,10 +34,10 @@ const PlainWorkload* plain_workload(std::string_view checker) {
   return row == std::end(kWorkloads) ? nullptr : row;
 }
 
-Judgement judgement_of(const PlainWorkload& workload, const History& history, const Claim& claim,
+CheckOutcome check_outcome_of(const PlainWorkload& workload, const History& history, const Claim& claim,
                        const std::vector<OperationId>* part) {
-  if (workload.judge != nullptr) {
-    return workload.judge(part == nullptr ? history : history.select(*part), claim);
+  if (workload.evaluate != nullptr) {
+    return workload.evaluate(part == nullptr ? history : history.select(*part), claim);
   }
   Members members(history.operations().size(), part == nullptr);
   for (std::size_t i = 0; part != nullptr && i < part->size(); ++i) members[(*part)[i]] = true;
@@ -59,14 +59,14 @@ Verification verify_workload(const History& history, const Claim& claim,
   const PlainWorkload* workload = plain_workload(claim.checker);
   if (workload == nullptr) return refused("nothing is known of that workload");
   if (claim.verdict == Verdict::kUnknown) return refused("it proves nothing");
-  const Judgement whole = judgement_of(*workload, history, claim, nullptr);
+  const CheckOutcome whole = check_outcome_of(*workload, history, claim, nullptr);
   if (claim.verdict == Verdict::kValid) {
-    if (whole != Judgement::kKept) return refused("by its definition it is not valid");
+    if (whole != CheckOutcome::kKept) return refused("by its definition it is not valid");
     return verified_unless(std::nullopt);
   }
   if (auto problem = problem_with_members(history, certificate.part)) return refused(*problem);
-  if (whole != Judgement::kBroken) return refused("by its definition it is not invalid");
-  if (judgement_of(*workload, history, claim, &certificate.part) != Judgement::kBroken) {
+  if (whole != CheckOutcome::kBroken) return refused("by its definition it is not invalid");
+  if (check_outcome_of(*workload, history, claim, &certificate.part) != CheckOutcome::kBroken) {
     return refused("nothing is wrong with the part alone");
   }
   return verified_unless(std::nullopt);

@@ -17,7 +17,7 @@ bool is_vote_or_decision(const History& history, const Operation& operation) {
 }
 
 // Checks the operations of one transaction. Returns true if any process decided.
-bool judge_decisions(const History& history, const std::vector<OperationId>& ids,
+bool check_decisions(const History& history, const std::vector<OperationId>& ids,
                      WorkloadCheck& check) {
   const auto end_of = [&](OperationId id) { return history.operation(id).complete_event; };
   std::optional<OperationId> commit;  // the earliest to complete
@@ -62,7 +62,7 @@ Report check_atomic_commit(const History& history, const CheckOptions& options) 
        "atomic commit has \"vote\" yes or no, and \"decide\", which returns commit or abort",
        {kSplitDecision, kCommitDespiteNo, kCommitBeforeVote}});
   bool is_decided = false;
-  check.judge_keys([&](const auto& ids) { is_decided |= judge_decisions(history, ids, check); });
+  check.check_each_key([&](const auto& ids) { is_decided |= check_decisions(history, ids, check); });
   return check.finish(is_decided ? "" : "nobody decided anything");
 }
 

@@ -53,7 +53,7 @@ class BankCheck : WorkloadCheck {
     report_.switches = {
         {"total", decimal_text(total_) + (options_.total ? "" : " (of most reads)")},
         {"negative-balance", allows_debts ? "allowed" : "forbidden"}};
-    for (const Read& read : reads_) judge(read);
+    for (const Read& read : reads_) evaluate(read);
     report_.evidence = {{"reads with balances", reads_.size()}};
     return finish(reads_.empty() ? "no read returned balances" : "");
   }
@@ -94,7 +94,7 @@ class BankCheck : WorkloadCheck {
     }
   }
 
-  void judge(const Read& read) {
+  void evaluate(const Read& read) {
     const OperationId id = read.id;
     for (const Value pair : items(operation(id).output)) {
       const Value balance = items(pair)[1];
@@ -144,19 +144,19 @@ Report check_bank(const History& history, const CheckOptions& options) {
 
 bool fits_bank(const History& history) {
   bool transfers = false;
-  bool tells_balances = false;
-  bool tells_else = false;
+  bool returns_balances = false;
+  bool returns_other = false;
   for (const Operation& operation : history.operations()) {
     if (operation.function != Function::kRead) {
       if (!has_function(history, operation, "transfer")) return false;
       transfers = true;
     } else if (operation.is_ok()) {
       const bool has_some = !list_items(history, operation.output).empty();
-      (has_some && is_balances(history, operation.output, false) ? tells_balances : tells_else) =
+      (has_some && is_balances(history, operation.output, false) ? returns_balances : returns_other) =
           true;
     }
   }
-  return transfers || (tells_balances && !tells_else);
+  return transfers || (returns_balances && !returns_other);
 }
 
 }  // namespace ordeal::checkers

@@ -27,7 +27,7 @@ class ConvergenceCheck : WorkloadCheck {
     if (!history_.operations().empty() && !has_any(history_, Function::kRead)) {
       refuse("this model compares reads of keys, and the history has none");
     }
-    judge_keys([&](const Ids& ids) { judge_reads(ids, updates_of(ids)); });
+    check_each_key([&](const Ids& ids) { check_reads(ids, updates_of(ids)); });
     report_.evidence = {{"keys compared", compared_}};
     if (doubtful_ == 0)
       return finish(compared_ == 0 ? "no key was read twice after its last update" : "");
@@ -65,7 +65,7 @@ class ConvergenceCheck : WorkloadCheck {
     return updates;
   }
 
-  void judge_reads(const Ids& ids, const Updates& updates) {
+  void check_reads(const Ids& ids, const Updates& updates) {
     std::optional<OperationId> first;
     bool is_compared = false;
     bool is_doubtful = false;

@@ -54,7 +54,7 @@ class CounterCheck : WorkloadCheck {
     if (initial != "nil") report_.switches.emplace_back("initial", initial);
     report_.switches.push_back(add_switches_of(options_.semantics).front());
     if (report_.model == kEventual) find_final_reads();
-    judge_keys([&](const Ids& ids) { follow(ids); });
+    check_each_key([&](const Ids& ids) { follow(ids); });
     const bool lacks_end = report_.model == kEventual && !has_final_result_;
     return finish(lacks_end ? "no final read succeeded, and other reads may miss every add" : "");
   }
@@ -98,12 +98,12 @@ class CounterCheck : WorkloadCheck {
         certain_at_[id] = certain;
         return;
       }
-      if (Counter::tells(one) && has_learned(one)) judge(id, possible);
+      if (Counter::tells(one) && has_learned(one)) evaluate(id, possible);
       certain.add(Counter::delta_of(one));
     });
   }
 
-  void judge(OperationId id, Sums possible) {
+  void evaluate(OperationId id, Sums possible) {
     const Operation& operation = history_.operation(id);
     has_final_result_ |= !may_miss_adds(id);
     Sums certain = may_miss_adds(id) ? Sums() : certain_at_[id];

@@ -45,11 +45,11 @@ class KafkaCheck : WorkloadCheck {
              std::to_string(*misfit) + ") is no list of [\"send\" key value] and [\"poll\" ...]");
     }
     if (is_refused()) return finish();
-    judge_offsets();
-    judge_polled();
-    judge_lost();
-    judge_sequences();
-    judge_cycles();
+    check_offsets();
+    check_polled();
+    check_lost();
+    check_sequences();
+    check_cycles();
     report_.evidence = {{"messages polled", table_.polls().size()}};
     if (lacks_final_polls_) {
       return finish(
@@ -98,15 +98,15 @@ class KafkaCheck : WorkloadCheck {
   }
 
   // Checks that each offset has one value and each value has one offset.
-  void judge_offsets() {
+  void check_offsets() {
     const LogEntry* before = nullptr;
     for (const LogEntry& one : table_.sightings()) {
       if (before && before->key == one.key && before->offset == one.offset &&
           before->value != one.value) {
         report({kKafkaInconsistentOffset,
                 {one.id, before->id},
-                {at(one) + " was " + message(*before) + " to " + who(before->id) + '.',
-                 "It was " + message(one) + " to " + who(one.id) + '.'}},
+                {at(one) + " was " + message(*before) + " to " + process_label(before->id) + '.',
+                 "It was " + message(one) + " to " + process_label(one.id) + '.'}},
                one.key);
       }
       before = &one;
@@ -115,37 +115,37 @@ class KafkaCheck : WorkloadCheck {
       const LogEntry& first = *table_.sighting_of(one, first_offset);
       report({kKafkaDuplicate,
               {one.id, first.id},
-              {message(one) + " was at " + at(first) + " to " + who(first.id) + '.',
-               "It was at " + at(one) + " to " + who(one.id) + '.'}},
+              {message(one) + " was at " + at(first) + " to " + process_label(first.id) + '.',
+               "It was at " + at(one) + " to " + process_label(one.id) + '.'}},
              one.key);
     }
   }
 
   // Checks that every polled message was sent by another operation that did not fail. A
   // transaction's messages must be invisible until it commits, even to its own polls.
-  void judge_polled() {
-    std::set<LogTable::Message> judged;
+  void check_polled() {
+    std::set<LogTable::Message> evaluated;
     for (const LogEntry& one : table_.polls()) {
       for (const LogEntry& send : table_.of(one.id).sends) {
         if (send.key != one.key || send.value != one.value) continue;
         report({kKafkaPrecommittedRead,
                 {one.id},
-                {who(one.id) + " sent " + message(one) + " to " + log_of(one) + '.',
+                {process_label(one.id) + " sent " + message(one) + " to " + log_of(one) + '.',
                  "It polled the same message, before it was committed."}},
                one.key);
       }
       const LogTable::Sender* sender = table_.sender_of(one);
       const bool is_wrong = sender == nullptr || (sender->sending == LogTable::Sending::kFailed &&
                                                   operation(one.id).is_ok());
-      if (!is_wrong || !judged.emplace(one.key, one.value).second) continue;
-      const std::string seen = who(one.id) + " polled " + message(one) +
+      if (!is_wrong || !evaluated.emplace(one.key, one.value).second) continue;
+      const std::string seen = process_label(one.id) + " polled " + message(one) +
                                (one.offset ? " at " + at(one) : " of " + log_of(one)) + '.';
       if (sender == nullptr) {
         report({kKafkaUnsent, {one.id}, {seen, "Nobody ever sent it."}}, one.key);
       } else {
         report({kKafkaFailedSend,
                 {one.id, sender->id},
-                {seen, who(sender->id) + " sent it, and failed."}},
+                {seen, process_label(sender->id) + " sent it, and failed."}},
                one.key);
       }
     }
@@ -153,7 +153,7 @@ class KafkaCheck : WorkloadCheck {
 
   // Reports committed messages that were never polled: as lost if a poll passed their offset, and
   // otherwise, if they were acknowledged, as unseen.
-  void judge_lost() {
+  void check_lost() {
     std::map<Value, LogEntry> furthest;  // by key: the ok poll with the highest offset
     for (const LogEntry& poll : table_.polls()) {
       const auto* place = table_.place_of(poll);
@@ -163,22 +163,22 @@ class KafkaCheck : WorkloadCheck {
       const auto [known, is_first] = furthest.emplace(entry.key, entry);
       if (!is_first && *known->second.offset < place->first) known->second = entry;
     }
-    std::set<LogTable::Message> judged;
+    std::set<LogTable::Message> evaluated;
     std::vector<std::pair<LogEntry, std::string>> unseen;
     for (const LogEntry& send : table_.sends()) {
       if (!table_.is_committed(send.id) || table_.poll_of(send) != nullptr) continue;
-      if (!judged.emplace(send.key, send.value).second) continue;
+      if (!evaluated.emplace(send.key, send.value).second) continue;
       const auto* place = table_.place_of(send);
       const auto last = furthest.find(send.key);
       const std::string what =
-          who(send.id) + " sent " + message(send) +
+          process_label(send.id) + " sent " + message(send) +
           (place ? " to offset " + std::to_string(place->last) : std::string()) + '.';
       if (place && last != furthest.end() && place->last < *last->second.offset) {
         const LogEntry* sighting = table_.sighting_of(send, place->last);
         const LogEntry* beyond = table_.sighting_of(last->second, *last->second.offset);
         report({kKafkaLostWrite,
                 {last->second.id, send.id, sighting->id, beyond->id},
-                {what, who(last->second.id) + " polled " + at(last->second) + ", beyond it.",
+                {what, process_label(last->second.id) + " polled " + at(last->second) + ", beyond it.",
                  "Nobody ever polled it."}},
                send.key);
       } else if (operation(send.id).is_ok()) {
@@ -200,7 +200,7 @@ class KafkaCheck : WorkloadCheck {
       Occurrence shown{kKafkaUnseen, {send.id}, {sent, "Nobody ever polled it."}};
       if (const auto poll = polls.find(send.key); poll != polls.end()) {
         shown.operations.push_back(poll->second);
-        shown.reasons.push_back(who(poll->second) + " polled after the last send, and got no " +
+        shown.reasons.push_back(process_label(poll->second) + " polled after the last send, and got no " +
                                 "message of " + log_of(send) + '.');
       } else if (!polls.empty()) {
         continue;
@@ -211,7 +211,7 @@ class KafkaCheck : WorkloadCheck {
 
   // Checks the offsets of each process's successive polls and sends. A failed operation may have
   // polled, but the next operation resumes from the position before it.
-  void judge_sequences() {
+  void check_sequences() {
     std::vector<Positions> polled(history_.process_count());
     std::vector<Positions> sent(history_.process_count());
     for (OperationId id = 0; id < history_.operations().size(); ++id) {
@@ -281,8 +281,8 @@ class KafkaCheck : WorkloadCheck {
       }
       report({code,
               shown,
-              {who(then.id) + verb + at(then) + '.',
-               (within ? "After that it" : "After that " + who(now.id)) + verb + at(now) + '.'}},
+              {process_label(then.id) + verb + at(then) + '.',
+               (within ? "After that it" : "After that " + process_label(now.id)) + verb + at(now) + '.'}},
              now.key);
     } else if (is_poll && *now.offset > *then.offset + 1) {
       const LogEntry* skipped = table_.known_between(then.key, *then.offset, *now.offset);
@@ -291,10 +291,10 @@ class KafkaCheck : WorkloadCheck {
       report(
           {within ? kKafkaInternalPollSkip : kKafkaPollSkip,
            shown,
-           {who(then.id) + " polled " + at(then) + '.',
-            (within ? "The next it polled was " : "The next that " + who(now.id) + " polled was ") +
+           {process_label(then.id) + " polled " + at(then) + '.',
+            (within ? "The next it polled was " : "The next that " + process_label(now.id) + " polled was ") +
                 at(now) + '.',
-            who(skipped->id) + " knows that there is " + at(*skipped) + '.'}},
+            process_label(skipped->id) + " knows that there is " + at(*skipped) + '.'}},
           now.key);
     }
   }
@@ -302,7 +302,7 @@ class KafkaCheck : WorkloadCheck {
   // Reports cycles of wr dependencies (send to poll), process order and real-time order.
   //   c0: poll x -> 2, send 1 to y     c1: poll y -> 1, send 2 to x
   // Each operation polled the message that the other sent, which is a cycle.
-  void judge_cycles() {
+  void check_cycles() {
     std::vector<Edge> edges;
     for (const LogEntry& poll : table_.polls()) {
       const LogTable::Sender* sender = table_.sender_of(poll);
@@ -322,27 +322,27 @@ class KafkaCheck : WorkloadCheck {
       const auto polls = edges_on_cycles(part.graph, kAllEdges, bit(EdgeKind::kWr));
       const auto cycle = shortest_cycle(part.graph, polls, {kAllEdges, 0});
       for (const DependencyStep& step : steps_between_operations(cycle, part.original, count)) {
-        tell(step, shown);
+        report_finding(step, shown);
       }
       report(std::move(shown), Value::nil());
     }
   }
 
-  void tell(const DependencyStep& step, Occurrence& shown) const {
+  void report_finding(const DependencyStep& step, Occurrence& shown) const {
     std::string key;
     std::string reason = step.kind == Dependency::kProcess
-                             ? " came before " + who(step.to) + ", in the order of its process."
-                             : " was over before " + who(step.to) + " began.";
+                             ? " came before " + process_label(step.to) + ", in the order of its process."
+                             : " was over before " + process_label(step.to) + " began.";
     for (const LogEntry& poll : table_.of(step.to).polls) {
       const LogTable::Sender* sender = table_.sender_of(poll);
       if (step.kind != Dependency::kWr || sender == nullptr || sender->id != step.from) continue;
       key = log_of(poll);
-      reason = " sent " + message(poll) + " to " + key + ", and " + who(step.to) + " polled it.";
+      reason = " sent " + message(poll) + " to " + key + ", and " + process_label(step.to) + " polled it.";
       break;
     }
     shown.operations.push_back(step.from);
     shown.steps.push_back({shown.reasons.size(), step, key});
-    shown.reasons.push_back(who(step.from) + reason);
+    shown.reasons.push_back(process_label(step.from) + reason);
   }
 
   LogTable table_;

@@ -49,11 +49,11 @@ struct ForkRead {
 
 // Checks that `reads` is totally ordered by inclusion. After sorting by the number of writes
 // observed, each read must include the previous one, so comparing neighbors suffices.
-void judge_chain(const History& history, const std::vector<Value>& keys,
+void check_chain(const History& history, const std::vector<Value>& keys,
                  std::vector<ForkRead>& reads, WorkloadCheck& check) {
   std::ranges::stable_sort(reads, {}, &ForkRead::count);
   const auto sees = [&](const ForkRead& read, Value seen, Value unseen) {
-    return check.who(read.id) + " saw the write of key " + history.values().plain(seen) +
+    return check.process_label(read.id) + " saw the write of key " + history.values().plain(seen) +
            " and not that of key " + history.values().plain(unseen) + '.';
   };
   for (std::size_t i = 1; i < reads.size(); ++i) {
@@ -107,7 +107,7 @@ Report check_long_fork(const History& history, const CheckOptions& options) {
   bool is_compared = false;
   for (auto& [keys, reads] : groups) {
     is_compared |= reads.size() > 1;
-    judge_chain(history, keys, reads, check);
+    check_chain(history, keys, reads, check);
   }
   return check.finish(is_compared ? "" : "no two reads were of the same keys");
 }

@@ -45,11 +45,11 @@ class MutexCheck : WorkloadCheck {
     choose_model(is_fenced ? "fenced-lock" : "mutex", {"mutex", "fenced-lock"});
     allow(kMutexHeldTwice, report_.model == "fenced-lock");
     allow(kMutexReleasedUnheld, report_.model == "fenced-lock");
-    judge_keys([&](const Ids& ids) {
+    check_each_key([&](const Ids& ids) {
       Lock lock;
       each_event(ids,
                  [&](OperationId id, bool begins) { begins ? begin(id, lock) : end(id, lock); });
-      judge_token_reuse(ids);
+      check_token_reuse(ids);
     });
     return finish();
   }
@@ -105,7 +105,7 @@ class MutexCheck : WorkloadCheck {
     if (!greatest || token(*greatest) < token(id)) greatest = id;
   }
 
-  void judge_token_reuse(const Ids& ids) {
+  void check_token_reuse(const Ids& ids) {
     std::map<std::int64_t, OperationId> granted;
     for (const OperationId id : ids) {
       if (operation(id).function != Function::kAcquire || !token(id)) continue;

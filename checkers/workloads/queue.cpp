@@ -35,7 +35,7 @@ class QueueCheck : WorkloadCheck {
       report_.switches.emplace_back("duplicates", allows ? "allowed" : "forbidden");
       allow(kQueueDuplicateElement, allows);
     }
-    judge_keys([&](const Ids& ids) { judge_queue(ids); });
+    check_each_key([&](const Ids& ids) { reference_check_queue(ids); });
     report_.evidence = {{"elements recovered", recovered_}};
     return finish(doubtful_ == 0 ? ""
                                  : count_text(doubtful_, "element") +
@@ -52,7 +52,7 @@ class QueueCheck : WorkloadCheck {
     std::uint64_t certain = 0;  // number of ok enqueues
   };
 
-  void judge_queue(const Ids& ids) {
+  void reference_check_queue(const Ids& ids) {
     ElementTable<Element> elements;
     std::uint64_t in_doubt = 0;  // number of indeterminate dequeues
     bool drain_in_doubt = false;
@@ -79,10 +79,10 @@ class QueueCheck : WorkloadCheck {
     }
     const bool may_be_out = drain_in_doubt || missing <= in_doubt;
     if (is_total_ && may_be_out) doubtful_ += missing;
-    for (Element& element : elements.all) judge(element, is_total_ && !may_be_out);
+    for (Element& element : elements.all) evaluate(element, is_total_ && !may_be_out);
   }
 
-  void judge(Element& element, bool must_come_out) {
+  void evaluate(Element& element, bool must_come_out) {
     const std::size_t in = element.enqueues.size();
     const std::size_t out = element.dequeues.size();
     if (out > element.certain && out <= in) ++recovered_;

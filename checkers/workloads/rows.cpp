@@ -58,7 +58,7 @@ class CausalReverseCheck : WorkloadCheck {
                         [&](OperationId id) { return operation(id).complete_event; });
     }
     for (const OperationId id : ids()) {
-      if (has_read_rows(operation(id)) && history_.has_real_time()) judge(id);
+      if (has_read_rows(operation(id)) && history_.has_real_time()) evaluate(id);
     }
     return finish(is_compared_ ? "" : "no read saw a write that began after another one was over");
   }
@@ -82,7 +82,7 @@ class CausalReverseCheck : WorkloadCheck {
 
   // Checks one read. Only the observed write that began last matters: any write that completed
   // before another observed write began also completed before that one began.
-  void judge(OperationId read) {
+  void evaluate(OperationId read) {
     const Rows& rows = keys_[operation(read).key];
     Ids seen;
     for (const Value value : items(operation(read).output)) {

@@ -36,7 +36,7 @@ class SetCheck : WorkloadCheck {
       report_.switches.emplace_back("duplicates", "allowed");
       allow(kSetDuplicateElement, true);
     }
-    judge_keys([&](const Ids& ids) { judge_set(ids); });
+    check_each_key([&](const Ids& ids) { reference_check_set(ids); });
     report_.evidence = {{"elements attempted", attempted_},
                         {"elements stable", stable_},
                         {"elements recovered", recovered_}};
@@ -45,24 +45,24 @@ class SetCheck : WorkloadCheck {
   }
 
  private:
-  static constexpr OperationId kNobody = std::numeric_limits<OperationId>::max();
+  static constexpr OperationId kNoOperationId = std::numeric_limits<OperationId>::max();
 
   // The adds and reads that determine the status of one element of one set.
   struct Element {
     Value value;
-    OperationId first_add = kNobody;  // first add that may have taken effect
-    OperationId known_add = kNobody;  // earliest ok add to complete
-    OperationId failed_add = kNobody;
-    OperationId first_seen = kNobody;  // earliest read to complete that returned it
-    OperationId last_seen = kNobody;  // last read to begin that returned it
-    OperationId missed_by = kNobody;  // last read before `last_seen` that missed it
+    OperationId first_add = kNoOperationId;  // first add that may have taken effect
+    OperationId known_add = kNoOperationId;  // earliest ok add to complete
+    OperationId failed_add = kNoOperationId;
+    OperationId first_seen = kNoOperationId;  // earliest read to complete that returned it
+    OperationId last_seen = kNoOperationId;  // last read to begin that returned it
+    OperationId missed_by = kNoOperationId;  // last read before `last_seen` that missed it
   };
 
   EventNumber end_of(OperationId id) const {
-    return id == kNobody ? kNever : operation(id).complete_event;
+    return id == kNoOperationId ? kNever : operation(id).complete_event;
   }
 
-  void judge_set(const Ids& ids) {
+  void reference_check_set(const Ids& ids) {
     ElementTable<Element> elements;
     Ids reads;
     for (const OperationId id : ids) {
@@ -74,13 +74,13 @@ class SetCheck : WorkloadCheck {
         reads.push_back(id);
       }
     }
-    OperationId previous = kNobody;
+    OperationId previous = kNoOperationId;
     for (const OperationId id : reads) {
       for (const Value value : items(operation(id).output))
         note_read(id, previous, elements.of(value));
       previous = id;
     }
-    for (const Element& element : elements.all) judge(element, previous);
+    for (const Element& element : elements.all) evaluate(element, previous);
   }
 
   void note_add(OperationId id, Element& element) const {
@@ -100,11 +100,11 @@ class SetCheck : WorkloadCheck {
     if (end_of(id) < end_of(element.first_seen)) element.first_seen = id;
   }
 
-  void judge(const Element& element, OperationId last_read) {
+  void evaluate(const Element& element, OperationId last_read) {
     const OperationId seen = element.first_seen;
-    if (element.first_add == kNobody) {
-      if (seen == kNobody) return;
-      const bool failed = element.failed_add != kNobody;
+    if (element.first_add == kNoOperationId) {
+      if (seen == kNoOperationId) return;
+      const bool failed = element.failed_add != kNoOperationId;
       return found(
           failed ? kSetFailedElement : kSetUnexpectedElement,
           failed ? Ids{seen, element.failed_add} : Ids{seen},
@@ -112,7 +112,7 @@ class SetCheck : WorkloadCheck {
                                                  : "Nobody ever tried to add that element."});
     }
     ++attempted_;
-    if (seen != kNobody && element.known_add == kNobody) ++recovered_;
+    if (seen != kNoOperationId && element.known_add == kNoOperationId) ++recovered_;
     if (end_of(seen) < operation(element.first_add).invoke_event) {
       return report(kSetUnexpectedElement, element, {seen},
                     {returned(seen, element) + '.',
@@ -121,11 +121,11 @@ class SetCheck : WorkloadCheck {
     // The element is known to be present from the completion of `proof` on.
     const OperationId proof = end_of(element.known_add) < end_of(seen) ? element.known_add : seen;
     const OperationId miss = element.last_seen == last_read ? element.missed_by : last_read;
-    if (miss != kNobody && operation(miss).invoke_event > end_of(proof)) {
+    if (miss != kNoOperationId && operation(miss).invoke_event > end_of(proof)) {
       report_miss(element, proof, miss, miss == last_read);
-    } else if (seen != kNobody) {
+    } else if (seen != kNoOperationId) {
       ++stable_;
-    } else if (proof != kNobody) {
+    } else if (proof != kNoOperationId) {
       report(kSetNeverRead, element, {proof},
              {"No read that began after " + text(proof) + " was ok."});
     }
@@ -157,7 +157,7 @@ class SetCheck : WorkloadCheck {
 
   void report(std::string_view code, const Element& element, Ids shown,
               std::vector<std::string> reasons) {
-    if (element.first_add != kNobody) shown.push_back(element.first_add);
+    if (element.first_add != kNoOperationId) shown.push_back(element.first_add);
     found(code, std::move(shown), std::move(reasons));
   }
 

@@ -57,7 +57,7 @@ WorkloadCheck::Ids WorkloadCheck::ids() const {
   return all;
 }
 
-void WorkloadCheck::judge_keys(const std::function<void(const Ids&)>& judge) {
+void WorkloadCheck::check_each_key(const std::function<void(const Ids&)>& evaluate) {
   is_by_key_ = true;
   if (is_refused()) return;
   for (const Ids& ids : history_.by_key()) {
@@ -66,7 +66,7 @@ void WorkloadCheck::judge_keys(const std::function<void(const Ids&)>& judge) {
     row.method = method_;
     row.operations = ids.size();
     for (const OperationId id : ids) row.in_doubt += operation(id).is_info();
-    judge(ids);
+    evaluate(ids);
   }
 }
 
@@ -102,7 +102,7 @@ Report WorkloadCheck::finish(const std::string& missing) {
   report_.evidence.insert(report_.evidence.end(), own_evidence.begin(), own_evidence.end());
   for (const Kind& kind : kinds_) {
     if (kind.count == 0) continue;
-    const CodeRow& row = row_of_code(kind.code);
+    const CodeSpec& row = row_of_code(kind.code);
     report_.anomalies.push_back({std::string(row.name), std::string(row.code),
                                  std::string(row.title), kind.count, kind.is_forbidden,
                                  kind.first.operations, kind.first.reasons, kind.first.steps});
@@ -134,7 +134,7 @@ bool WorkloadCheck::may_have_happened(const Operation& operation) const {
   return !operation.is_fail() || options_.semantics.fail == FailMeaning::kInDoubt;
 }
 
-std::string WorkloadCheck::who(OperationId id) const {
+std::string WorkloadCheck::process_label(OperationId id) const {
   return "operation " + std::to_string(id) + " by " + history_.process_text(operation(id).process);
 }
 

@@ -78,7 +78,7 @@ class WorkloadCheck {
   WorkloadCheck(const History& history, const CheckOptions& options, WorkloadRules rules);
 
   // Rejects the history with the message `why` and makes the verdict unknown. Only the first
-  // message is kept. Afterwards `ids()` is empty and `judge_keys()` visits no keys.
+  // message is kept. Afterwards `ids()` is empty and `check_each_key()` visits no keys.
   void refuse(const std::string& why);
   bool is_refused() const { return !report_.refusal.empty(); }
   // Selects `options.model`, or `usual` if that is empty. Rejects the history if `options.model` is
@@ -89,8 +89,8 @@ class WorkloadCheck {
   void allow(std::string_view code, bool is_allowed) { kind_of(code).is_forbidden = !is_allowed; }
 
   Ids ids() const;  // all operation ids, unless the history was rejected
-  // Calls `judge` with the operations of each key, and adds a row for each key to the report.
-  void judge_keys(const std::function<void(const Ids&)>& judge);
+  // Calls `evaluate` with the operations of each key, and adds a row for each key to the report.
+  void check_each_key(const std::function<void(const Ids&)>& evaluate);
   // Calls `visit(id, true)` for each invocation and `visit(id, false)` for each ok completion, in
   // history order.
   void each_event(const Ids& ids, const std::function<void(OperationId, bool)>& visit) const;
@@ -114,7 +114,7 @@ class WorkloadCheck {
   // c1", and its completion time.
   std::string text(OperationId id) const { return subject_text(history_, operation(id)); }
   std::string opening(OperationId id) const { return opening_text(history_, operation(id)); }
-  std::string who(OperationId id) const;
+  std::string process_label(OperationId id) const;
   std::string completed(OperationId id) const { return completed_text(history_, operation(id)); }
 
  protected:

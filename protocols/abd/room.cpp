@@ -44,35 +44,35 @@ Options options_of(const Cluster& cluster) {
   return options;
 }
 
-Room room() {
-  Room room;
-  room.name = "abd";
-  room.about = "an atomic register: two rounds to a majority for every read and write, no leader";
-  room.paper =
+ProtocolSpec spec() {
+  ProtocolSpec spec;
+  spec.name = "abd";
+  spec.about = "an atomic register: two rounds to a majority for every read and write, no leader";
+  spec.paper =
       "H. Attiya, A. Bar-Noy, D. Dolev: Sharing Memory Robustly in Message-Passing "
       "Systems, 1995";
-  room.variants = rows_of(variants());
-  room.settings = {
+  spec.variants = rows_of(variants());
+  spec.settings = {
       {"round_timeout", "timeout", "100ms",
        "a round that no majority answered for so long is asked again"},
   };
-  room.workloads = {"register"};
-  room.unserved = {"cas", "delete"};
-  room.roles.emplace();  // the protocol has no roles
-  room.messages = {"Query", "Tagged", "Update", "Updated"};
-  room.marks = {"update_unsynced"};
-  room.serves_with = [](const Settings&, std::size_t nodes) { return nodes / 2 + 1; };
-  room.boot = [](const Cluster& cluster, sim::NodeId) {
+  spec.workloads = {"register"};
+  spec.unserved = {"cas", "delete"};
+  spec.roles.emplace();  // the protocol has no roles
+  spec.messages = {"Query", "Tagged", "Update", "Updated"};
+  spec.failpoints = {"update_unsynced"};
+  spec.serves_with = [](const Settings&, std::size_t nodes) { return nodes / 2 + 1; };
+  spec.boot = [](const Cluster& cluster, sim::NodeId) {
     return sim::runs<Replica>(options_of(cluster).rules);
   };
-  room.client = [](const Cluster& cluster, sim::Node& machine, int process,
+  spec.client = [](const Cluster& cluster, sim::Node& machine, int process,
                    const ClientOptions& client) -> std::unique_ptr<Client> {
     return std::make_unique<Process>(machine, process, options_of(cluster), client);
   };
-  room.properties = [](const Cluster& cluster) -> std::unique_ptr<Properties> {
+  spec.properties = [](const Cluster& cluster) -> std::unique_ptr<Properties> {
     return std::make_unique<AbdProperties>(cluster);
   };
-  return room;
+  return spec;
 }
 
 }  // namespace ordeal::protocols::abd

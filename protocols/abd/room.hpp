@@ -10,6 +10,6 @@ namespace ordeal::protocols::abd {
 Options options_of(const Cluster& cluster);
 
 /// Returns the protocol descriptor for ABD.
-Room room();
+ProtocolSpec spec();
 
 }  // namespace ordeal::protocols::abd

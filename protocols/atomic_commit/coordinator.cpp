@@ -16,7 +16,7 @@ Answer answer_of(const Round<Prepare>& votes) {
 }
 
 // Returns the result of an aborted attempt. Lock conflicts and missing votes are worth a retry.
-Attempted aborted(const Round<Prepare>& votes) {
+AttemptResult aborted(const Round<Prepare>& votes) {
   switch (answer_of(votes)) {
     case Answer::overdrawn:
       return {Outcome::refused("aborted: overdrawn")};
@@ -42,11 +42,11 @@ Outcome Coordinator::perform(const Operation& operation) {
   // Base the retry backoff on the takeover timeout, because an in-doubt transaction holds its locks
   // until a participant takes over. Much earlier retries would only take other locks and make other
   // clients abort.
-  return try_until_done(machine_, client_, options_.patience,
+  return try_until_done(machine_, client_, options_.response_timeout,
                         [&](sim::Duration deadline) { return attempt(operation.parts, deadline); });
 }
 
-Attempted Coordinator::attempt(const std::vector<MicroOperation>& parts, sim::Duration deadline) {
+AttemptResult Coordinator::attempt(const std::vector<MicroOperation>& parts, sim::Duration deadline) {
   Prepare request{{machine_.id(), process_, ++begun_}, {}, {}};
   std::map<sim::NodeId, std::vector<MicroOperation>> by_owner;
   for (const MicroOperation& part : parts) by_owner[options_.owner_of(part.key)].push_back(part);
@@ -78,12 +78,12 @@ Decision Coordinator::decide(Leader& leader, const Round<Prepare>& votes, const 
   for (const auto& [from, vote] : votes.answers()) {
     if (vote.answer != Answer::yes) leader.leave_out(from);
   }
-  if (answer_of(votes) != Answer::yes) return leader.tell(false);
+  if (answer_of(votes) != Answer::yes) return leader.announce_outcome(false);
   if (!votes.silent().empty() && options_.rules.silence_is_no) {
     // Pitfall: in Paxos Commit, the acceptors may have received the missing vote, so the
     // transaction may still commit.
     if (options_.protocol == Protocol::paxos_commit) return std::nullopt;
-    return leader.tell(false);
+    return leader.announce_outcome(false);
   }
   machine_.reached("all_voted_yes");
   return options_.uses_acceptors() ? commit_by_acceptors(asked, accepted) : leader.commit();
@@ -108,7 +108,7 @@ Decision Coordinator::commit_by_acceptors(const Prepare& asked, sim::Inbox<Phase
   return true;
 }
 
-Attempted Coordinator::committed(const std::vector<MicroOperation>& parts,
+AttemptResult Coordinator::committed(const std::vector<MicroOperation>& parts,
                                  const Round<Prepare>& votes) const {
   if (!votes.silent().empty()) return {Outcome::in_doubt("committed, and what it read is lost")};
   std::map<sim::NodeId, std::vector<Value>> seen;

@@ -27,11 +27,11 @@ class Coordinator final : public Client {
   Outcome perform(const Operation& operation) override;
 
  private:
-  Attempted attempt(const std::vector<MicroOperation>& parts, sim::Duration deadline);
+  AttemptResult attempt(const std::vector<MicroOperation>& parts, sim::Duration deadline);
   Decision decide(Leader& leader, const Round<Prepare>& votes, const Prepare& asked,
                   sim::Inbox<Phase2b>& accepted);
   Decision commit_by_acceptors(const Prepare& asked, sim::Inbox<Phase2b>& accepted);
-  Attempted committed(const std::vector<MicroOperation>& parts, const Round<Prepare>& votes) const;
+  AttemptResult committed(const std::vector<MicroOperation>& parts, const Round<Prepare>& votes) const;
 
   sim::Node& machine_;
   const ClientOptions client_;

@@ -21,7 +21,7 @@ Decision Leader::take_over() {
   return options_.uses_acceptors() ? end_by_ballot() : end_by_states();
 }
 
-bool Leader::tell(bool commit) {
+bool Leader::announce_outcome(bool commit) {
   machine_.note(Decided{transaction_, commit, takes_over_});
   for (const sim::NodeId participant : participants_) {
     if (commit) {
@@ -44,7 +44,7 @@ Decision Leader::commit() {
       !prepare<PrepareToCommit>(State::prepared_to_commit, needed)) {
     return std::nullopt;
   }
-  return tell(true);
+  return announce_outcome(true);
 }
 
 // Sends the request to all participants and returns true if at least `needed` reach `state`. Waits
@@ -61,8 +61,8 @@ Decision Leader::end_by_states() {
   const auto round =
       ask_all(machine_, participants_, Inquire{transaction_}, options_.answer_timeout);
   round->wait_for_all();
-  if (count(*round, State::committed) > 0) return tell(true);
-  if (count(*round, State::aborted) > 0) return tell(false);
+  if (count(*round, State::committed) > 0) return announce_outcome(true);
+  if (count(*round, State::aborted) > 0) return announce_outcome(false);
   return options_.protocol == Protocol::three_phase ? end_by_survivors(*round)
                                                     : end_by_quorum(*round);
 }
@@ -74,16 +74,16 @@ Decision Leader::end_by_states() {
 // Pitfall: a restarted participant may be prepared to commit although the others aborted in its
 // absence and are now down. Its state therefore counts only if every participant replies.
 Decision Leader::end_by_survivors(const Round<Inquire>& answers) {
-  const bool is_everybody = answers.answers().size() == participants_.size();
+  const bool is_all_participants = answers.answers().size() == participants_.size();
   std::vector<State> states;
   for (const auto& answer : answers.answers()) {
-    const bool counts = is_everybody || !answer.reply.was_down || !options_.rules.survivors_decide;
+    const bool counts = is_all_participants || !answer.reply.was_down || !options_.rules.survivors_decide;
     if (counts) states.push_back(answer.reply.state);
   }
   if (states.empty()) return std::nullopt;
   const bool commits = std::ranges::find(states, State::prepared_to_commit) != states.end();
   if (commits && !prepare<PrepareToCommit>(State::prepared_to_commit, 1)) return std::nullopt;
-  return tell(commits);
+  return announce_outcome(commits);
 }
 
 // Applies the termination rule of quorum commit (Skeen 1982). A participant prepares for only one
@@ -96,14 +96,14 @@ Decision Leader::end_by_quorum(const Round<Inquire>& answers) {
   const std::size_t for_commit = count(answers, State::prepared_to_commit);
   if (for_commit > 0 && for_commit + open >= to_commit &&
       prepare<PrepareToCommit>(State::prepared_to_commit, to_commit)) {
-    return tell(true);
+    return announce_outcome(true);
   }
   if (count(answers, State::prepared_to_abort) + open < to_abort) return std::nullopt;
   if (options_.rules.abort_is_prepared &&
       !prepare<PrepareToAbort>(State::prepared_to_abort, to_abort)) {
     return std::nullopt;
   }
-  return tell(false);
+  return announce_outcome(false);
 }
 
 // Paxos
@@ -152,7 +152,7 @@ Decision Leader::end_by_ballot() {
   const auto accepts = std::ranges::count_if(
       round->answers(), [](const auto& answer) { return answer.reply.accepts; });
   if (static_cast<std::size_t>(accepts) < options_.acceptor_majority()) return std::nullopt;
-  return tell(yes.size() == participants_.size());
+  return announce_outcome(yes.size() == participants_.size());
 }
 
 }  // namespace ordeal::protocols::atomic_commit

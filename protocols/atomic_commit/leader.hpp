@@ -35,7 +35,7 @@ class Leader {
   /// Excludes a participant that voted no. It has already aborted and needs no further messages.
   void leave_out(sim::NodeId participant) { std::erase(participants_, participant); }
   /// Sends Commit or Abort to all participants, without waiting. Returns `commit`.
-  bool tell(bool commit);
+  bool announce_outcome(bool commit);
 
  private:
   template <class Question>

@@ -53,7 +53,7 @@ struct Options {
   /// The takeover timeout. A transaction's first participant takes over after this long without a
   /// message, the second after twice as long, and so on. Must exceed three times `answer_timeout`,
   /// during which the coordinator may still decide. Also determines the client's retry backoff.
-  sim::Duration patience = std::chrono::milliseconds(200);
+  sim::Duration response_timeout = std::chrono::milliseconds(200);
   Rules rules;
 
   /// Returns the node that stores `key`.

@@ -200,12 +200,12 @@ State Participant::settle(const TransactionId& transaction) {
 // Attempts repeat, so they resume after a partition heals.
 void Participant::watch_for_ever() {
   while (true) {
-    sim::Duration pause = options_.patience;  // no new branch can time out sooner
+    sim::Duration pause = options_.response_timeout;  // no new branch can time out sooner
     for (auto& [transaction, branch] : branches_) {
       if (branch.is_taken_over) continue;
       const auto place = std::ranges::find(branch.participants, node_.id());
-      const auto patience = options_.patience * (1 + (place - branch.participants.begin()));
-      const sim::Duration left = branch.heard + patience - node_.clock().monotonic();
+      const auto response_timeout = options_.response_timeout * (1 + (place - branch.participants.begin()));
+      const sim::Duration left = branch.heard + response_timeout - node_.clock().monotonic();
       if (left > sim::Duration::zero()) {
         pause = std::min(pause, left);
         continue;

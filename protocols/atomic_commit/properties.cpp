@@ -23,12 +23,12 @@ CommitProperties::CommitProperties(sim::World& world)
       agreement_(declare("agreement", PropertyKind::always)),
       no_reversal_(declare("no-reversal", PropertyKind::always)),
       commit_needs_every_yes_(declare("commit-needs-every-yes", PropertyKind::always)),
-      everybody_comes_to_an_end_(declare("everybody-comes-to-an-end", PropertyKind::eventually)),
+      all_terminate_(declare("everybody-comes-to-an-end", PropertyKind::eventually)),
       committed_over_many_(declare("committed-over-many", PropertyKind::sometimes)),
       commit_was_found_(declare("commit-was-found", PropertyKind::sometimes)),
       abort_was_found_(declare("abort-was-found", PropertyKind::sometimes)),
       several_took_over_(declare("several-took-over", PropertyKind::sometimes)),
-      somebody_was_blocked_(declare("somebody-was-blocked", PropertyKind::sometimes)) {
+      some_node_blocked_(declare("somebody-was-blocked", PropertyKind::sometimes)) {
   world.watch<Began>([this](const Began& fact, sim::Node&) {
     shadow_of(fact.transaction).participants = fact.participants;
   });
@@ -64,7 +64,7 @@ CommitProperties::CommitProperties(sim::World& world)
     const auto doubt = its.doubts.find(node.id());
     if (doubt != its.doubts.end() && !doubt->second.until) {
       doubt->second.until = world_.now();
-      if (world_.now() - doubt->second.since >= kLong) held(somebody_was_blocked_);
+      if (world_.now() - doubt->second.since >= kLong) held(some_node_blocked_);
     }
     on_end(fact.transaction, fact.commit, node);
   });
@@ -102,7 +102,7 @@ void CommitProperties::on_end(const TransactionId& transaction, bool commit,
 }
 
 void CommitProperties::finish() {
-  if (world_.now() - mended_ < kSettling) return;
+  if (world_.now() - healed_at_ < kSettling) return;
   for (std::uint32_t i = 0; i < world_.node_count(); ++i) {
     const sim::Node& node = world_.node(sim::NodeId{i});
     const Site* site = node.program<Site>();
@@ -111,7 +111,7 @@ void CommitProperties::finish() {
       const auto doubt = shadow_of(transaction).doubts.find(node.id());
       const bool is_old = doubt != shadow_of(transaction).doubts.end() &&
                           world_.now() - doubt->second.since >= kSettling;
-      expect(everybody_comes_to_an_end_, !is_old, [&] {
+      expect(all_terminate_, !is_old, [&] {
         return node.name() + " still does not know how " + transaction_name(world_, transaction) +
                " ends";
       });

@@ -26,7 +26,7 @@ class CommitProperties final : public WatchingProperties {
  public:
   /// Watches the nodes of `world`. REQUIRES: the nodes have not started yet.
   explicit CommitProperties(sim::World& world);
-  void before_mending() override { mended_ = world_.now(); }
+  void before_healing() override { healed_at_ = world_.now(); }
   void finish() override;
   /// Returns the longest in-doubt periods, each with the participant, its locked keys, and the
   /// number of transactions that it rejected as a result.
@@ -65,15 +65,15 @@ class CommitProperties final : public WatchingProperties {
   std::size_t agreement_;
   std::size_t no_reversal_;
   std::size_t commit_needs_every_yes_;
-  std::size_t everybody_comes_to_an_end_;
+  std::size_t all_terminate_;
   std::size_t committed_over_many_;
   std::size_t commit_was_found_;
   std::size_t abort_was_found_;
   std::size_t several_took_over_;
-  std::size_t somebody_was_blocked_;
+  std::size_t some_node_blocked_;
   std::deque<Shadow> shadows_;  // in order of transaction start
   ByTransaction<std::size_t> places_;  // index into `shadows_`
-  sim::Time mended_{};
+  sim::Time healed_at_{};
 };
 
 }  // namespace ordeal::protocols::atomic_commit

@@ -64,7 +64,7 @@ const std::vector<Variant<Rules>>& variants() {
   return rows;
 }
 
-std::vector<SettingRow> settings() {
+std::vector<SettingSpec> settings() {
   return {
       {"protocol", "three_phase|quorum|consensus|paxos_commit", "paxos_commit",
        "what keeps participants from waiting for their coordinator"},
@@ -100,9 +100,9 @@ std::vector<StateRow> state_of(const sim::World& world, const Site& site) {
   return {stored, doubt};
 }
 
-void watch_states(sim::World& world, const TellState& tell) {
-  const auto look = [tell, &world](const auto&, sim::Node& node) {
-    if (const Site* site = node.program<Site>()) tell(node, state_of(world, *site));
+void watch_states(sim::World& world, const StateCallback& report_state) {
+  const auto look = [report_state, &world](const auto&, sim::Node& node) {
+    if (const Site* site = node.program<Site>()) report_state(node, state_of(world, *site));
   };
   world.watch<VotedYes>(look);
   world.watch<Concluded>(look);
@@ -110,9 +110,9 @@ void watch_states(sim::World& world, const TellState& tell) {
 }
 
 // Groups the events that end one transaction on all nodes, for diagrams.
-void watch_cuts(sim::World& world, const TellCut& tell) {
-  const auto look = [tell, &world](const auto& fact, const sim::Node&) {
-    tell(transaction_name(world, fact.transaction), fact.commit ? "commits" : "aborts");
+void watch_cuts(sim::World& world, const CutCallback& report_state) {
+  const auto look = [report_state, &world](const auto& fact, const sim::Node&) {
+    report_state(transaction_name(world, fact.transaction), fact.commit ? "commits" : "aborts");
   };
   world.watch<Decided>(look);
   world.watch<Concluded>(look);
@@ -148,40 +148,40 @@ Options options_of(const Cluster& cluster) {
                            cluster.nodes.end());
   options.commit_quorum = settings.word("commit_quorum", options.commit_quorum);
   options.answer_timeout = settings.duration("answer_timeout", options.answer_timeout);
-  options.patience = settings.duration("patience", options.patience);
+  options.response_timeout = settings.duration("patience", options.response_timeout);
   options.rules = rules_of(variants(), cluster.variant);
   return options;
 }
 
-Room room() {
-  Room room;
-  room.name = "atomic_commit";
-  room.about = "all commit or all abort, and nobody waits for a coordinator that is down";
-  room.paper =
+ProtocolSpec spec() {
+  ProtocolSpec spec;
+  spec.name = "atomic_commit";
+  spec.about = "all commit or all abort, and nobody waits for a coordinator that is down";
+  spec.paper =
       "D. Skeen: Nonblocking Commit Protocols, 1981, and A Quorum-Based Commit Protocol, 1982; "
       "J. Gray, L. Lamport: Consensus on Transaction Commit, 2006";
-  room.variants = rows_of(variants());
-  room.prerequisites = prerequisites();
-  room.settings = settings();
-  room.workloads = {"list-append", "rw-register", "bank"};
-  room.messages = {"Prepare", "Vote",  "Inquire", "Standing", "PrepareToCommit", "PrepareToAbort",
+  spec.variants = rows_of(variants());
+  spec.prerequisites = prerequisites();
+  spec.settings = settings();
+  spec.workloads = {"list-append", "rw-register", "bank"};
+  spec.messages = {"Prepare", "Vote",  "Inquire", "Standing", "PrepareToCommit", "PrepareToAbort",
                    "Commit",  "Abort", "Phase1a", "Phase1b",  "Phase2a",         "Phase2b"};
-  room.roles = {{"participant"}};
-  room.marks = {"voted_yes", "all_voted_yes"};
-  room.object = object;
-  room.boot = [](const Cluster& cluster, sim::NodeId) {
+  spec.roles = {{"participant"}};
+  spec.failpoints = {"voted_yes", "all_voted_yes"};
+  spec.object = object;
+  spec.boot = [](const Cluster& cluster, sim::NodeId) {
     return sim::runs<Site>(options_of(cluster));
   };
-  room.client = [](const Cluster& cluster, sim::Node& machine, int process,
+  spec.client = [](const Cluster& cluster, sim::Node& machine, int process,
                    const ClientOptions& client) -> std::unique_ptr<Client> {
     return std::make_unique<Coordinator>(machine, process, client, options_of(cluster));
   };
-  room.properties = [](const Cluster& cluster) -> std::unique_ptr<Properties> {
+  spec.properties = [](const Cluster& cluster) -> std::unique_ptr<Properties> {
     return std::make_unique<CommitProperties>(cluster.world);
   };
-  room.watch_states = watch_states;
-  room.watch_cuts = watch_cuts;
-  return room;
+  spec.watch_states = watch_states;
+  spec.watch_cuts = watch_cuts;
+  return spec;
 }
 
 }  // namespace ordeal::protocols::atomic_commit

@@ -10,6 +10,6 @@ namespace ordeal::protocols::atomic_commit {
 Options options_of(const Cluster& cluster);
 
 /// Returns the protocol descriptor for `atomic_commit`.
-Room room();
+ProtocolSpec spec();
 
 }  // namespace ordeal::protocols::atomic_commit

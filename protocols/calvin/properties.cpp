@@ -14,7 +14,7 @@ CalvinProperties::CalvinProperties(sim::World& world, const Options& options)
       one_place_(declare("one-place", PropertyKind::always)),
       all_or_nothing_(declare("all-or-nothing", PropertyKind::always)),
       changes_follow_the_log_(declare("changes-follow-the-log", PropertyKind::always)),
-      everybody_catches_up_(declare("everybody-catches-up", PropertyKind::eventually)),
+      all_catch_up_(declare("everybody-catches-up", PropertyKind::eventually)),
       overtaken_(declare("overtaken", PropertyKind::sometimes)),
       aborted_by_all_(declare("aborted-by-all", PropertyKind::sometimes)),
       log_was_replayed_(declare("log-was-replayed", PropertyKind::sometimes)) {
@@ -67,22 +67,22 @@ void CalvinProperties::on_finished(const Finished& fact, const sim::Node& node) 
   if (!fact.is_committed && !is_first) held(aborted_by_all_);
 }
 
-void CalvinProperties::before_mending() {
-  mended_ = world_.now();
+void CalvinProperties::before_healing() {
+  healed_at_ = world_.now();
   const auto* sequencer = world_.node(options_.sequencer).program<Sequencer>();
-  if (sequencer != nullptr) durable_when_mended_ = sequencer->durable();
+  if (sequencer != nullptr) durable_when_healed_ = sequencer->durable();
 }
 
 // Checks liveness, but only if the run continued for at least `kCatchUp` after faults were healed.
 void CalvinProperties::finish() {
-  if (world_.now() - mended_ < kCatchUp) return;
+  if (world_.now() - healed_at_ < kCatchUp) return;
   for (const sim::NodeId id : options_.schedulers) {
     const auto* scheduler = world_.node(id).program<Scheduler>();
     if (scheduler == nullptr) continue;
-    expect(everybody_catches_up_, scheduler->finished() >= durable_when_mended_, [&] {
+    expect(all_catch_up_, scheduler->finished() >= durable_when_healed_, [&] {
       return world_.node(id).name() + " has done the log up to place " +
              std::to_string(scheduler->finished()) + ", and it went to place " +
-             std::to_string(durable_when_mended_) + " before the faults were mended";
+             std::to_string(durable_when_healed_) + " before the faults were mended";
     });
   }
 }

@@ -18,7 +18,7 @@ class CalvinProperties final : public WatchingProperties {
   /// Observes the nodes of `world`.
   /// REQUIRES: the nodes have not started yet.
   CalvinProperties(sim::World& world, const Options& options);
-  void before_mending() override;
+  void before_healing() override;
   void finish() override;
 
  private:
@@ -41,14 +41,14 @@ class CalvinProperties final : public WatchingProperties {
   std::map<std::pair<std::uint64_t, std::uint64_t>, Index> places_;  // by (session, serial)
   std::map<std::pair<sim::NodeId, std::string>, Index> last_changes_;  // by (node, key)
   std::map<sim::NodeId, Index> last_finished_;
-  sim::Time mended_{};
-  Index durable_when_mended_ = 0;
+  sim::Time healed_at_{};
+  Index durable_when_healed_ = 0;
 
   const std::size_t one_order_;
   const std::size_t one_place_;
   const std::size_t all_or_nothing_;
   const std::size_t changes_follow_the_log_;
-  const std::size_t everybody_catches_up_;
+  const std::size_t all_catch_up_;
   const std::size_t overtaken_;
   const std::size_t aborted_by_all_;
   const std::size_t log_was_replayed_;

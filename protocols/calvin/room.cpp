@@ -43,16 +43,16 @@ std::vector<StateRow> state_of(const Scheduler& scheduler) {
   return {row};
 }
 
-void watch_states(sim::World& world, const TellState& tell) {
-  world.watch<Finished>([tell](const Finished&, sim::Node& node) {
-    if (const auto* scheduler = node.program<Scheduler>()) tell(node, state_of(*scheduler));
+void watch_states(sim::World& world, const StateCallback& report_state) {
+  world.watch<Finished>([report_state](const Finished&, sim::Node& node) {
+    if (const auto* scheduler = node.program<Scheduler>()) report_state(node, state_of(*scheduler));
   });
 }
 
 // Groups each transaction's commit or abort events across all nodes, for diagrams.
-void watch_cuts(sim::World& world, const TellCut& tell) {
-  world.watch<Finished>([tell](const Finished& fact, const sim::Node&) {
-    tell("place " + std::to_string(fact.index), fact.is_committed ? "commits" : "aborts");
+void watch_cuts(sim::World& world, const CutCallback& report_state) {
+  world.watch<Finished>([report_state](const Finished& fact, const sim::Node&) {
+    report_state("place " + std::to_string(fact.index), fact.is_committed ? "commits" : "aborts");
   });
 }
 
@@ -69,47 +69,47 @@ Options options_of(const Cluster& cluster) {
   return options;
 }
 
-Room room() {
-  Room room;
-  room.name = "calvin";
-  room.about = "a transactional store over many nodes: first one order, then everybody follows it";
-  room.paper =
+ProtocolSpec spec() {
+  ProtocolSpec spec;
+  spec.name = "calvin";
+  spec.about = "a transactional store over many nodes: first one order, then everybody follows it";
+  spec.paper =
       "A. Thomson and others: Calvin: Fast Distributed Transactions for Partitioned Database "
       "Systems, 2012";
-  room.variants = rows_of(variants());
-  room.prerequisites = {
+  spec.variants = rows_of(variants());
+  spec.prerequisites = {
       {{"forget_the_position"}, "reads", "beside"},
       {{"each_for_itself"}, kNeedsWorkload, "bank"},
   };
-  room.settings = {
+  spec.settings = {
       {"reads", "log|beside", "log",
        "transactions that only read get a place in the log, too; or are answered beside it, for a "
        "place that is done"},
       {"answer_timeout", "timeout", "50ms",
        "whoever does not answer for so long is asked again; more than a round trip and a sync"},
   };
-  room.workloads = {"list-append", "rw-register", "bank"};
-  room.messages = {"Submit",  "Ordered", "Fetch",    "Batch",  "AskConsent",
+  spec.workloads = {"list-append", "rw-register", "bank"};
+  spec.messages = {"Submit",  "Ordered", "Fetch",    "Batch",  "AskConsent",
                    "Consent", "Collect", "Executed", "ReadAt", "Seen"};
-  room.roles = {{"sequencer", "scheduler"}};
-  room.object = [](const Settings&, std::size_t nodes) -> std::string {
+  spec.roles = {{"sequencer", "scheduler"}};
+  spec.object = [](const Settings&, std::size_t nodes) -> std::string {
     return nodes < 2 ? "there has to be a node that orders, and one that executes" : "";
   };
-  room.boot = [](const Cluster& cluster, sim::NodeId node) -> std::shared_ptr<const sim::Boot> {
+  spec.boot = [](const Cluster& cluster, sim::NodeId node) -> std::shared_ptr<const sim::Boot> {
     const Options options = options_of(cluster);
     if (node == options.sequencer) return sim::runs<Sequencer>(options);
     return sim::runs<Scheduler>(options);
   };
-  room.client = [](const Cluster& cluster, sim::Node& machine, int process,
+  spec.client = [](const Cluster& cluster, sim::Node& machine, int process,
                    const ClientOptions& client) -> std::unique_ptr<Client> {
     return std::make_unique<CalvinClient>(machine, process, client, options_of(cluster));
   };
-  room.properties = [](const Cluster& cluster) -> std::unique_ptr<Properties> {
+  spec.properties = [](const Cluster& cluster) -> std::unique_ptr<Properties> {
     return std::make_unique<CalvinProperties>(cluster.world, options_of(cluster));
   };
-  room.watch_states = watch_states;
-  room.watch_cuts = watch_cuts;
-  return room;
+  spec.watch_states = watch_states;
+  spec.watch_cuts = watch_cuts;
+  return spec;
 }
 
 }  // namespace ordeal::protocols::calvin

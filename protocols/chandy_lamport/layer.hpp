@@ -23,7 +23,7 @@ struct Options {
   /// The delay between an initiator's snapshots. Empty disables periodic snapshots.
   std::optional<sim::Distribution> every;
   std::size_t initiators = 1;  ///< processes 1 to `initiators` start snapshots
-  sim::Duration patience{};  ///< a snapshot that takes longer counts as failed
+  sim::Duration snapshot_timeout{};  ///< a snapshot that takes longer counts as failed
   Rules rules;
 
   Place place_of(sim::NodeId node) const { return node.value - nodes.front().value + 1; }

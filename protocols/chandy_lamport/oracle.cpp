@@ -129,7 +129,7 @@ std::optional<Judgement> Oracle::on_finished(Place at, const Finished& part) {
   }
   if (snapshot.finished.size() != states_.size()) return std::nullopt;
   --under_way_;
-  const Judgement judgement = judge(snapshot);
+  const Judgement judgement = evaluate(snapshot);
   snapshot.forget_states();
   return judgement;
 }
@@ -143,7 +143,7 @@ void Oracle::Snapshot::forget_states() {
 
 // Checks
 
-Judgement Oracle::judge(const Snapshot& snapshot) const {
+Judgement Oracle::evaluate(const Snapshot& snapshot) const {
   Judgement judgement;
   judgement.inconsistent = inconsistency(snapshot);
   judgement.inconsistent_clocks = inconsistency_of_clocks(snapshot);

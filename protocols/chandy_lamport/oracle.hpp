@@ -104,7 +104,7 @@ class Oracle {
   bool is_before(const Snapshot& snapshot, const Step& step) const {
     return step.number <= *snapshot.cut[step.at - 1];
   }
-  Judgement judge(const Snapshot& snapshot) const;
+  Judgement evaluate(const Snapshot& snapshot) const;
   std::string inconsistency(const Snapshot& snapshot) const;
   std::string inconsistency_of_clocks(const Snapshot& snapshot) const;
   InFlight left_by(const Snapshot& snapshot) const;

@@ -31,7 +31,7 @@ SnapshotProperties::SnapshotProperties(const Cluster& cluster, const Options& op
       detected_is_true_(declare("detected-is-true", PropertyKind::always)),
       true_is_detected_(declare("true-is-detected", PropertyKind::always)),
       snapshots_complete_(declare("snapshots-complete", PropertyKind::eventually)),
-      everybody_is_served_(declare("everybody-is-served", PropertyKind::eventually)),
+      all_are_served_(declare("everybody-is-served", PropertyKind::eventually)),
       channels_held_messages_(declare("channels-held-messages", PropertyKind::sometimes)),
       snapshots_overlapped_(declare("snapshots-overlapped", PropertyKind::sometimes)),
       cut_was_no_instant_(declare("cut-was-no-instant", PropertyKind::sometimes)),
@@ -133,9 +133,9 @@ void SnapshotProperties::on_assembled(const Assembled& fact, sim::Node&) {
 
 // A paused node or a slow link delays markers until it is healed, so the timeout starts then.
 void SnapshotProperties::finish() {
-  if (world_.now() - mended_ < options_.patience) return;
+  if (world_.now() - healed_at_ < options_.snapshot_timeout) return;
   for (const auto& [snapshot, when] : begun_) {
-    if (world_.now() - when < options_.patience) continue;
+    if (world_.now() - when < options_.snapshot_timeout) continue;
     broke(snapshots_complete_,
           "snapshot " + std::to_string(snapshot.number) + " of " +
               world_.node(snapshot.initiator).name() + ", begun at " +
@@ -146,7 +146,7 @@ void SnapshotProperties::finish() {
   if (!options_.app.is_served) return;
   for (const sim::NodeId node : options_.nodes) {
     const bool is_served = served_.contains(options_.place_of(node));
-    expect(everybody_is_served_,
+    expect(all_are_served_,
            is_served ? "" : world_.node(node).name() + " never came to what it waits for");
   }
 }

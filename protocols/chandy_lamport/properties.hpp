@@ -15,7 +15,7 @@ namespace ordeal::protocols::chandy_lamport {
 class SnapshotProperties final : public WatchingProperties {
  public:
   SnapshotProperties(const Cluster& cluster, const Options& options);
-  void before_mending() override { mended_ = world_.now(); }
+  void before_healing() override { healed_at_ = world_.now(); }
   void finish() override;
 
  private:
@@ -42,13 +42,13 @@ class SnapshotProperties final : public WatchingProperties {
   const std::size_t detected_is_true_;
   const std::size_t true_is_detected_;
   const std::size_t snapshots_complete_;
-  const std::size_t everybody_is_served_;
+  const std::size_t all_are_served_;
   const std::size_t channels_held_messages_;
   const std::size_t snapshots_overlapped_;
   const std::size_t cut_was_no_instant_;
   const std::size_t stable_was_detected_;
 
-  sim::Time mended_{};
+  sim::Time healed_at_{};
   std::set<Place> served_;
   std::map<SnapshotId, sim::Time> begun_;  // start times of unassembled snapshots
 };

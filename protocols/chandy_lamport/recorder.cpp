@@ -17,7 +17,7 @@ Recorder::Recorder(sim::Node& node, const Rules& rules, std::vector<sim::NodeId>
 
 SnapshotId Recorder::begin() {
   const SnapshotId snapshot{node_.id(), ++begun_};
-  finish_if_whole(record(snapshot));
+  finish_if_complete(record(snapshot));
   return snapshot;
 }
 
@@ -52,7 +52,7 @@ void Recorder::on_marker(const Marker& marker, sim::NodeId from) {
   // On the first marker, record the local state. The marker's channel is recorded as empty.
   if (place == recordings_.end()) place = record(marker.snapshot);
   place->second.open.erase(from);
-  finish_if_whole(place);
+  finish_if_complete(place);
 }
 
 void Recorder::on_message(const sim::Payload& message, sim::NodeId from) {
@@ -77,7 +77,7 @@ void Recorder::send_marker(sim::NodeId to, const Marker& marker) {
   }
 }
 
-void Recorder::finish_if_whole(Recordings::iterator place) {
+void Recorder::finish_if_complete(Recordings::iterator place) {
   if (!place->second.open.empty()) return;
   const Part part = std::move(place->second.part);
   recordings_.erase(place);

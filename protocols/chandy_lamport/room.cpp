@@ -42,25 +42,25 @@ const std::vector<Variant<Rules>>& variants() {
 }
 
 // A registered application, with the function that boots a snapshot layer for it.
-struct AppRow {
+struct AppSpec {
   std::string name;
   AppTable table;
   std::shared_ptr<const sim::Boot> (*boot)(const Options&);
 };
 template <class App>
-AppRow row(const std::string& name) {
+AppSpec row(const std::string& name) {
   return {name, table_of<App>(), [](const Options& options) -> std::shared_ptr<const sim::Boot> {
             return sim::runs<Layer<App>>(options);
           }};
 }
-const AppRow& app_of(const Cluster& cluster) {
-  static const std::vector<AppRow> rows = {
+const AppSpec& app_of(const Cluster& cluster) {
+  static const std::vector<AppSpec> rows = {
       row<Transfers>("transfers"), row<TokenRing>("token"), row<Diffusion>("work"),
       row<Locks>("locks"),         row<Mutex>("mutex"),
   };
   const std::string name = SettingsReader(cluster.settings).word("program", "transfers");
   const auto found =
-      std::find_if(rows.begin(), rows.end(), [&](const AppRow& each) { return each.name == name; });
+      std::find_if(rows.begin(), rows.end(), [&](const AppSpec& each) { return each.name == name; });
   return *found;
 }
 
@@ -75,26 +75,26 @@ std::optional<sim::Distribution> unless_never(const SettingsReader& settings,
 // Runs `{operator: snapshot, at: n1}` or `{operator: move, at: n1}`. Returns an error message, or
 // an empty string on success.
 template <class Question>
-std::string ask(const Cluster& cluster, sim::Node& desk, const Command& command) {
+std::string ask(const Cluster& cluster, sim::Node& admin, const Command& command) {
   const auto at = command.words.find("at");
   sim::Node* node = at == command.words.end() ? nullptr : cluster.world.find(at->second);
   if (node == nullptr || node->id().value >= cluster.nodes.size()) {
     return command.name + " needs a node: {operator: " + command.name + ", at: n1}";
   }
-  const auto answer = desk.call(node->id(), Question{}, std::chrono::seconds(1));
+  const auto answer = admin.call(node->id(), Question{}, std::chrono::seconds(1));
   return answer ? "" : node->name() + " does not answer";
 }
 
-std::string operate(const Cluster& cluster, sim::Node& desk, const Command& command) {
-  return command.name == "snapshot" ? ask<TakeSnapshot>(cluster, desk, command)
-                                    : ask<Move>(cluster, desk, command);
+std::string operate(const Cluster& cluster, sim::Node& admin, const Command& command) {
+  return command.name == "snapshot" ? ask<TakeSnapshot>(cluster, admin, command)
+                                    : ask<Move>(cluster, admin, command);
 }
 
 // Reports each snapshot's cut for diagrams: the point at which each process recorded its state.
-void watch_cuts(sim::World& world, const TellCut& tell) {
-  world.watch<Recorded>([tell, &world](const Recorded& fact, const sim::Node&) {
+void watch_cuts(sim::World& world, const CutCallback& report_cut) {
+  world.watch<Recorded>([report_cut, &world](const Recorded& fact, const sim::Node&) {
     const std::string& initiator = world.node(fact.snapshot.initiator).name();
-    tell("snapshot " + initiator + '/' + std::to_string(fact.snapshot.number), "");
+    report_cut("snapshot " + initiator + '/' + std::to_string(fact.snapshot.number), "");
   });
 }
 
@@ -109,23 +109,23 @@ Options options_of(const Cluster& cluster) {
   options.pace = unless_never(settings, "pace", milliseconds(1), milliseconds(20));
   options.every = unless_never(settings, "snapshot_every", milliseconds(100), milliseconds(500));
   options.initiators = settings.count("initiators", options.initiators);
-  options.patience = settings.duration("patience", std::chrono::seconds(2));
+  options.snapshot_timeout = settings.duration("patience", std::chrono::seconds(2));
   options.rules = rules_of(variants(), cluster.variant);
   return options;
 }
 
-Room room() {
-  Room room;
-  room.name = "chandy_lamport";
-  room.about = "snapshots of a running program, by markers that no process waits for";
-  room.paper =
+ProtocolSpec spec() {
+  ProtocolSpec spec;
+  spec.name = "chandy_lamport";
+  spec.about = "snapshots of a running program, by markers that no process waits for";
+  spec.paper =
       "K. M. Chandy, L. Lamport: Distributed Snapshots: Determining Global States of Distributed "
       "Systems, 1985";
-  room.variants = rows_of(variants());
-  room.prerequisites = {
+  spec.variants = rows_of(variants());
+  spec.prerequisites = {
       {{"initiators"}, "snapshot_every", "!0s"},
   };
-  room.settings = {
+  spec.settings = {
       {"program", "transfers|token|work|locks|mutex", "transfers",
        "what snapshots are taken of: money that is sent about, a token on a ring, work that is "
        "shared and comes to an end, locks that end in a deadlock, Lamport's mutual exclusion"},
@@ -137,31 +137,31 @@ Room room() {
       {"patience", "duration", "2s",
        "a snapshot begun so long before the end of the run has to be whole by then"},
   };
-  room.commands = {
+  spec.commands = {
       {"snapshot", "begins a snapshot at a node", "{operator: snapshot, at: n1}", {{"at", "node"}}},
       {"move", "lets a node's program take a step", "{operator: move, at: n1}", {{"at", "node"}}},
   };
-  room.roles.emplace();  // the protocol has no roles
-  room.messages = {"Marker",      "Part",         "Transfer", "Token", "Work", "Timed",
+  spec.roles.emplace();  // the protocol has no roles
+  spec.messages = {"Marker",      "Part",         "Transfer", "Token", "Work", "Timed",
                    "LockMessage", "TakeSnapshot", "Taken",    "Move",  "Moved"};
-  room.rare = {
+  spec.rare = {
       {{"Transfer"}, "program", "transfers"}, {{"Token"}, "program", "token"},
       {{"Work"}, "program", "work"},          {{"LockMessage"}, "program", "locks"},
       {{"Timed"}, "program", "mutex"},        {{"TakeSnapshot", "Taken", "Move", "Moved"}, "", ""},
   };
-  room.needs_fifo = true;
-  room.object = [](const Settings&, std::size_t nodes) -> std::string {
+  spec.needs_fifo = true;
+  spec.object = [](const Settings&, std::size_t nodes) -> std::string {
     return nodes < 2 ? "a process needs another one to send to" : "";
   };
-  room.boot = [](const Cluster& cluster, sim::NodeId) {
+  spec.boot = [](const Cluster& cluster, sim::NodeId) {
     return app_of(cluster).boot(options_of(cluster));
   };
-  room.operate = operate;
-  room.properties = [](const Cluster& cluster) -> std::unique_ptr<Properties> {
+  spec.operate = operate;
+  spec.properties = [](const Cluster& cluster) -> std::unique_ptr<Properties> {
     return std::make_unique<SnapshotProperties>(cluster, options_of(cluster));
   };
-  room.watch_cuts = watch_cuts;
-  return room;
+  spec.watch_cuts = watch_cuts;
+  return spec;
 }
 
 }  // namespace ordeal::protocols::chandy_lamport

@@ -10,6 +10,6 @@ namespace ordeal::protocols::chandy_lamport {
 Options options_of(const Cluster& cluster);
 
 /// Returns the protocol descriptor for `chandy_lamport`.
-Room room();
+ProtocolSpec spec();
 
 }  // namespace ordeal::protocols::chandy_lamport

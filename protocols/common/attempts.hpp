@@ -12,7 +12,7 @@
 namespace ordeal::protocols {
 
 /// The result of one attempt at a transaction.
-struct Attempted {
+struct AttemptResult {
   Outcome outcome;
   bool is_worth_another = false;  ///< True if the attempt was aborted and a retry might succeed.
 };
@@ -23,18 +23,18 @@ struct Attempted {
 /// transactions do not collide again. The maximum sleep starts at `patience / 4` and doubles up to
 /// `2 * patience`. Blocks.
 template <class Attempt>
-Outcome try_until_done(sim::Node& machine, const ClientOptions& options, sim::Duration patience,
+Outcome try_until_done(sim::Node& machine, const ClientOptions& options, sim::Duration response_timeout,
                        const Attempt& attempt) {
   const sim::Duration deadline = machine.clock().monotonic() + options.timeout;
-  sim::Duration longest = patience / 4;
+  sim::Duration longest = response_timeout / 4;
   while (true) {
-    Attempted attempted = attempt(deadline);
+    AttemptResult attempted = attempt(deadline);
     if (!attempted.is_worth_another || !options.retries) return std::move(attempted.outcome);
     const sim::Duration pause =
         machine.draw("retry_pause", sim::Distribution::uniform({}, longest));
     if (machine.clock().monotonic() + pause >= deadline) return std::move(attempted.outcome);
     machine.sleep(pause);
-    longest = std::min(2 * longest, 2 * patience);
+    longest = std::min(2 * longest, 2 * response_timeout);
   }
 }
 

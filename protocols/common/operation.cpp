@@ -8,18 +8,18 @@ namespace ordeal::protocols {
 namespace {
 
 constexpr std::array kFunctions = {
-    FunctionRow{Function::read, "read", Spelling::key, true},
-    FunctionRow{Function::write, "write", Spelling::assignment},
-    FunctionRow{Function::cas, "cas", Spelling::swap},
-    FunctionRow{Function::add, "add", Spelling::amount},
-    FunctionRow{Function::remove, "delete", Spelling::key},
-    FunctionRow{Function::enqueue, "enqueue", Spelling::amount},
-    FunctionRow{Function::dequeue, "dequeue", Spelling::key, true},
-    FunctionRow{Function::acquire, "acquire", Spelling::key, true},
-    FunctionRow{Function::release, "release", Spelling::key},
-    FunctionRow{Function::generate, "generate", Spelling::key, true},
-    FunctionRow{Function::send, "send", Spelling::amount, true},
-    FunctionRow{Function::poll, "poll", Spelling::key, true},
+    FunctionSpec{Function::read, "read", OperationSyntax::key, true},
+    FunctionSpec{Function::write, "write", OperationSyntax::assignment},
+    FunctionSpec{Function::cas, "cas", OperationSyntax::swap},
+    FunctionSpec{Function::add, "add", OperationSyntax::amount},
+    FunctionSpec{Function::remove, "delete", OperationSyntax::key},
+    FunctionSpec{Function::enqueue, "enqueue", OperationSyntax::amount},
+    FunctionSpec{Function::dequeue, "dequeue", OperationSyntax::key, true},
+    FunctionSpec{Function::acquire, "acquire", OperationSyntax::key, true},
+    FunctionSpec{Function::release, "release", OperationSyntax::key},
+    FunctionSpec{Function::generate, "generate", OperationSyntax::key, true},
+    FunctionSpec{Function::send, "send", OperationSyntax::amount, true},
+    FunctionSpec{Function::poll, "poll", OperationSyntax::key, true},
 };
 
 Outcome not_ok(Ending ending, std::string&& why, bool is_refusal = false) {
@@ -42,28 +42,28 @@ Outcome Outcome::failed(std::string why) { return not_ok(Ending::fail, std::move
 Outcome Outcome::refused(std::string why) { return not_ok(Ending::fail, std::move(why), true); }
 Outcome Outcome::in_doubt(std::string why) { return not_ok(Ending::info, std::move(why)); }
 
-std::span<const FunctionRow> function_table() { return kFunctions; }
+std::span<const FunctionSpec> function_table() { return kFunctions; }
 
-FunctionRow row_of(const Operation& operation) {
+FunctionSpec row_of(const Operation& operation) {
   if (operation.function == Function::other) {
-    const Spelling spelling = operation.value == 0 ? Spelling::key : Spelling::amount;
+    const OperationSyntax spelling = operation.value == 0 ? OperationSyntax::key : OperationSyntax::amount;
     return {Function::other, operation.word, spelling, true};
   }
-  return *std::ranges::find(kFunctions, operation.function, &FunctionRow::function);
+  return *std::ranges::find(kFunctions, operation.function, &FunctionSpec::function);
 }
 
 std::string operation_text(const Operation& operation) {
-  const FunctionRow row = row_of(operation);
+  const FunctionSpec row = row_of(operation);
   const std::string value = std::to_string(operation.value);
   const std::string text = std::string(row.word) + " " + operation.key;
   switch (row.spelling) {
-    case Spelling::key:
+    case OperationSyntax::key:
       break;
-    case Spelling::assignment:
+    case OperationSyntax::assignment:
       return text + " = " + value;
-    case Spelling::swap:
+    case OperationSyntax::swap:
       return text + " " + std::to_string(operation.expected) + " -> " + value;
-    case Spelling::amount:
+    case OperationSyntax::amount:
       return text + " " + value;
   }
   return text;

@@ -35,19 +35,19 @@ BOOST_DESCRIBE_ENUM(Function, read, write, cas, add, transaction, remove, enqueu
 
 /// The text syntax of an operation. In enumerator order: "dequeue q", "write x = 2", "cas x 1 ->
 /// 2", "add x 2".
-enum class Spelling : std::uint8_t { key, assignment, swap, amount };
+enum class OperationSyntax : std::uint8_t { key, assignment, swap, amount };
 
 /// Describes the text syntax of one Function.
-struct FunctionRow {
+struct FunctionSpec {
   Function function;
   std::string_view word;  ///< The keyword, e.g. "delete".
-  Spelling spelling;
+  OperationSyntax spelling;
   bool returns = false;  ///< True if a successful operation returns a value.
 };
 
 /// Returns an entry for every function that has a fixed keyword, i.e. all except `transaction` and
 /// `other`.
-std::span<const FunctionRow> function_table();
+std::span<const FunctionSpec> function_table();
 
 /// The function of a micro-operation (Elle's term for a transaction's access to one key). `add`
 /// adds `value` to a number, and fails the whole transaction if the result would be negative, like
@@ -79,7 +79,7 @@ struct Operation {
 /// Returns the syntax of `operation`. A protocol-specific operation is written with its value only
 /// if that is nonzero.
 /// REQUIRES: `operation` is not a transaction.
-FunctionRow row_of(const Operation& operation);
+FunctionSpec row_of(const Operation& operation);
 /// Formats an operation, e.g. "write x = 1203".
 /// REQUIRES: `operation` is not a transaction.
 std::string operation_text(const Operation& operation);

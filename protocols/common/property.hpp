@@ -63,7 +63,7 @@ class Properties {
   virtual void finish() {}
   /// Called just before all faults are healed. It is the last chance to inspect the cluster as the
   /// faults left it.
-  virtual void before_mending() {}
+  virtual void before_healing() {}
   /// Returns false if an eventually consistent protocol has had too little time since the faults
   /// were healed. An update that the final reads missed then makes the run inconclusive.
   virtual bool had_time_to_converge() const { return true; }

@@ -1,5 +1,5 @@
 #pragma once
-// Defines `Room`, the specification of a protocol: everything the harness needs in order to run it.
+// Defines `ProtocolSpec`, the specification of a protocol: everything the harness needs in order to run it.
 // Built-in protocols are listed in protocols/registry.cpp; users can supply their own list in their
 // main().
 
@@ -16,12 +16,12 @@
 
 namespace ordeal::protocols {
 
-/// Protocol-specific settings from a scenario, as text, e.g. {"heartbeat", "50ms"}. Room::settings
+/// Protocol-specific settings from a scenario, as text, e.g. {"heartbeat", "50ms"}. ProtocolSpec::settings
 /// declares the valid names. The protocol parses and validates the values (see SettingsReader).
 using Settings = std::map<std::string, std::string>;
 
 /// Declares one setting of a protocol.
-struct SettingRow {
+struct SettingSpec {
   std::string name;  ///< E.g. "election_timeout".
   /// The type of the value, one of:
   /// - "duration", or "durations" for a range such as 150ms..300ms;
@@ -29,18 +29,18 @@ struct SettingRow {
   /// - "count" (a positive integer) or "flag";
   /// - a list of alternatives such as "wall|lamport".
   std::string kind;
-  std::string standard;  ///< The default value as text, e.g. "150ms..300ms".
+  std::string default_value;  ///< The default value as text, e.g. "150ms..300ms".
   std::string about;
 };
 
 /// Declares a broken variant: the protocol with one rule deliberately omitted.
-struct VariantRow {
+struct VariantSpec {
   std::string name;  ///< E.g. "read_without_heartbeat".
   std::string about;  ///< Describes the omitted rule and the consequence.
 };
 
 /// Declares one argument of an admin command.
-struct CommandWord {
+struct CommandArgSpec {
   std::string name;  ///< E.g. "at".
   /// The type of the value: "node" (a node name in the scenario), "text", or a list of alternatives
   /// such as "commit|abort".
@@ -50,18 +50,18 @@ struct CommandWord {
 
 /// Declares an admin command that an operator can issue outside the client workload, e.g.
 /// "snapshot" or "decide".
-struct CommandRow {
+struct CommandSpec {
   std::string name;
   std::string about;
   std::string example;  ///< In script syntax, e.g. "{operator: snapshot, at: n1}".
-  std::vector<CommandWord> words = {};  ///< The arguments. If empty, they are not validated.
+  std::vector<CommandArgSpec> words = {};  ///< The arguments. If empty, they are not validated.
   /// True if the command changes data visible to clients. Such changes are missing from the
   /// history, so no checker can check it.
   bool changes_data = false;
 };
 
 /// An invocation of an admin command. `words` holds its arguments, e.g. {"at", "n1"}, which are
-/// validated if CommandRow::words declares them.
+/// validated if CommandSpec::words declares them.
 struct Command {
   std::string name;
   std::map<std::string, std::string> words;
@@ -69,7 +69,7 @@ struct Command {
 
 /// Message types and failpoints that occur only with a certain setting, or only after an admin
 /// command.
-struct RareWords {
+struct ConditionalNames {
   std::vector<std::string> words;
   /// The enabling setting, e.g. "pre_vote"; empty if an admin command is needed.
   std::string setting;
@@ -90,13 +90,13 @@ inline constexpr const char* kNeedsWorkload = "workload.kind";
 /// Prerequisite::key for an operator command that some step gives.
 inline constexpr const char* kNeedsCommand = "operator";
 
-/// The cluster of one run, as passed to the callbacks of `Room`.
+/// The cluster of one run, as passed to the callbacks of `ProtocolSpec`.
 struct Cluster {
   sim::World& world;
   std::vector<sim::NodeId> nodes;  ///< The protocol's nodes: n1, n2, and so on.
   std::string variant;  ///< The broken variant, or empty for the correct protocol.
-  Settings settings;  ///< Already validated against Room::settings.
-  /// Storage in which Room::boot may keep per-node state, other than the disk, that all versions of
+  Settings settings;  ///< Already validated against ProtocolSpec::settings.
+  /// Storage in which ProtocolSpec::boot may keep per-node state, other than the disk, that all versions of
   /// the node's program share.
   mutable std::map<sim::NodeId, std::shared_ptr<const void>> shared_by_versions = {};
 };
@@ -109,12 +109,12 @@ struct StateRow {
   std::size_t settled = 0;  ///< Number of leading cells that can no longer change.
 };
 /// A callback that reports the current state of a node for diagrams.
-using TellState = std::function<void(const sim::Node&, std::vector<StateRow>)>;
+using StateCallback = std::function<void(const sim::Node&, std::vector<StateRow>)>;
 
 /// A callback that adds the current event to the named cut. A cut is a set of events on different
 /// nodes that diagrams connect with a line, such as a global snapshot or the end of one transaction
 /// on all participants. `words` is an optional label for this event, e.g. "commits".
-using TellCut = std::function<void(const std::string& cut, const std::string& words)>;
+using CutCallback = std::function<void(const std::string& cut, const std::string& words)>;
 
 /// The options with which a Client is created.
 struct ClientOptions {
@@ -137,12 +137,12 @@ struct LeaderCondition {
 
 /// The specification of one protocol: its metadata, and the factories for its nodes, clients and
 /// properties. See simple_room.hpp for a shortcut.
-struct Room {
+struct ProtocolSpec {
   std::string name;  ///< The name used in scenarios, e.g. "raft".
   std::string about;  ///< A one-line description.
   std::string paper;  ///< Citation of the algorithm's source.
-  std::vector<VariantRow> variants;
-  std::vector<SettingRow> settings;
+  std::vector<VariantSpec> variants;
+  std::vector<SettingSpec> settings;
   /// A scenario that uses a setting or variant without its prerequisite gets a warning.
   std::vector<Prerequisite> prerequisites;
   /// The workloads that the protocol's clients support, e.g. "register".
@@ -153,14 +153,14 @@ struct Room {
   /// Needed if the protocol guarantees less than the workload's default checker requires. An empty
   /// checker name means that only the protocol's properties are checked.
   std::map<std::string, std::string> checkers;
-  std::vector<CommandRow> commands;
+  std::vector<CommandSpec> commands;
   /// The protocol's message types and failpoints (see Node::reached()), used to validate the names
   /// in scripts and faults. If a list is empty, any name is accepted.
   std::vector<std::string> messages;
-  std::vector<std::string> marks;
+  std::vector<std::string> failpoints;
   /// Message types and failpoints that random fault generators use as triggers only when they can
   /// occur.
-  std::vector<RareWords> rare;
+  std::vector<ConditionalNames> rare;
   /// The roles that nodes take (see Node::take_role()), used to validate the names in scripts and
   /// faults. If unset, any name is accepted.
   std::optional<std::vector<std::string>> roles;
@@ -183,32 +183,32 @@ struct Room {
   /// that version's variant and settings.
   std::function<std::shared_ptr<const sim::Boot>(const Cluster&, sim::NodeId node)> boot;
   /// Adds and starts auxiliary nodes, which faults do not target. Null if there are none.
-  std::function<void(const Cluster&)> furnish;
+  std::function<void(const Cluster&)> add_auxiliary_nodes;
   /// Creates the client for the logical process `process`, running on `machine`. Null if the
   /// protocol has no clients.
   std::function<std::unique_ptr<Client>(const Cluster&, sim::Node& machine, int process,
                                         const ClientOptions&)>
       client;
-  /// Executes an admin command on a fiber of `desk`, the admin client's node. Blocks until the
+  /// Executes an admin command on a fiber of `admin`, the admin client's node. Blocks until the
   /// command has been answered or abandoned. Returns an empty string on success, or a message that
   /// explains why the command is invalid or was refused. Null if the protocol has no commands.
-  std::function<std::string(const Cluster&, sim::Node& desk, const Command&)> operate;
+  std::function<std::string(const Cluster&, sim::Node& admin, const Command&)> operate;
   /// Creates the properties to check during a run. May be null.
   std::function<std::unique_ptr<Properties>(const Cluster&)> properties;
   /// Installs observers that report a node's state whenever it changes. Used only for diagrams. If
   /// null, diagrams show the events that nodes emit.
-  std::function<void(sim::World&, const TellState&)> watch_states;
-  /// Installs observers that report cuts (see TellCut). Used only for diagrams. Null if there are
+  std::function<void(sim::World&, const StateCallback&)> watch_states;
+  /// Installs observers that report cuts (see CutCallback). Used only for diagrams. Null if there are
   /// no cuts.
-  std::function<void(sim::World&, const TellCut&)> watch_cuts;
+  std::function<void(sim::World&, const CutCallback&)> watch_cuts;
 };
 
 /// Filters `words`, a list of message types or failpoints, to those that can occur with `settings`
-/// and without admin commands (see Room::rare).
-std::vector<std::string> words_with(const Room& room, const Settings& settings,
+/// and without admin commands (see ProtocolSpec::rare).
+std::vector<std::string> names_enabled_by(const ProtocolSpec& spec, const Settings& settings,
                                     std::vector<std::string> words);
 
 /// Returns the protocol named `name`, or null if there is none.
-const Room* find_room(const std::vector<Room>& rooms, const std::string& name);
+const ProtocolSpec* find_protocol(const std::vector<ProtocolSpec>& specs, const std::string& name);
 
 }  // namespace ordeal::protocols

@@ -37,33 +37,33 @@ const std::string* SettingsReader::find(const std::string& name) const {
   return found == settings_.end() ? nullptr : &found->second;
 }
 
-sim::Duration SettingsReader::duration(const std::string& name, sim::Duration standard) const {
+sim::Duration SettingsReader::duration(const std::string& name, sim::Duration default_value) const {
   if (const std::string* text = find(name)) {
-    sim::require(read_duration(*text, standard), "a setting of kind duration is one");
+    sim::require(read_duration(*text, default_value), "a setting of kind duration is one");
   }
-  return standard;
+  return default_value;
 }
 
 sim::Distribution SettingsReader::durations(const std::string& name,
-                                            const sim::Distribution& standard) const {
+                                            const sim::Distribution& default_value) const {
   const std::string* text = find(name);
-  if (text == nullptr) return standard;
+  if (text == nullptr) return default_value;
   sim::Duration least{};
   sim::Duration greatest{};
   sim::require(read_durations(*text, least, greatest), "a setting of kind durations is a range");
   return sim::Distribution::uniform(least, greatest);
 }
 
-std::uint64_t SettingsReader::count(const std::string& name, std::uint64_t standard) const {
+std::uint64_t SettingsReader::count(const std::string& name, std::uint64_t default_value) const {
   if (const std::string* text = find(name)) {
-    sim::require(read_count(*text, standard), "a setting of kind count is a positive integer");
+    sim::require(read_count(*text, default_value), "a setting of kind count is a positive integer");
   }
-  return standard;
+  return default_value;
 }
 
-std::string SettingsReader::word(const std::string& name, const std::string& standard) const {
+std::string SettingsReader::word(const std::string& name, const std::string& default_value) const {
   const std::string* text = find(name);
-  return text == nullptr ? standard : *text;
+  return text == nullptr ? default_value : *text;
 }
 
 bool is_setting(const std::string& text, const std::string& kind) {

@@ -8,9 +8,9 @@
 //     const auto answer = request.ask(Get{request.operation.key});
 //     return answer ? Outcome::ok(answer->value) : Outcome::failed("timeout");
 //   }
-//   ... simple_room<Keeper>("keeper", "a register in memory", {"register"}, &perform)
+//   ... simple_protocol<Keeper>("keeper", "a register in memory", {"register"}, &perform)
 //
-// Variants, settings and properties can be added to the returned `Room`. The program receives the
+// Variants, settings and properties can be added to the returned `ProtocolSpec`. The program receives the
 // selected variant and settings through `Place`.
 
 #include <memory>
@@ -55,7 +55,7 @@ struct Place {
   Settings settings;
 };
 
-namespace simple_room_detail {
+namespace simple_protocol_detail {
 
 class FunctionClient final : public Client {
  public:
@@ -79,31 +79,31 @@ class FunctionClient final : public Client {
   sim::Duration timeout_;
 };
 
-}  // namespace simple_room_detail
+}  // namespace simple_protocol_detail
 
 /// Returns the specification of a protocol whose nodes run `Program` and whose clients call
 /// `perform`. `Program` must be constructible from (Node&) or (Node&, const Place&). `workloads`
 /// names the supported workloads (see `sim list workloads`).
 template <class Program>
-Room simple_room(std::string name, std::string about, std::vector<std::string> workloads,
+ProtocolSpec simple_protocol(std::string name, std::string about, std::vector<std::string> workloads,
                  Perform perform) {
-  Room room;
-  room.name = std::move(name);
-  room.about = std::move(about);
-  room.workloads = std::move(workloads);
-  room.boot = [](const Cluster& cluster, sim::NodeId) {
+  ProtocolSpec spec;
+  spec.name = std::move(name);
+  spec.about = std::move(about);
+  spec.workloads = std::move(workloads);
+  spec.boot = [](const Cluster& cluster, sim::NodeId) {
     if constexpr (std::is_constructible_v<Program, sim::Node&, const Place&>) {
       return sim::runs<Program>(Place{cluster.nodes, cluster.variant, cluster.settings});
     } else {
       return sim::runs<Program>();
     }
   };
-  room.client = [perform](const Cluster& cluster, sim::Node& machine, int process,
+  spec.client = [perform](const Cluster& cluster, sim::Node& machine, int process,
                           const ClientOptions& options) -> std::unique_ptr<Client> {
-    return std::make_unique<simple_room_detail::FunctionClient>(perform, cluster, machine, process,
+    return std::make_unique<simple_protocol_detail::FunctionClient>(perform, cluster, machine, process,
                                                                 options);
   };
-  return room;
+  return spec;
 }
 
 }  // namespace ordeal::protocols

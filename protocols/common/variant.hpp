@@ -12,14 +12,14 @@ namespace ordeal::protocols {
 /// A broken variant and the flag in `Rules` that it turns off.
 template <class Rules>
 struct Variant {
-  VariantRow row;
+  VariantSpec row;
   bool Rules::*rule;
 };
 
-/// Returns the descriptors of `variants`, for Room::variants.
+/// Returns the descriptors of `variants`, for ProtocolSpec::variants.
 template <class Rules>
-std::vector<VariantRow> rows_of(const std::vector<Variant<Rules>>& variants) {
-  std::vector<VariantRow> rows;
+std::vector<VariantSpec> rows_of(const std::vector<Variant<Rules>>& variants) {
+  std::vector<VariantSpec> rows;
   rows.reserve(variants.size());
   for (const Variant<Rules>& variant : variants) rows.push_back(variant.row);
   return rows;

@@ -23,8 +23,8 @@ class WatchingProperties : public Properties {
     broke(property, words(), world_.now(), world_.trace().count());
   }
   /// Records one check of `property`, given an error message that is empty if the property holds.
-  void expect(std::size_t property, const std::string& complaint) {
-    expect(property, complaint.empty(), [&] { return complaint; });
+  void expect(std::size_t property, const std::string& error_message) {
+    expect(property, error_message.empty(), [&] { return error_message; });
   }
 
   sim::World& world_;

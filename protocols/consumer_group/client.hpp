@@ -16,7 +16,7 @@ class Producer final : public Client {
       : machine_(machine),
         broker_(options.broker),
         timeout_(client.timeout),
-        patience_(client.retries ? options.request_timeout : client.timeout),
+        response_timeout_(client.retries ? options.request_timeout : client.timeout),
         process_(static_cast<std::uint64_t>(process)) {}
 
   /// Produces a record for `add`, and otherwise reads the output. On timeout, an `add` returns
@@ -25,10 +25,10 @@ class Producer final : public Client {
     const sim::Duration deadline = machine_.clock().monotonic() + timeout_;
     if (operation.function == Function::add) {
       const Produce request{process_, ++sequence_, {operation.key, operation.value}};
-      const auto produced = ask_until(machine_, broker_, request, deadline, patience_);
+      const auto produced = ask_until(machine_, broker_, request, deadline, response_timeout_);
       return produced ? Outcome::ok() : Outcome::in_doubt("timeout");
     }
-    const auto output = ask_until(machine_, broker_, Read{operation.key}, deadline, patience_);
+    const auto output = ask_until(machine_, broker_, Read{operation.key}, deadline, response_timeout_);
     if (!output) return Outcome::failed("timeout");
     Outcome outcome = Outcome::ok();
     outcome.values = output->values;
@@ -39,7 +39,7 @@ class Producer final : public Client {
   sim::Node& machine_;
   const sim::NodeId broker_;
   const sim::Duration timeout_;
-  const sim::Duration patience_;
+  const sim::Duration response_timeout_;
   const std::uint64_t process_;
   std::uint64_t sequence_ = 0;
 };

@@ -57,11 +57,11 @@ void GroupProperties::on_processed(const Processed& fact) {
   }
 }
 
-void GroupProperties::before_mending() {
+void GroupProperties::before_healing() {
   caught_up_by_ = world_.now() + 5 * options_.session;
   const sim::Duration each = options_.work + options_.request_timeout / options_.batch_max;
   for (const auto& [records, committed] : input()) {
-    ends_when_mended_.push_back(records.size());
+    ends_when_healed_.push_back(records.size());
     caught_up_by_ += each * static_cast<std::int64_t>(records.size() - committed);
   }
 }
@@ -70,13 +70,13 @@ void GroupProperties::before_mending() {
 // if the run ends earlier.
 void GroupProperties::finish() {
   if (!had_time_to_converge()) return;
-  for (std::uint64_t i = 0; i < ends_when_mended_.size(); ++i) {
+  for (std::uint64_t i = 0; i < ends_when_healed_.size(); ++i) {
     const Offset committed = input()[i].committed;
-    expect(catches_up_, committed >= ends_when_mended_[i], [&] {
+    expect(catches_up_, committed >= ends_when_healed_[i], [&] {
       return "the group has not got past " + text({i, committed}) +
              ", which was there when the faults ended";
     });
-    for (Offset offset = 0; offset < std::min(committed, ends_when_mended_[i]); ++offset) {
+    for (Offset offset = 0; offset < std::min(committed, ends_when_healed_[i]); ++offset) {
       const bool is_done = processed_by_.contains({i, offset});
       if (!is_done) held(skipped_);
       if (!at_least_once_) continue;

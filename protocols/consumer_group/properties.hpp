@@ -25,7 +25,7 @@ namespace ordeal::protocols::consumer_group {
 class GroupProperties final : public WatchingProperties {
  public:
   GroupProperties(sim::World& world, const Options& options);
-  void before_mending() override;
+  void before_healing() override;
   void finish() override;
   bool had_time_to_converge() const override { return world_.now() >= caught_up_by_; }
   /// Reports how many records were processed, repeated and skipped.
@@ -53,7 +53,7 @@ class GroupProperties final : public WatchingProperties {
   std::map<Member, Generation> expelled_in_;
   std::map<Place, sim::NodeId> processed_by_;  // first consumer to process each record
   sim::Time caught_up_by_{};
-  std::vector<Offset> ends_when_mended_;
+  std::vector<Offset> ends_when_healed_;
 };
 
 }  // namespace ordeal::protocols::consumer_group

@@ -34,7 +34,7 @@ const std::vector<Variant<Rules>>& variants() {
   return rows;
 }
 
-std::vector<SettingRow> settings() {
+std::vector<SettingSpec> settings() {
   return {
       {"commit", "before|after|with_output", "after",
        "the offset is committed before a batch is processed (at most once), after its output is "
@@ -50,13 +50,13 @@ std::vector<SettingRow> settings() {
   };
 }
 
-void watch_states(sim::World& world, const TellState& tell) {
-  world.watch<Owns>([tell](const Owns& fact, sim::Node& node) {
+void watch_states(sim::World& world, const StateCallback& report_state) {
+  world.watch<Owns>([report_state](const Owns& fact, sim::Node& node) {
     StateRow row{"partitions", {}, 0};
     for (const auto& [partition, offset] : fact.assignment.positions) {
       row.cells.push_back(std::to_string(partition));
     }
-    tell(node, {row});
+    report_state(node, {row});
   });
 }
 
@@ -65,7 +65,7 @@ void watch_states(sim::World& world, const TellState& tell) {
 Options options_of(const Cluster& cluster) {
   const SettingsReader settings(cluster.settings);
   Options options;
-  // The broker is the first node after the consumers; `Room::furnish` adds it.
+  // The broker is the first node after the consumers; `ProtocolSpec::add_auxiliary_nodes` adds it.
   options.broker = sim::NodeId{static_cast<std::uint32_t>(cluster.nodes.size())};
   const std::string commit = settings.word("commit", "after");
   if (commit == "before") options.commit = CommitPoint::before;
@@ -80,41 +80,41 @@ Options options_of(const Cluster& cluster) {
   return options;
 }
 
-Room room() {
-  Room room;
-  room.name = "consumer_group";
-  room.about = "consumers that share a log as Kafka's do: at most, at least or exactly once";
-  room.paper =
+ProtocolSpec spec() {
+  ProtocolSpec spec;
+  spec.name = "consumer_group";
+  spec.about = "consumers that share a log as Kafka's do: at most, at least or exactly once";
+  spec.paper =
       "G. Wang and others: Consistency and Completeness: Rethinking Distributed Stream Processing "
       "in Apache Kafka, 2021";
-  room.variants = rows_of(variants());
-  room.settings = settings();
-  room.workloads.emplace_back("set");
+  spec.variants = rows_of(variants());
+  spec.settings = settings();
+  spec.workloads.emplace_back("set");
   // The output lags behind the input, and `commit` determines whether it may repeat or skip
   // records.
-  room.checkers = {{"set", ""}};
-  room.messages = {"Produce",    "Produced", "Read",    "Output", "JoinGroup",
+  spec.checkers = {{"set", ""}};
+  spec.messages = {"Produce",    "Produced", "Read",    "Output", "JoinGroup",
                    "Assignment", "Fetch",    "Fetched", "Store",  "Stored"};
-  room.marks = {"output_unwritten", "output_written"};
-  room.roles = std::vector<std::string>{"joining", "consumer"};
-  room.role_number = "generation";
-  room.serves_with = [](const Settings&, std::size_t) { return std::size_t{1}; };
-  room.boot = [](const Cluster& cluster, sim::NodeId) {
+  spec.failpoints = {"output_unwritten", "output_written"};
+  spec.roles = std::vector<std::string>{"joining", "consumer"};
+  spec.role_number = "generation";
+  spec.serves_with = [](const Settings&, std::size_t) { return std::size_t{1}; };
+  spec.boot = [](const Cluster& cluster, sim::NodeId) {
     return sim::runs<Consumer>(options_of(cluster));
   };
-  room.furnish = [](const Cluster& cluster) {
+  spec.add_auxiliary_nodes = [](const Cluster& cluster) {
     const auto boot = sim::runs<Broker>(options_of(cluster));
     cluster.world.start(cluster.world.add_node("broker", boot).id());
   };
-  room.client = [](const Cluster& cluster, sim::Node& machine, int process,
+  spec.client = [](const Cluster& cluster, sim::Node& machine, int process,
                    const ClientOptions& client) {
     return std::make_unique<Producer>(machine, process, options_of(cluster), client);
   };
-  room.properties = [](const Cluster& cluster) {
+  spec.properties = [](const Cluster& cluster) {
     return std::make_unique<GroupProperties>(cluster.world, options_of(cluster));
   };
-  room.watch_states = watch_states;
-  return room;
+  spec.watch_states = watch_states;
+  return spec;
 }
 
 }  // namespace ordeal::protocols::consumer_group

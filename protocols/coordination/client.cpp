@@ -62,7 +62,7 @@ Request CoordinationClient::about(const Operation& operation, Action action) con
 Answer CoordinationClient::ask(Request request, sim::Duration deadline) {
   static constexpr sim::Duration kRetreat = std::chrono::milliseconds(10);
   // Allow time for the server to forward the request to the leader.
-  const sim::Duration patience = 3 * settings_.answer_timeout;
+  const sim::Duration response_timeout = 3 * settings_.answer_timeout;
   request.session = session_;
   request.xid = ++xid_;
   request.seen = seen_;
@@ -70,7 +70,7 @@ Answer CoordinationClient::ask(Request request, sim::Duration deadline) {
     const sim::Duration left = deadline - machine_.clock().monotonic();
     if (left <= sim::Duration::zero()) return {};
     server_ = through_ != sim::kNoNode ? through_ : settings_.servers[target_];
-    const auto answer = machine_.call(server_, request, std::min(left, patience));
+    const auto answer = machine_.call(server_, request, std::min(left, response_timeout));
     if (answer && answer->status != Status::not_served) {
       seen_ = std::max(seen_, answer->seen);
       if (answer->status == Status::session_ended) end_session();

@@ -49,13 +49,13 @@ sim::NodeId Server::elect() {
   votes_ = {{node_.id(), vote_}};
   node_.note(Told{vote_.standing});
   while (true) {
-    tell_vote();
+    broadcast_vote();
     const auto is_decided = [&] { return vote_.leads || supporters() >= quorum(); };
     if (changed_.wait(options_.heartbeat, is_decided)) return vote_.candidate;
   }
 }
 
-void Server::tell_vote() {
+void Server::broadcast_vote() {
   for (const sim::NodeId server : others_) node_.send(server, vote_);
 }
 
@@ -84,7 +84,7 @@ void Server::on(const Vote& vote, sim::NodeId from) {
     if (goes_over) vote_ = vote;
     votes_[node_.id()] = vote_;
     votes_[from] = vote;
-    if (goes_over || is_new_round) tell_vote();
+    if (goes_over || is_new_round) broadcast_vote();
   }
   changed_.notify_all();
 }

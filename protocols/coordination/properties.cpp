@@ -24,7 +24,7 @@ ZabProperties::ZabProperties(sim::World& world)
       same_order_(declare("same-order-everywhere", PropertyKind::always)),
       writers_are_alone_(declare("writers-are-alone", PropertyKind::always)),
       barrier_opens_for_all_(declare("barrier-opens-for-all", PropertyKind::always)),
-      everybody_delivers_(declare("everybody-delivers", PropertyKind::eventually)),
+      all_deliver_(declare("everybody-delivers", PropertyKind::eventually)),
       trees_agree_(declare("trees-agree", PropertyKind::eventually)),
       leader_changed_(declare("leader-changed", PropertyKind::sometimes)),
       tail_cut_(declare("tail-cut", PropertyKind::sometimes)),
@@ -140,9 +140,9 @@ void ZabProperties::on_barrier(const AtBarrier& fact, const sim::Node& client) {
   }
 }
 
-void ZabProperties::before_mending() {
-  mended_ = world_.now();
-  delivered_when_mended_ = order_.size() - 1;
+void ZabProperties::before_healing() {
+  healed_at_ = world_.now();
+  delivered_when_healed_ = order_.size() - 1;
 }
 
 // Checks that the servers' trees agree. Checks liveness only if the run continued long enough after
@@ -156,10 +156,10 @@ void ZabProperties::finish() {
     const std::uint64_t tree = server->tree().fingerprint();
     expect(trees_agree_, trees.try_emplace(server->delivered(), tree).first->second == tree,
            [&] { return node.name() + " has other znodes than a server that delivered the same"; });
-    if (world_.now() - mended_ < kCatchUp) continue;
-    expect(everybody_delivers_, server->delivered() >= delivered_when_mended_, [&] {
+    if (world_.now() - healed_at_ < kCatchUp) continue;
+    expect(all_deliver_, server->delivered() >= delivered_when_healed_, [&] {
       return node.name() + " has delivered " + std::to_string(server->delivered()) +
-             " transactions, and " + std::to_string(delivered_when_mended_) +
+             " transactions, and " + std::to_string(delivered_when_healed_) +
              " were before the faults were mended";
     });
   }

@@ -19,7 +19,7 @@ class ZabProperties final : public WatchingProperties {
   /// Observes the servers of `world`.
   /// REQUIRES: the servers have not started yet.
   explicit ZabProperties(sim::World& world);
-  void before_mending() override;
+  void before_healing() override;
   void finish() override;
 
  private:
@@ -52,7 +52,7 @@ class ZabProperties final : public WatchingProperties {
   std::size_t same_order_;
   std::size_t writers_are_alone_;
   std::size_t barrier_opens_for_all_;
-  std::size_t everybody_delivers_;
+  std::size_t all_deliver_;
   std::size_t trees_agree_;
   std::size_t leader_changed_;
   std::size_t tail_cut_;
@@ -66,8 +66,8 @@ class ZabProperties final : public WatchingProperties {
   Tree tree_;  // result of applying all of `order_`
   std::map<std::string, std::int64_t> most_at_once_;  // peak number of children per znode
   std::map<std::string, Zxid> opened_;  // zxid at which each barrier opened
-  sim::Time mended_;
-  std::uint64_t delivered_when_mended_ = 0;
+  sim::Time healed_at_;
+  std::uint64_t delivered_when_healed_ = 0;
 };
 
 }  // namespace ordeal::protocols::coordination

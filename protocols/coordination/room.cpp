@@ -61,10 +61,10 @@ const std::vector<Variant<Rules>>& variants() {
 
 std::string object(const Settings& given, std::size_t) {
   const SettingsReader settings(given);
-  const Options standard;
-  const sim::Duration heartbeat = settings.duration("heartbeat", standard.heartbeat);
-  const sim::Duration answer = settings.duration("answer_timeout", standard.answer_timeout);
-  const sim::Duration silence = settings.duration("silence", standard.silence);
+  const Options defaults;
+  const sim::Duration heartbeat = settings.duration("heartbeat", defaults.heartbeat);
+  const sim::Duration answer = settings.duration("answer_timeout", defaults.answer_timeout);
+  const sim::Duration silence = settings.duration("silence", defaults.silence);
   if (answer <= heartbeat) {
     return "answer_timeout is not longer than heartbeat: followers would not wait for their leader";
   }
@@ -85,9 +85,9 @@ std::vector<StateRow> state_of(const Server& server) {
   return {row};
 }
 
-void watch_states(sim::World& world, const TellState& tell) {
-  const auto look = [tell](const auto&, sim::Node& node) {
-    if (const Server* server = node.program<Server>()) tell(node, state_of(*server));
+void watch_states(sim::World& world, const StateCallback& report_state) {
+  const auto look = [report_state](const auto&, sim::Node& node) {
+    if (const Server* server = node.program<Server>()) report_state(node, state_of(*server));
   };
   world.watch<Told>(look);
   world.watch<Delivered>(look);
@@ -100,7 +100,7 @@ Options options_of(const Cluster& cluster) {
   Options options;
   options.rules = rules_of(variants(), cluster.variant);
   options.servers = cluster.nodes;
-  // The storage node is the first node after the servers; `Room::furnish` adds it.
+  // The storage node is the first node after the servers; `ProtocolSpec::add_auxiliary_nodes` adds it.
   options.files = sim::NodeId{static_cast<std::uint32_t>(cluster.nodes.size())};
   options.heartbeat = settings.duration("heartbeat", options.heartbeat);
   options.answer_timeout = settings.duration("answer_timeout", options.answer_timeout);
@@ -110,22 +110,22 @@ Options options_of(const Cluster& cluster) {
   return options;
 }
 
-Room room() {
-  Room room;
-  room.name = "coordination";
-  room.about = "znodes as ZooKeeper has them: changes in one order by Zab, reads at any server";
-  room.paper =
+ProtocolSpec spec() {
+  ProtocolSpec spec;
+  spec.name = "coordination";
+  spec.about = "znodes as ZooKeeper has them: changes in one order by Zab, reads at any server";
+  spec.paper =
       "F. Junqueira, B. Reed, M. Serafini: Zab: High-performance broadcast for primary-backup "
       "systems, 2011";
-  room.variants = rows_of(variants());
-  room.prerequisites = {
+  spec.variants = rows_of(variants());
+  spec.prerequisites = {
       {{"sync_with_the_leader_alone"}, "reads", "sync"},
       {{"session_timeout", "end_session_at_the_leader", "gone_means_mine", "writes_without_fence"},
        kNeedsWorkload,
        "lock|recipes"},
       {{"reader_follows_reader", "barrier_only_counts"}, kNeedsWorkload, "recipes"},
   };
-  room.settings = {
+  spec.settings = {
       {"reads", "local|sync", "sync",
        "what a read sees: what its server knows, as with ZooKeeper, or, after a sync, whatever was "
        "over before it"},
@@ -138,36 +138,36 @@ Room room() {
       {"session_timeout", "timeout", "1s",
        "a client that is not heard for so long loses its locks"},
   };
-  room.workloads = {"register", "lock", "recipes"};
-  room.messages = {"Vote",   "FollowerInfo", "NewEpoch",  "AckEpoch", "NewLeader",
+  spec.workloads = {"register", "lock", "recipes"};
+  spec.messages = {"Vote",   "FollowerInfo", "NewEpoch",  "AckEpoch", "NewLeader",
                    "Ack",    "Proposals",    "Forward",   "Place",    "Request",
                    "Answer", "Ping",         "WriteFile", "Written"};
-  room.roles = {{"looking", "follower", "prospective", "leader"}};
-  room.marks = {"promise_unsynced", "history_unsynced", "proposal_unsynced"};
-  room.role_number = "epoch";
-  room.object = object;
-  room.serves_with = [](const Settings&, std::size_t nodes) { return nodes / 2 + 1; };
+  spec.roles = {{"looking", "follower", "prospective", "leader"}};
+  spec.failpoints = {"promise_unsynced", "history_unsynced", "proposal_unsynced"};
+  spec.role_number = "epoch";
+  spec.object = object;
+  spec.serves_with = [](const Settings&, std::size_t nodes) { return nodes / 2 + 1; };
   // A looking server with the newest history attracts the votes, however bad its links are.
-  room.leader_condition = [](const Settings&) {
+  spec.leader_condition = [](const Settings&) {
     return LeaderCondition{.roles = {"looking", "prospective", "leader"},
                            .tolerates_partial_cuts = true};
   };
-  room.furnish = [](const Cluster& cluster) {
+  spec.add_auxiliary_nodes = [](const Cluster& cluster) {
     const auto boot = sim::runs<Files>(options_of(cluster));
     cluster.world.start(cluster.world.add_node("files", boot).id());
   };
-  room.boot = [](const Cluster& cluster, sim::NodeId) {
+  spec.boot = [](const Cluster& cluster, sim::NodeId) {
     return sim::runs<Server>(options_of(cluster));
   };
-  room.client = [](const Cluster& cluster, sim::Node& machine, int process,
+  spec.client = [](const Cluster& cluster, sim::Node& machine, int process,
                    const ClientOptions& client) -> std::unique_ptr<Client> {
     return std::make_unique<CoordinationClient>(machine, process, options_of(cluster), client);
   };
-  room.properties = [](const Cluster& cluster) -> std::unique_ptr<Properties> {
+  spec.properties = [](const Cluster& cluster) -> std::unique_ptr<Properties> {
     return std::make_unique<ZabProperties>(cluster.world);
   };
-  room.watch_states = watch_states;
-  return room;
+  spec.watch_states = watch_states;
+  return spec;
 }
 
 }  // namespace ordeal::protocols::coordination

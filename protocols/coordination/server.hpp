@@ -83,7 +83,7 @@ class Server {
   // Phase 0 (election.cpp)
   sim::NodeId elect();
   void become_looking();
-  void tell_vote();
+  void broadcast_vote();
   bool is_newer(const Standing& a, const Standing& b) const;
   bool is_better(const Vote& a, const Vote& b) const;
   std::size_t supporters() const;

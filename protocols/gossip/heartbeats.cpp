@@ -15,7 +15,7 @@ void Members::beat_for_ever() {
       const bool is_overdue = options_.detector == Detector::phi
                                   ? arrivals.reaches(options_.phi, now)
                                   : arrivals.silence(now) >= options_.suspicion;
-      if (is_overdue) judge(who, Standing::dead);
+      if (is_overdue) set_standing(who, Standing::dead);
     }
   }
 }
@@ -28,10 +28,10 @@ void Members::on(const Heartbeat&, sim::NodeId from) {
   const sim::Duration longest =
       options_.rules.outage_is_no_interval ? options_.interval_max() : sim::Duration::max();
   arrivals->second.add(node_.clock().monotonic(), longest);
-  judge(from, Standing::alive);
+  set_standing(from, Standing::alive);
 }
 
-void Members::judge(sim::NodeId who, Standing standing) {
+void Members::set_standing(sim::NodeId who, Standing standing) {
   Belief& belief = members_.at(who).belief;
   if (std::exchange(belief.standing, standing) != standing) node_.note(Believes{who, belief});
 }

@@ -110,7 +110,7 @@ void Members::learn(sim::NodeId who, Belief heard) {
   // stopped spreading while the accuser was paused, and so never reached it.
   if (who == node_.id() && heard.standing != Standing::alive) member.told = 0;
   if (heard <= member.belief) return;
-  if (member.belief.standing == Standing::dead && !options_.rules.later_life_wins) return;
+  if (member.belief.standing == Standing::dead && !options_.rules.later_incarnation_wins) return;
   if (who == node_.id() && heard.standing != Standing::alive) {
     if (!options_.rules.accused_refutes) return;
     heard = {heard.incarnation + 1, Standing::alive};
@@ -123,11 +123,11 @@ void Members::learn(sim::NodeId who, Belief heard) {
 // to reach every member with high probability (SWIM paper, section 4.1). A message to a suspect or
 // dead member always includes that status, so that the member can refute it.
 News Members::news_for(sim::NodeId to) {
-  const auto tellings = static_cast<std::uint64_t>(3 * std::bit_width(members_.size()));
+  const auto retransmit_limit = static_cast<std::uint64_t>(3 * std::bit_width(members_.size()));
   News news;
   for (auto& [who, member] : members_) {
     const bool is_accused = who == to && member.belief.standing != Standing::alive;
-    const bool is_news = member.belief != Belief{} && member.told < tellings;
+    const bool is_news = member.belief != Belief{} && member.told < retransmit_limit;
     if (!is_news && !is_accused) continue;
     ++member.told;
     news.emplace_back(who, member.belief);

@@ -52,7 +52,7 @@ class Members {
   void learn(sim::NodeId who, Belief heard);
   News news_for(sim::NodeId to);
   void beat_for_ever();
-  void judge(sim::NodeId who, Standing standing);
+  void set_standing(sim::NodeId who, Standing standing);
 
   sim::Node& node_;
   const Options options_;

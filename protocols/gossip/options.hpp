@@ -21,7 +21,7 @@ struct Rules {
   bool newer_insert_is_nearer = true;  ///< inserts after the same element go newest first
   // Membership
   bool accused_refutes = true;  ///< a suspected node refutes the suspicion
-  bool later_life_wins = true;  ///< a higher incarnation number overrides dead status
+  bool later_incarnation_wins = true;  ///< a higher incarnation number overrides dead status
   bool dead_are_asked = true;  ///< dead members are still pinged, so they can refute
   bool suspicion_ends = true;  ///< an unrefuted suspect is declared dead after a timeout
   bool outage_is_no_interval =

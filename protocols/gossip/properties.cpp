@@ -18,7 +18,7 @@ GossipProperties::GossipProperties(const Cluster& cluster, const Options& option
       the_dead_are_found_(declare("the-dead-are-found", PropertyKind::eventually)),
       the_living_are_members_(declare("the-living-are-members", PropertyKind::eventually)),
       comparing_brought_news_(declare("comparing-brought-news", PropertyKind::sometimes)),
-      somebody_was_held_dead_(declare("somebody-was-held-dead", PropertyKind::sometimes)),
+      some_node_declared_dead_(declare("somebody-was-held-dead", PropertyKind::sometimes)),
       suspicion_was_refuted_(declare("suspicion-was-refuted", PropertyKind::sometimes)) {
   watch_data();
   watch_members();
@@ -190,7 +190,7 @@ void GossipProperties::on_belief(const Believes& fact, const sim::Node& node) {
   } else if (fact.belief.standing == Standing::suspect) {
     suspected_ += is_up;
   } else if (fact.belief.standing == Standing::dead) {
-    held(somebody_was_held_dead_);
+    held(some_node_declared_dead_);
     if (!is_up) found_.add(world_.now() - moved_[fact.who]);
   } else if (was_dead && is_up) {
     mistaken_.add(world_.now() - std::max(since, moved_[fact.who]));
@@ -199,8 +199,8 @@ void GossipProperties::on_belief(const Believes& fact, const sim::Node& node) {
   since = world_.now();
 }
 
-void GossipProperties::before_mending() {
-  mended_ = world_.now();
+void GossipProperties::before_healing() {
+  healed_at_ = world_.now();
   for (const sim::NodeId id : options_.nodes) {
     if (peer(id) == nullptr || world_.is_paused(id)) continue;
     for (const sim::NodeId other : options_.nodes) {

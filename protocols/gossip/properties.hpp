@@ -22,9 +22,9 @@ class GossipProperties final : public WatchingProperties {
   /// Observes the nodes of the cluster.
   /// REQUIRES: the nodes have not started yet.
   GossipProperties(const Cluster& cluster, const Options& options);
-  void before_mending() override;
+  void before_healing() override;
   void finish() override;
-  bool had_time_to_converge() const override { return world_.now() - mended_ >= kSettling; }
+  bool had_time_to_converge() const override { return world_.now() - healed_at_ >= kSettling; }
   /// Reports crash detection times, and how often live nodes were suspected or declared dead.
   std::vector<Finding> findings() const override;
 
@@ -63,7 +63,7 @@ class GossipProperties final : public WatchingProperties {
   std::size_t the_dead_are_found_;
   std::size_t the_living_are_members_;
   std::size_t comparing_brought_news_;
-  std::size_t somebody_was_held_dead_;
+  std::size_t some_node_declared_dead_;
   std::size_t suspicion_was_refuted_;
 
   Store kept_;  // merge of all acknowledged updates
@@ -78,7 +78,7 @@ class GossipProperties final : public WatchingProperties {
   Spans found_;  // times from a crash to its detection
   Spans mistaken_;  // periods in which a live node was considered dead
   std::uint64_t suspected_ = 0;  // false suspicions of live nodes
-  sim::Time mended_{};
+  sim::Time healed_at_{};
 };
 
 }  // namespace ordeal::protocols::gossip

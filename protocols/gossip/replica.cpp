@@ -17,7 +17,7 @@ Replica::Replica(sim::Node& node, const Options& options, const Members& members
 
 void Replica::start() {
   if (options_.rumours > sim::Duration::zero()) {
-    node_.spawn("rumours", [this] { tell_for_ever(); });
+    node_.spawn("rumours", [this] { gossip_loop(); });
   }
   if (options_.anti_entropy > sim::Duration::zero()) {
     node_.spawn("anti-entropy", [this] { compare_for_ever(); });
@@ -39,7 +39,7 @@ Updated Replica::on(const Update& update, sim::NodeId) {
   const Record record{update.process, update.serial, {dot, update.key, changed(update, dot)}};
   node_.note(Changes{record});
   merge(store_[update.key], record.change.value, options_.rules);
-  begin_telling(record.change);
+  begin_gossip(record.change);
   file_.append(record);
   node_.reached("change_unsynced");
   if (options_.rules.change_is_synced) file_.sync();
@@ -105,15 +105,15 @@ Shown Replica::shown(const Value& value, DataType type) {
 
 // Rumor mongering
 
-void Replica::tell_for_ever() {
+void Replica::gossip_loop() {
   while (true) {
     node_.sleep(options_.rumours);
     const sim::NodeId other = options_.nodes[node_.draw_below("listener", options_.nodes.size())];
-    if (!hot_.empty() && other != node_.id() && !members_.holds_dead(other)) tell(other);
+    if (!hot_.empty() && other != node_.id() && !members_.holds_dead(other)) gossip_to(other);
   }
 }
 
-void Replica::tell(sim::NodeId other) {
+void Replica::gossip_to(sim::NodeId other) {
   Rumour rumour;
   for (const Hot& hot : hot_) rumour.changes.push_back(hot.change);
   // Never send an update that a crash could still lose. After the crash this node would reuse the
@@ -127,7 +127,7 @@ void Replica::tell(sim::NodeId other) {
   });
 }
 
-void Replica::begin_telling(const Change& change) {
+void Replica::begin_gossip(const Change& change) {
   const auto is_it = [&](const Hot& hot) { return hot.change.dot == change.dot; };
   if (std::ranges::none_of(hot_, is_it)) hot_.push_back({change, 0});
 }
@@ -136,7 +136,7 @@ Heard Replica::on(const Rumour& rumour, sim::NodeId) {
   Heard heard;
   for (const Change& change : rumour.changes) {
     if (merge(store_[change.key], change.value, options_.rules)) {
-      begin_telling(change);
+      begin_gossip(change);
     } else {
       heard.known.push_back(change.dot);
     }

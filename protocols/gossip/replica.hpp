@@ -42,9 +42,9 @@ class Replica {
   };
 
   Value changed(const Update& update, const Dot& dot);
-  void tell_for_ever();
-  void tell(sim::NodeId other);
-  void begin_telling(const Change& change);
+  void gossip_loop();
+  void gossip_to(sim::NodeId other);
+  void begin_gossip(const Change& change);
   void compare_for_ever();
   void compare(sim::NodeId other);
   Contents contents();

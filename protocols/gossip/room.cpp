@@ -35,7 +35,7 @@ const std::vector<Variant<Rules>>& variants() {
       {{"bear_suspicion", "whoever hears that it is suspected says nothing, and is held dead"},
        &Rules::accused_refutes},
       {{"dead_for_good", "who was held dead stays dead, whatever it says in a later incarnation"},
-       &Rules::later_life_wins},
+       &Rules::later_incarnation_wins},
       {{"forget_the_dead",
         "nobody pings who is held dead: two sides of a cut never hear of each other again"},
        &Rules::dead_are_asked},
@@ -53,7 +53,7 @@ const std::vector<Variant<Rules>>& variants() {
   return rows;
 }
 
-std::vector<SettingRow> settings() {
+std::vector<SettingSpec> settings() {
   return {
       {"type", "counter|set|register|sequence", "counter",
        "what a key holds: a counter, for the workload counter; a set, for set, and for register, "
@@ -77,7 +77,7 @@ std::vector<SettingRow> settings() {
   };
 }
 
-std::vector<CommandRow> commands() {
+std::vector<CommandSpec> commands() {
   return {{"remove",
            "takes an element out of a set or a sequence, as far as the node has seen it",
            "{operator: remove, key: cart, element: 1, at: n1}",
@@ -97,11 +97,11 @@ std::optional<std::int64_t> number_of(const std::string& text) {
   return number;
 }
 
-std::string operate(const Cluster& cluster, sim::Node& desk, const Command& command) {
+std::string operate(const Cluster& cluster, sim::Node& admin, const Command& command) {
   const std::optional<std::int64_t> element = number_of(command.words.at("element"));
   if (!element) return "element is a number";
   // Give each operator request a process id that no client uses.
-  const std::uint64_t process = (std::uint64_t{1} << 32) + desk.kernel().trace().count();
+  const std::uint64_t process = (std::uint64_t{1} << 32) + admin.kernel().trace().count();
   Update request{process, 1, Action::remove, command.words.at("key"), *element};
   if (command.name == "insert") {
     const std::optional<std::int64_t> position = number_of(command.words.at("position"));
@@ -110,7 +110,7 @@ std::string operate(const Cluster& cluster, sim::Node& desk, const Command& comm
     request.position = static_cast<std::uint64_t>(*position);
   }
   const sim::Node* node = cluster.world.find(command.words.at("at"));
-  const auto done = desk.call(node->id(), request, std::chrono::seconds(1));
+  const auto done = admin.call(node->id(), request, std::chrono::seconds(1));
   return done ? "" : "timeout";
 }
 
@@ -135,9 +135,9 @@ std::vector<StateRow> state_of(const sim::World& world, const Peer& peer) {
   return rows;
 }
 
-void watch_states(sim::World& world, const TellState& tell) {
-  const auto look = [tell, &world](const auto&, sim::Node& node) {
-    if (const Peer* peer = node.program<Peer>()) tell(node, state_of(world, *peer));
+void watch_states(sim::World& world, const StateCallback& report_state) {
+  const auto look = [report_state, &world](const auto&, sim::Node& node) {
+    if (const Peer* peer = node.program<Peer>()) report_state(node, state_of(world, *peer));
   };
   world.watch<Kept>(look);
   world.watch<Caught>(look);
@@ -186,39 +186,39 @@ Options options_of(const Cluster& cluster) {
   return options;
 }
 
-Room room() {
-  Room room;
-  room.name = "gossip";
-  room.about = "counters, sets and registers that merge, and who is down, without any agreement";
-  room.paper =
+ProtocolSpec spec() {
+  ProtocolSpec spec;
+  spec.name = "gossip";
+  spec.about = "counters, sets and registers that merge, and who is down, without any agreement";
+  spec.paper =
       "M. Shapiro and others: Conflict-free Replicated Data Types, 2011; A. Demers and others: "
       "Epidemic Algorithms for Replicated Database Maintenance, 1987; A. Das, I. Gupta, A. "
       "Motivala: SWIM, 2002";
-  room.variants = rows_of(variants());
-  room.prerequisites = prerequisites();
-  room.settings = settings();
-  room.workloads = {"counter", "set", "register"};
-  room.checkers = {{"counter", ""}, {"set", "set"}, {"register", ""}};  // reads may be stale
-  room.unserved = {"cas"};
-  room.messages = {"Update",  "Updated",  "Read", "Shown", "Rumour",  "Heard",
+  spec.variants = rows_of(variants());
+  spec.prerequisites = prerequisites();
+  spec.settings = settings();
+  spec.workloads = {"counter", "set", "register"};
+  spec.checkers = {{"counter", ""}, {"set", "set"}, {"register", ""}};  // reads may be stale
+  spec.unserved = {"cas"};
+  spec.messages = {"Update",  "Updated",  "Read", "Shown", "Rumour",  "Heard",
                    "Compare", "Contents", "Ping", "Ack",   "AskPing", "Heartbeat"};
-  room.rare = {{{"Heartbeat"}, "detector", ""}, {{"Ping", "Ack", "AskPing"}, "detector", "swim"}};
-  room.roles.emplace();  // nodes have no roles
-  room.marks = {"change_unsynced"};
-  room.commands = commands();
-  room.boot = [](const Cluster& cluster, sim::NodeId) {
+  spec.rare = {{{"Heartbeat"}, "detector", ""}, {{"Ping", "Ack", "AskPing"}, "detector", "swim"}};
+  spec.roles.emplace();  // nodes have no roles
+  spec.failpoints = {"change_unsynced"};
+  spec.commands = commands();
+  spec.boot = [](const Cluster& cluster, sim::NodeId) {
     return sim::runs<Peer>(options_of(cluster));
   };
-  room.client = [](const Cluster& cluster, sim::Node& machine, int process,
+  spec.client = [](const Cluster& cluster, sim::Node& machine, int process,
                    const ClientOptions& client) -> std::unique_ptr<Client> {
     return std::make_unique<GossipClient>(cluster, machine, process, options_of(cluster), client);
   };
-  room.operate = operate;
-  room.properties = [](const Cluster& cluster) -> std::unique_ptr<Properties> {
+  spec.operate = operate;
+  spec.properties = [](const Cluster& cluster) -> std::unique_ptr<Properties> {
     return std::make_unique<GossipProperties>(cluster, options_of(cluster));
   };
-  room.watch_states = watch_states;
-  return room;
+  spec.watch_states = watch_states;
+  return spec;
 }
 
 }  // namespace ordeal::protocols::gossip

@@ -10,7 +10,7 @@ namespace ordeal::protocols::isolation {
 namespace {
 
 // Converts an abort status to an outcome. Every abort is retryable except an overdrawn account.
-Attempted refused(Status status) {
+AttemptResult refused(Status status) {
   switch (status) {
     case Status::overdrawn:
       return {Outcome::refused("aborted: overdrawn"), false};
@@ -31,18 +31,18 @@ Attempted refused(Status status) {
 }  // namespace
 
 TransactionClient::TransactionClient(const Cluster& cluster, sim::Node& machine,
-                                     const ClientOptions& options, sim::Duration patience)
-    : machine_(machine), store_(cluster.nodes.front()), options_(options), patience_(patience) {}
+                                     const ClientOptions& options, sim::Duration response_timeout)
+    : machine_(machine), store_(cluster.nodes.front()), options_(options), response_timeout_(response_timeout) {}
 
 Outcome TransactionClient::perform(const Operation& operation) {
   sim::require(operation.function == Function::transaction, "the store executes transactions");
-  return try_until_done(machine_, options_, patience_, [&](sim::Duration deadline) {
+  return try_until_done(machine_, options_, response_timeout_, [&](sim::Duration deadline) {
     deadline_ = deadline;
     return attempt(operation.parts);
   });
 }
 
-Attempted TransactionClient::attempt(const std::vector<MicroOperation>& parts) {
+AttemptResult TransactionClient::attempt(const std::vector<MicroOperation>& parts) {
   const std::optional<TransactionId> id = ask(Begin{seen_});
   if (!id) return {Outcome::failed("timeout")};
   Outcome outcome = Outcome::ok();
@@ -77,7 +77,7 @@ std::optional<Answer> TransactionClient::ask_for(const TransactionId& id, std::u
 template <class M>
 std::optional<typename M::Reply> TransactionClient::ask(const M& question) {
   return ask_until(machine_, store_, question, deadline_,
-                   options_.retries ? patience_ : options_.timeout);
+                   options_.retries ? response_timeout_ : options_.timeout);
 }
 
 }  // namespace ordeal::protocols::isolation

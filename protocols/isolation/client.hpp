@@ -17,9 +17,9 @@ namespace ordeal::protocols::isolation {
 class TransactionClient final : public Client {
  public:
   /// The store is the cluster's first node. If `options` allows retries, a request is resent after
-  /// `patience` without a response.
+  /// `response_timeout` without a response.
   TransactionClient(const Cluster& cluster, sim::Node& machine, const ClientOptions& options,
-                    sim::Duration patience);
+                    sim::Duration response_timeout);
 
   /// Runs a transaction. If `options` allows retries, an aborted transaction is retried until the
   /// deadline, unless it aborted because of an overdrawn account. Returns `info` if the commit of a
@@ -28,7 +28,7 @@ class TransactionClient final : public Client {
   Outcome perform(const Operation& operation) override;
 
  private:
-  Attempted attempt(const std::vector<MicroOperation>& parts);
+  AttemptResult attempt(const std::vector<MicroOperation>& parts);
   /// Sends a request until the store responds. Returns nullopt if the deadline passes first.
   template <class M>
   std::optional<typename M::Reply> ask(const M& question);
@@ -38,7 +38,7 @@ class TransactionClient final : public Client {
   sim::Node& machine_;
   const sim::NodeId store_;
   const ClientOptions options_;
-  const sim::Duration patience_;
+  const sim::Duration response_timeout_;
   sim::Duration deadline_{};  // deadline of the current operation
   Stamp seen_ = 0;  // latest commit timestamp known to this client
 };

@@ -55,9 +55,9 @@ inline constexpr std::array kIsolations = {
               Validation::pivots},
 };
 /// The default level, `two_phase_locking`.
-inline constexpr Isolation kStandard = kIsolations[3];
+inline constexpr Isolation kDefaultIsolation = kIsolations[3];
 
-/// The correct store has every rule enabled. Each broken variant disables one; `room.cpp` describes
+/// The correct store has every rule enabled. Each broken variant disables one; `spec.cpp` describes
 /// the resulting anomaly.
 struct Rules {
   bool writes_stay_locked = true;  ///< write locks are held until the transaction ends
@@ -76,7 +76,7 @@ struct Rules {
 };
 
 struct Options {
-  Isolation isolation = kStandard;
+  Isolation isolation = kDefaultIsolation;
   /// The store responds with `Status::waiting` after a request has waited this long for a lock.
   sim::Duration lock_patience = std::chrono::milliseconds(20);
   /// A transaction is aborted after this long without a request from its client. Must exceed

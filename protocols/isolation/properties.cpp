@@ -20,11 +20,11 @@ IsolationProperties::IsolationProperties(sim::World& world, const Options& optio
       options_(options),
       one_moment_is_seen_(declare("one-moment-is-seen", PropertyKind::always)),
       no_update_is_lost_(declare("no-update-is-lost", PropertyKind::always)),
-      nobody_writes_over_the_uncommitted_(
+      no_dirty_writes_(
           declare("nobody-writes-over-the-uncommitted", PropertyKind::always)),
-      what_was_told_stays_(declare("what-was-told-stays", PropertyKind::always)),
-      who_committed_hears_so_(declare("who-committed-hears-so", PropertyKind::always)),
-      nobody_waits_in_a_circle_(declare("nobody-waits-in-a-circle", PropertyKind::always)),
+      reported_outcome_is_stable_(declare("what-was-told-stays", PropertyKind::always)),
+      commit_is_reported_(declare("who-committed-hears-so", PropertyKind::always)),
+      no_deadlock_(declare("nobody-waits-in-a-circle", PropertyKind::always)),
       silent_ones_are_ended_(declare("silent-ones-are-ended", PropertyKind::eventually)),
       waited_for_a_lock_(declare("waited-for-a-lock", PropertyKind::sometimes)),
       deadlock_was_broken_(declare("deadlock-was-broken", PropertyKind::sometimes)),
@@ -79,7 +79,7 @@ void IsolationProperties::on_committed(const Committed& fact, const sim::Node& n
     });
     const auto below = own + 1;
     const bool is_over_another = below != versions.rend() && below->committed == kUncommitted;
-    expect(nobody_writes_over_the_uncommitted_, !is_over_another, [&] {
+    expect(no_dirty_writes_, !is_over_another, [&] {
       return name(fact.transaction) + " has written " + key + " over what " + name(below->writer) +
              " wrote, which has not ended";
     });
@@ -93,7 +93,7 @@ void IsolationProperties::on_told(const Told& fact) {
   if (fact.outcome == Status::done && has_committed) {
     must_stay_ = std::max(must_stay_, committed->second.needs);
   }
-  expect(who_committed_hears_so_, fact.outcome == Status::done || !has_committed, [&] {
+  expect(commit_is_reported_, fact.outcome == Status::done || !has_committed, [&] {
     return name(fact.transaction) + " has committed, and its client is told that it has not";
   });
 }
@@ -101,7 +101,7 @@ void IsolationProperties::on_told(const Told& fact) {
 // A crash may lose commits that were never exposed to a client. Read-only transactions are not
 // logged, so the store need not remember their outcomes.
 void IsolationProperties::on_recovered(const Recovered& fact) {
-  expect(what_was_told_stays_, fact.latest >= must_stay_, [&] {
+  expect(reported_outcome_is_stable_, fact.latest >= must_stay_, [&] {
     return "after the crash the last commit is " + std::to_string(fact.latest) +
            ", and somebody was told of what commit " + std::to_string(must_stay_) + " had written";
   });
@@ -117,7 +117,7 @@ void IsolationProperties::on_recovered(const Recovered& fact) {
 void IsolationProperties::on_blocked(const Blocked& fact, const sim::Node& node) {
   ++blocked_;
   held(waited_for_a_lock_);
-  expect(nobody_waits_in_a_circle_, !is_youngest_in_a_circle(store(node).waits(), fact.transaction),
+  expect(no_deadlock_, !is_youngest_in_a_circle(store(node).waits(), fact.transaction),
          [&] { return name(fact.transaction) + " waits for others that wait for it"; });
 }
 

@@ -46,10 +46,10 @@ class IsolationProperties final : public WatchingProperties {
 
   const std::size_t one_moment_is_seen_;
   const std::size_t no_update_is_lost_;
-  const std::size_t nobody_writes_over_the_uncommitted_;
-  const std::size_t what_was_told_stays_;
-  const std::size_t who_committed_hears_so_;
-  const std::size_t nobody_waits_in_a_circle_;
+  const std::size_t no_dirty_writes_;
+  const std::size_t reported_outcome_is_stable_;
+  const std::size_t commit_is_reported_;
+  const std::size_t no_deadlock_;
   const std::size_t silent_ones_are_ended_;
   const std::size_t waited_for_a_lock_;
   const std::size_t deadlock_was_broken_;

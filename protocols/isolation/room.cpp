@@ -84,9 +84,9 @@ std::vector<StateRow> state_of(const Store& store) {
   return rows;
 }
 
-void watch_states(sim::World& world, const TellState& tell) {
-  const auto look = [tell](const auto&, sim::Node& node) {
-    if (const Store* store = node.program<Store>()) tell(node, state_of(*store));
+void watch_states(sim::World& world, const StateCallback& report_state) {
+  const auto look = [report_state](const auto&, sim::Node& node) {
+    if (const Store* store = node.program<Store>()) report_state(node, state_of(*store));
   };
   world.watch<Committed>(look);
   world.watch<Aborted>(look);
@@ -115,7 +115,7 @@ std::vector<Prerequisite> prerequisites() {
 Options options_of(const Cluster& cluster) {
   const SettingsReader settings(cluster.settings);
   Options options;
-  const std::string isolation = settings.word("isolation", std::string(kStandard.name));
+  const std::string isolation = settings.word("isolation", std::string(kDefaultIsolation.name));
   options.isolation = *std::ranges::find(kIsolations, isolation, &Isolation::name);
   options.lock_patience = settings.duration("lock_patience", options.lock_patience);
   options.silence_max = settings.duration("silence_max", options.silence_max);
@@ -124,17 +124,17 @@ Options options_of(const Cluster& cluster) {
   return options;
 }
 
-Room room() {
-  Room room;
-  room.name = "isolation";
-  room.about = "one transactional store, and many ways to isolate its transactions";
-  room.paper =
+ProtocolSpec spec() {
+  ProtocolSpec spec;
+  spec.name = "isolation";
+  spec.about = "one transactional store, and many ways to isolate its transactions";
+  spec.paper =
       "K. Eswaran and others, 1976; H. Kung, J. Robinson, 1981; H. Berenson and others, 1995; M. "
       "Cahill, U. Roehm, A. Fekete, 2008";
-  room.variants = rows_of(variants());
-  room.prerequisites = prerequisites();
-  room.settings = {
-      {"isolation", names_of_isolations(), std::string(kStandard.name),
+  spec.variants = rows_of(variants());
+  spec.prerequisites = prerequisites();
+  spec.settings = {
+      {"isolation", names_of_isolations(), std::string(kDefaultIsolation.name),
        "locks that are held for longer and longer; or nobody waits, and a transaction is validated "
        "when it wants to commit"},
       {"lock_patience", "duration", "20ms",
@@ -144,25 +144,25 @@ Room room() {
       {"answer_timeout", "timeout", "100ms",
        "a client asks again after so long; more than lock_patience, a round trip and a sync"},
   };
-  room.workloads = {"list-append", "rw-register", "bank"};
-  room.messages = {"Begin", "TransactionId", "Read", "Write", "Commit", "Answer", "Rollback"};
-  room.roles = std::vector<std::string>{};
-  room.object = [](const Settings&, std::size_t nodes) {
+  spec.workloads = {"list-append", "rw-register", "bank"};
+  spec.messages = {"Begin", "TransactionId", "Read", "Write", "Commit", "Answer", "Rollback"};
+  spec.roles = std::vector<std::string>{};
+  spec.object = [](const Settings&, std::size_t nodes) {
     return nodes == 1 ? "" : "the store is one node, and there are " + std::to_string(nodes);
   };
-  room.boot = [](const Cluster& cluster, sim::NodeId) {
+  spec.boot = [](const Cluster& cluster, sim::NodeId) {
     return sim::runs<Store>(options_of(cluster));
   };
-  room.client = [](const Cluster& cluster, sim::Node& machine, int,
+  spec.client = [](const Cluster& cluster, sim::Node& machine, int,
                    const ClientOptions& client) -> std::unique_ptr<Client> {
     return std::make_unique<TransactionClient>(cluster, machine, client,
                                                options_of(cluster).answer_timeout);
   };
-  room.properties = [](const Cluster& cluster) -> std::unique_ptr<Properties> {
+  spec.properties = [](const Cluster& cluster) -> std::unique_ptr<Properties> {
     return std::make_unique<IsolationProperties>(cluster.world, options_of(cluster));
   };
-  room.watch_states = watch_states;
-  return room;
+  spec.watch_states = watch_states;
+  return spec;
 }
 
 }  // namespace ordeal::protocols::isolation

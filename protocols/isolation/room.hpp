@@ -11,6 +11,6 @@ Options options_of(const Cluster& cluster);
 
 /// Returns the protocol descriptor: settings, variants, and factories for nodes, clients and
 /// properties.
-Room room();
+ProtocolSpec spec();
 
 }  // namespace ordeal::protocols::isolation

@@ -12,7 +12,7 @@ Store::Store(sim::Node& node, const Options& options)
     : node_(node), options_(options), log_(node, "log"), released_(node) {
   log_.recover([this](const Record& record) {
     if (record.stamp == 0) {
-      ++life_;
+      ++incarnation_;
       return;
     }
     latest_ = record.stamp;
@@ -25,7 +25,7 @@ Store::Store(sim::Node& node, const Options& options)
   node_.note(Recovered{latest_});
   // Transaction ids include the incarnation number, so a delayed message from an earlier
   // incarnation cannot refer to a transaction of this one.
-  ++life_;
+  ++incarnation_;
   log_.append({});
   log_.sync();
 }
@@ -37,7 +37,7 @@ void Store::start() {
 }
 
 TransactionId Store::on(const Begin& begin, sim::NodeId) {
-  const TransactionId id{life_, ++begun_};
+  const TransactionId id{incarnation_, ++begun_};
   Transaction& transaction = active_[id];
   transaction.began = options_.rules.snapshot_is_latest ? latest_ : begin.seen;
   transaction.heard = node_.clock().monotonic();

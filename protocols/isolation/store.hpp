@@ -124,7 +124,7 @@ class Store {
   RecordFile<Record> log_;  // write-ahead log; the only persistent state
   Versions versions_;
   Stamp latest_ = 0;
-  std::uint64_t life_ = 0;
+  std::uint64_t incarnation_ = 0;
 
   std::uint64_t begun_ = 0;
   std::map<TransactionId, Transaction> active_;

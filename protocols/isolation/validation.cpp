@@ -27,7 +27,7 @@ bool meet(const std::map<std::string, A>& a, const std::map<std::string, B>& b) 
 }  // namespace
 
 Status Store::validate(Transaction& transaction) {
-  const auto nobody_since = [&](const auto& is_in_the_way) {
+  const auto no_conflict_since = [&](const auto& is_in_the_way) {
     for (auto other = past_.rbegin(); other != past_.rend(); ++other) {
       if (other->ended <= transaction.began) break;
       if (is_in_the_way(*other)) return false;
@@ -45,7 +45,7 @@ Status Store::validate(Transaction& transaction) {
     case Validation::times:
       // Select transactions by commit time. Checking only those that began after this one would
       // miss any that began earlier and committed while it was running.
-      return nobody_since([&](const Transaction& other) {
+      return no_conflict_since([&](const Transaction& other) {
         const bool counts = options_.rules.finish_counts || other.began > transaction.began;
         return counts && meet(other.writes, transaction.reads);
       })
@@ -55,7 +55,7 @@ Status Store::validate(Transaction& transaction) {
     case Validation::pivots:
       break;
   }
-  const bool is_first = nobody_since(
+  const bool is_first = no_conflict_since(
       [&](const Transaction& other) { return meet(other.writes, transaction.writes); });
   if (!is_first && options_.rules.first_committer_wins) return Status::conflict;
   const bool asks_for_pivots = options_.isolation.validation == Validation::pivots;

@@ -31,11 +31,11 @@ Outcome LockClient::perform(const Operation& operation) {
 // can be later than the server's.
 Outcome LockClient::acquire(const std::string& lock) {
   const sim::Duration deadline = machine_.clock().monotonic() + client_.timeout;
-  const Acquire wish{lock, number_, ++wishes_};
+  const Acquire acquire_request{lock, number_, ++acquire_count_};
   bool is_in_doubt = false;
   while (true) {
     const sim::Duration now = machine_.clock().monotonic();
-    const auto grant = machine_.call(servers_.front(), wish, std::min(kAnswer, deadline - now));
+    const auto grant = machine_.call(servers_.front(), acquire_request, std::min(kAnswer, deadline - now));
     if (grant && grant->token != 0) {
       held_[lock] = {grant->token, now + options_.lease};
       return Outcome::ok(grant->token);

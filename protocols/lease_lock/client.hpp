@@ -42,7 +42,7 @@ class LockClient final : public Client {
   const Options options_;
   const ClientOptions client_;
   const std::vector<sim::NodeId> servers_;
-  std::uint64_t wishes_ = 0;  // serial number of the last Acquire
+  std::uint64_t acquire_count_ = 0;  // serial number of the last Acquire
   std::map<std::string, Held> held_;
 };
 

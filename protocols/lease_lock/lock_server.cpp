@@ -19,31 +19,31 @@ Grant LockServer::on(const Acquire& asked, sim::NodeId /*from*/) {
   if (now < silent_until_) return {};
   Lease& lease = leases_[asked.lock];
   if (now < lease.until) {
-    const bool is_holder = lease.wish.holder == asked.holder;
-    if (is_holder && lease.wish.serial == asked.serial) return tell(asked.lock, lease.token);
+    const bool is_holder = lease.acquire_request.holder == asked.holder;
+    if (is_holder && lease.acquire_request.serial == asked.serial) return make_grant(asked.lock, lease.token);
     // The holder may have abandoned a lease that is still valid here, so its next request gets a
     // new token.
-    if (!is_holder || asked.serial < lease.wish.serial) return {};
+    if (!is_holder || asked.serial < lease.acquire_request.serial) return {};
   }
   // Pitfall: record the lease before the sync, or two concurrent requests could both get the lock.
   const Token token = ++last_token_;
   lease = {asked, token, now, now + options_.lease};
   file_.append({token});
-  return tell(asked.lock, token);
+  return make_grant(asked.lock, token);
 }
 
 // Pitfall: a duplicate request may arrive while the token is being written. An immediate reply
 // would reveal a token that a crash could lose and the next incarnation could issue to another
 // client. Also, if the server pauses during the sync, the lease may expire and pass to another
 // client.
-Grant LockServer::tell(const std::string& lock, Token token) {
+Grant LockServer::make_grant(const std::string& lock, Token token) {
   if (options_.rules.token_is_synced) file_.sync();
   Lease& lease = leases_[lock];
   if (lease.token != token) return {};
   // The sync for a duplicate request can finish before that for the original. The first reply is
   // the grant: the client may release the lock before the other handler resumes.
   if (!std::exchange(lease.is_granted, true)) {
-    node_.note(Granted{lock, lease.wish.holder, token, lease.from.count(), lease.until.count()});
+    node_.note(Granted{lock, lease.acquire_request.holder, token, lease.from.count(), lease.until.count()});
   }
   return {token};
 }

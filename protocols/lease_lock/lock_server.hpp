@@ -50,10 +50,10 @@ class LockServer {
  private:
   /// Blocks until `token` is durable and returns it as a grant. Returns token 0 if the lock has
   /// been granted again in the meantime.
-  Grant tell(const std::string& lock, Token token);
+  Grant make_grant(const std::string& lock, Token token);
 
   struct Lease {
-    Acquire wish;
+    Acquire acquire_request;
     Token token = 0;
     sim::Duration from{};  // expiry, by the server's monotonic clock
     sim::Duration until{};

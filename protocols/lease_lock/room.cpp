@@ -38,27 +38,27 @@ Options options_of(const Cluster& cluster) {
 }
 
 // Reports each lock's holder and token, and each file's value and token, for display.
-void watch_states(sim::World& world, const TellState& tell) {
+void watch_states(sim::World& world, const StateCallback& report_state) {
   using Holders = std::map<std::string, Granted>;
   const auto holders = std::make_shared<Holders>();
-  const auto tell_holders = [tell, holders](const sim::Node& server) {
+  const auto report_holders = [report_state, holders](const sim::Node& server) {
     std::vector<StateRow> rows;
     for (const auto& [lock, granted] : *holders) {
       rows.push_back({lock + " held by process", {std::to_string(granted.holder)}});
       rows.push_back({lock + " token", {std::to_string(granted.token)}});
     }
-    tell(server, rows);
+    report_state(server, rows);
   };
   world.watch<Granted>([=](const Granted& fact, sim::Node& server) {
     (*holders)[fact.lock] = fact;
-    tell_holders(server);
+    report_holders(server);
   });
   world.watch<GivenBack>([=](const GivenBack& fact, sim::Node& server) {
     const auto held = holders->find(fact.lock);
     if (held != holders->end() && held->second.token == fact.token) holders->erase(held);
-    tell_holders(server);
+    report_holders(server);
   });
-  world.watch<LetIn>([tell](const LetIn&, sim::Node& node) {
+  world.watch<LetIn>([report_state](const LetIn&, sim::Node& node) {
     const FileServer* keeper = node.program<FileServer>();
     if (keeper == nullptr) return;
     std::vector<StateRow> rows;
@@ -66,42 +66,42 @@ void watch_states(sim::World& world, const TellState& tell) {
       rows.push_back({file, {std::to_string(last.value)}});
       rows.push_back({file + " token", {std::to_string(last.token)}});
     }
-    tell(node, rows);
+    report_state(node, rows);
   });
 }
 
 }  // namespace
 
-Room room() {
-  Room room;
-  room.name = "lease_lock";
-  room.about = "locks that end by themselves, and fencing tokens against holders that are late";
-  room.paper =
+ProtocolSpec spec() {
+  ProtocolSpec spec;
+  spec.name = "lease_lock";
+  spec.about = "locks that end by themselves, and fencing tokens against holders that are late";
+  spec.paper =
       "C. Gray, D. Cheriton: Leases: An Efficient Fault-Tolerant Mechanism for Distributed File "
       "Cache Consistency, 1989";
-  room.variants = rows_of(variants());
-  room.settings = {{"lease", "duration", "1s", "after so long a lock is free again by itself"}};
-  room.workloads = {"lock"};
-  room.roles.emplace();  // the protocol has no roles
-  room.messages = {"Acquire",  "Grant",   "Release",   "Released",
+  spec.variants = rows_of(variants());
+  spec.settings = {{"lease", "duration", "1s", "after so long a lock is free again by itself"}};
+  spec.workloads = {"lock"};
+  spec.roles.emplace();  // the protocol has no roles
+  spec.messages = {"Acquire",  "Grant",   "Release",   "Released",
                    "ReadFile", "Content", "WriteFile", "Written"};
-  room.object = [](const Settings&, std::size_t nodes) {
+  spec.object = [](const Settings&, std::size_t nodes) {
     return nodes >= 2 ? "" : "two nodes are needed: n1 grants the locks, the others keep the files";
   };
-  room.boot = [](const Cluster& cluster, sim::NodeId node) {
+  spec.boot = [](const Cluster& cluster, sim::NodeId node) {
     const Options options = options_of(cluster);
     return node == cluster.nodes.front() ? sim::runs<LockServer>(options)
                                          : sim::runs<FileServer>(options);
   };
-  room.client = [](const Cluster& cluster, sim::Node& machine, int process,
+  spec.client = [](const Cluster& cluster, sim::Node& machine, int process,
                    const ClientOptions& client) -> std::unique_ptr<Client> {
     return std::make_unique<LockClient>(cluster, machine, process, options_of(cluster), client);
   };
-  room.properties = [](const Cluster& cluster) -> std::unique_ptr<Properties> {
+  spec.properties = [](const Cluster& cluster) -> std::unique_ptr<Properties> {
     return std::make_unique<LockProperties>(cluster);
   };
-  room.watch_states = watch_states;
-  return room;
+  spec.watch_states = watch_states;
+  return spec;
 }
 
 }  // namespace ordeal::protocols::lease_lock

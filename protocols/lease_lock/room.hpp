@@ -6,6 +6,6 @@
 namespace ordeal::protocols::lease_lock {
 
 // Returns the protocol descriptor for `lease_lock`.
-Room room();
+ProtocolSpec spec();
 
 }  // namespace ordeal::protocols::lease_lock

@@ -70,9 +70,9 @@ std::optional<Siblings> StoreClient::get(const std::string& key) {
   while (true) {
     const sim::Duration left = deadline_ - machine_.clock().monotonic();
     if (left <= sim::Duration::zero()) return std::nullopt;
-    const sim::Duration patience = 3 * options_.answer_timeout;
+    const sim::Duration response_timeout = 3 * options_.answer_timeout;
     const auto reply = machine_.call(coordinators_[asked_], Get{key, options_.read_quorum},
-                                     client_.retries ? std::min(left, patience) : left);
+                                     client_.retries ? std::min(left, response_timeout) : left);
     if (reply && reply->status == Status::ok) return reply->siblings;
     if (!client_.retries) return std::nullopt;
     asked_ = (asked_ + 1) % coordinators_.size();
@@ -81,7 +81,7 @@ std::optional<Siblings> StoreClient::get(const std::string& key) {
 }
 
 Outcome StoreClient::put(const std::string& key, std::vector<std::int64_t> elements, bool deleted,
-                         const Knowledge& knowledge) {
+                         const VisibilityRule& knowledge) {
   const Put question{
       {number_, ++serial_}, key, std::move(elements), deleted, knowledge.context, knowledge.stamp,
       options_.write_quorum};
@@ -100,7 +100,7 @@ Outcome StoreClient::put(const std::string& key, std::vector<std::int64_t> eleme
   // Pitfall: adding its own dot to the context would also claim the coordinator's earlier dots,
   // which the client may not have seen. The reply therefore returns all siblings, so that it has
   // seen them.
-  Knowledge& mine = knowledge_[key];
+  VisibilityRule& mine = knowledge_[key];
   // The new write already follows all that the client had seen.
   if (&knowledge == &mine) mine.writes = {question.id};
   learn(mine, reply->siblings);
@@ -132,14 +132,14 @@ Outcome StoreClient::add(const std::string& key, std::int64_t element) {
   if (options_.order == Order::clients) {
     precedence_.merge(*siblings, knowledge_[key].written);
   }
-  Knowledge seen;
+  VisibilityRule seen;
   learn(seen, *siblings);
   std::vector<std::int64_t> elements = merged_elements(*siblings);
   elements.push_back(element);
   return put(key, std::move(elements), false, seen);
 }
 
-void StoreClient::learn(Knowledge& knowledge, const Siblings& siblings) {
+void StoreClient::learn(VisibilityRule& knowledge, const Siblings& siblings) {
   include(knowledge.context, context_of(siblings));
   for (const Version& version : siblings) {
     knowledge.stamp = std::max(knowledge.stamp, version.stamp);

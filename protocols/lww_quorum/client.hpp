@@ -37,7 +37,7 @@ class StoreClient final : public Client {
 
  private:
   /// The client's causal context for one key.
-  struct Knowledge {
+  struct VisibilityRule {
     VersionVector context;
     std::uint64_t stamp = 0;
     Siblings written;  // the siblings returned by its last write
@@ -46,11 +46,11 @@ class StoreClient final : public Client {
 
   std::optional<Siblings> get(const std::string& key);
   Outcome put(const std::string& key, std::vector<std::int64_t> elements, bool deleted,
-              const Knowledge& knowledge);
+              const VisibilityRule& knowledge);
   Outcome read(const std::string& key);
   Outcome add(const std::string& key, std::int64_t element);
   void begin(const std::string& key, const std::string& through);
-  static void learn(Knowledge& knowledge, const Siblings& siblings);
+  static void learn(VisibilityRule& knowledge, const Siblings& siblings);
   std::string served_by() const;
 
   const Cluster& cluster_;
@@ -61,7 +61,7 @@ class StoreClient final : public Client {
   const Ring ring_;
   const std::uint64_t number_;
   std::uint64_t serial_ = 0;
-  std::map<std::string, Knowledge> knowledge_;
+  std::map<std::string, VisibilityRule> knowledge_;
 
   // State of the current operation
   sim::Duration deadline_{};

@@ -323,7 +323,7 @@ void StoreProperties::check_convergence(const std::string& name) {
 // Checks convergence and hint delivery only if there were no writes during the last several rounds
 // of anti-entropy or handoff. A scenario that wants these checks must leave time for recovery.
 void StoreProperties::finish() {
-  const sim::Duration quiet = world_.now() - std::max(last_asked_, mended_);
+  const sim::Duration quiet = world_.now() - std::max(last_asked_, healed_at_);
   const auto has_time = [&](sim::Duration round) {
     return round > sim::Duration::zero() && quiet >= 6 * round + std::chrono::seconds(1);
   };

@@ -22,7 +22,7 @@ class StoreProperties final : public WatchingProperties {
   /// Watches the cluster's nodes and clients. REQUIRES: they have not started yet.
   StoreProperties(const Cluster& cluster, const Options& options);
 
-  void before_mending() override { mended_ = world_.now(); }
+  void before_healing() override { healed_at_ = world_.now(); }
   void finish() override;
 
  private:
@@ -86,7 +86,7 @@ class StoreProperties final : public WatchingProperties {
   std::size_t siblings_met_;
 
   sim::Time last_asked_{};
-  sim::Time mended_{};
+  sim::Time healed_at_{};
   std::uint64_t numbered_ = 0;
   std::map<std::string, Key> keys_;
   std::map<Dot, WriteId> dots_;

@@ -65,7 +65,7 @@ std::size_t place_in(const std::array<std::string_view, n>& words, const std::st
 constexpr std::array<std::string_view, 4> kOrders{"wall", "lamport", "siblings", "clients"};
 constexpr std::array<std::string_view, 3> kReadRepairs{"none", "after", "before"};
 
-std::vector<SettingRow> settings() {
+std::vector<SettingSpec> settings() {
   return {
       {"order", "wall|lamport|siblings|clients", "wall",
        "which version replaces which: the one with the later stamp, by wall clock or by Lamport "
@@ -91,11 +91,11 @@ std::vector<SettingRow> settings() {
 // Returns an error message if R or W exceeds the number of replicas, or an empty string otherwise.
 std::string object(const Settings& given, std::size_t nodes) {
   const SettingsReader settings(given);
-  const Options standard;
+  const Options defaults;
   const std::uint64_t replicas =
-      std::min<std::uint64_t>(settings.count("n", standard.replicas), nodes);
-  for (const auto& [name, quorum] : {std::pair{"r", settings.count("r", standard.read_quorum)},
-                                     std::pair{"w", settings.count("w", standard.write_quorum)}}) {
+      std::min<std::uint64_t>(settings.count("n", defaults.replicas), nodes);
+  for (const auto& [name, quorum] : {std::pair{"r", settings.count("r", defaults.read_quorum)},
+                                     std::pair{"w", settings.count("w", defaults.write_quorum)}}) {
     if (quorum <= replicas) continue;
     return std::string(name) + " is " + std::to_string(quorum) + ", and a key has " +
            std::to_string(replicas) + (replicas == 1 ? " replica" : " replicas");
@@ -105,7 +105,7 @@ std::string object(const Settings& given, std::size_t nodes) {
 
 // Runs `{operator: delete, key: x, through: n1}` with a temporary client, which reads the key and
 // then deletes it. Returns an error message, or an empty string on success.
-std::string operate(const Cluster& cluster, sim::Node& desk, const Command& command) {
+std::string operate(const Cluster& cluster, sim::Node& admin, const Command& command) {
   const auto word = [&](const char* name) {
     const auto found = command.words.find(name);
     return found == command.words.end() ? std::string() : found->second;
@@ -113,8 +113,8 @@ std::string operate(const Cluster& cluster, sim::Node& desk, const Command& comm
   if (word("key").empty()) return "delete needs a key: {operator: delete, key: x}";
   // The writer id must differ from those of the workload's clients, which are all below this value.
   static constexpr int kOperator = 1'000'000;
-  const int serial = static_cast<int>(desk.kernel().trace().count() % kOperator);
-  StoreClient client(cluster, desk, kOperator + serial, options_of(cluster),
+  const int serial = static_cast<int>(admin.kernel().trace().count() % kOperator);
+  StoreClient client(cluster, admin, kOperator + serial, options_of(cluster),
                      {std::chrono::seconds(1), true});
   Operation look;
   look.key = word("key");
@@ -141,9 +141,9 @@ std::vector<StateRow> state_of(const Peer& peer) {
   return rows;
 }
 
-void watch_states(sim::World& world, const TellState& tell) {
-  const auto look = [tell](const auto&, sim::Node& node) {
-    if (const Peer* peer = node.program<Peer>()) tell(node, state_of(*peer));
+void watch_states(sim::World& world, const StateCallback& report_state) {
+  const auto look = [report_state](const auto&, sim::Node& node) {
+    if (const Peer* peer = node.program<Peer>()) report_state(node, state_of(*peer));
   };
   world.watch<Gained>(look);
   world.watch<Replaced>(look);
@@ -182,47 +182,47 @@ Options options_of(const Cluster& cluster) {
   return options;
 }
 
-Room room() {
-  Room room;
-  room.name = "lww_quorum";
-  room.about = "a Dynamo-style store: any node takes any question, and asks N, R or W replicas";
-  room.paper = "G. DeCandia and others: Dynamo: Amazon's Highly Available Key-value Store, 2007";
-  room.variants = rows_of(variants());
-  room.prerequisites = prerequisites();
-  room.settings = settings();
-  room.workloads = {"register", "set"};
-  room.unserved = {"cas"};
-  room.object = object;
-  room.roles.emplace();  // the protocol has no roles
-  room.messages = {"Put",  "PutReply", "Get",       "GetReply", "Fetch",      "Fetched",     "Keep",
+ProtocolSpec spec() {
+  ProtocolSpec spec;
+  spec.name = "lww_quorum";
+  spec.about = "a Dynamo-style store: any node takes any question, and asks N, R or W replicas";
+  spec.paper = "G. DeCandia and others: Dynamo: Amazon's Highly Available Key-value Store, 2007";
+  spec.variants = rows_of(variants());
+  spec.prerequisites = prerequisites();
+  spec.settings = settings();
+  spec.workloads = {"register", "set"};
+  spec.unserved = {"cas"};
+  spec.object = object;
+  spec.roles.emplace();  // the protocol has no roles
+  spec.messages = {"Put",  "PutReply", "Get",       "GetReply", "Fetch",      "Fetched",     "Keep",
                    "Kept", "Forget",   "AskHashes", "Hashes",   "SyncRanges", "RangesSynced"};
-  room.marks = {"write_unsynced"};
-  room.commands = {{"delete",
+  spec.failpoints = {"write_unsynced"};
+  spec.commands = {{"delete",
                     "deletes a key, after what is there",
                     "{operator: delete, key: x}",
                     {{"key"}, {"through", "node", false}},
                     true}};
   // The number of healthy nodes that guarantees max(R, W) healthy replicas for every key.
-  room.serves_with = [](const Settings& given, std::size_t nodes) {
+  spec.serves_with = [](const Settings& given, std::size_t nodes) {
     const SettingsReader settings(given);
-    const Options standard;
-    const std::size_t quorum = std::max(settings.count("r", standard.read_quorum),
-                                        settings.count("w", standard.write_quorum));
-    return nodes + quorum - std::min(settings.count("n", standard.replicas), nodes);
+    const Options defaults;
+    const std::size_t quorum = std::max(settings.count("r", defaults.read_quorum),
+                                        settings.count("w", defaults.write_quorum));
+    return nodes + quorum - std::min(settings.count("n", defaults.replicas), nodes);
   };
-  room.boot = [](const Cluster& cluster, sim::NodeId) {
+  spec.boot = [](const Cluster& cluster, sim::NodeId) {
     return sim::runs<Peer>(options_of(cluster));
   };
-  room.client = [](const Cluster& cluster, sim::Node& machine, int process,
+  spec.client = [](const Cluster& cluster, sim::Node& machine, int process,
                    const ClientOptions& client) -> std::unique_ptr<Client> {
     return std::make_unique<StoreClient>(cluster, machine, process, options_of(cluster), client);
   };
-  room.operate = operate;
-  room.properties = [](const Cluster& cluster) -> std::unique_ptr<Properties> {
+  spec.operate = operate;
+  spec.properties = [](const Cluster& cluster) -> std::unique_ptr<Properties> {
     return std::make_unique<StoreProperties>(cluster, options_of(cluster));
   };
-  room.watch_states = watch_states;
-  return room;
+  spec.watch_states = watch_states;
+  return spec;
 }
 
 }  // namespace ordeal::protocols::lww_quorum

@@ -10,6 +10,6 @@ namespace ordeal::protocols::lww_quorum {
 Options options_of(const Cluster& cluster);
 
 /// Returns the protocol descriptor for `lww_quorum`.
-Room room();
+ProtocolSpec spec();
 
 }  // namespace ordeal::protocols::lww_quorum

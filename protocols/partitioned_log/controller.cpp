@@ -66,7 +66,7 @@ PartitionState Controller::on(const AlterPartition& change, sim::NodeId from) {
   if (change.joiner_epoch == 0) {
     set_in_sync(partition, change.in_sync);
     record(change.partition, Change::shrunk);
-  } else if (is_known || !options_.rules.joiner_life_is_known) {
+  } else if (is_known || !options_.rules.joiner_incarnation_is_known) {
     set_in_sync(partition, change.in_sync);
     record(change.partition, Change::grown);
   } else {

@@ -29,7 +29,7 @@ void Replica::hear_of(const PartitionState& state, Epoch broker_epoch) {
 
 // Reports the role to the trace. A broker has a role per partition but a node can report only one,
 // so partition 0 is used.
-void Replica::tell_role(std::string_view role) {
+void Replica::report_role(std::string_view role) {
   if (partition_ == 0) node_.take_role(role, state_.leader_epoch);
 }
 
@@ -38,7 +38,7 @@ bool Replica::follows(Epoch epoch) const {
 }
 
 void Replica::become_follower() {
-  tell_role("follower");
+  report_role("follower");
   node_.spawn("follow", [this, epoch = state_.leader_epoch] { follow(epoch); });
 }
 

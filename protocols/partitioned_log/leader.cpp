@@ -17,7 +17,7 @@ void Replica::become_leader() {
   for (const sim::NodeId broker : state_.in_sync) {
     followers_[broker].caught_up_at = node_.clock().monotonic();
   }
-  tell_role("leader");
+  report_role("leader");
   node_.note(Led{partition_, state_.leader_epoch, log_.end()});
   node_.spawn("lag", [this, epoch = state_.leader_epoch] { watch_lag(epoch); });
 }

@@ -23,7 +23,7 @@ LogProperties::LogProperties(sim::World& world, const Options& options)
       committed_stays_(declare("committed-stays", PropertyKind::always)),
       acknowledged_by_enough_(declare("acknowledged-by-enough", PropertyKind::always)),
       one_leader_an_epoch_(declare("one-leader-an-epoch", PropertyKind::always)),
-      everybody_in_sync_(declare("everybody-in-sync", PropertyKind::eventually)),
+      all_in_sync_(declare("everybody-in-sync", PropertyKind::eventually)),
       leader_changed_(declare("leader-changed", PropertyKind::sometimes)),
       in_sync_shrank_(declare("in-sync-shrank", PropertyKind::sometimes)),
       in_sync_grew_(declare("in-sync-grew", PropertyKind::sometimes)),
@@ -47,7 +47,7 @@ LogProperties::LogProperties(sim::World& world, const Options& options)
 void LogProperties::on_recorded(const Recorded& fact) {
   Partition& partition = partitions_[fact.partition];
   partition.in_sync = fact.state.in_sync.size();
-  if (partition.in_sync == replicas_of(options_, fact.partition).size()) partition.was_whole = true;
+  if (partition.in_sync == replicas_of(options_, fact.partition).size()) partition.was_healthy = true;
   if (fact.change == Change::shrunk) return held(in_sync_shrank_);
   if (fact.change == Change::grown) return held(in_sync_grew_);
   if (fact.change == Change::elected_eligible) held(eligible_elected_);
@@ -100,18 +100,18 @@ void LogProperties::on_acknowledged(const Acknowledged& fact, const sim::Node& n
   });
 }
 
-void LogProperties::before_mending() {
-  mended_ = world_.now();
+void LogProperties::before_healing() {
+  healed_at_ = world_.now();
   for (std::uint64_t i = 0; i < partitions_.size(); ++i) {
-    partitions_[i].was_whole = partitions_[i].in_sync == replicas_of(options_, i).size();
+    partitions_[i].was_healthy = partitions_[i].in_sync == replicas_of(options_, i).size();
   }
 }
 
 // Checks liveness, but only if the run continued for at least `kCatchUp` after faults were healed.
 void LogProperties::finish() {
-  if (world_.now() - mended_ < kCatchUp) return;
+  if (world_.now() - healed_at_ < kCatchUp) return;
   for (std::uint64_t i = 0; i < partitions_.size(); ++i) {
-    expect(everybody_in_sync_, partitions_[i].was_whole, [&] {
+    expect(all_in_sync_, partitions_[i].was_healthy, [&] {
       return "since the faults were mended the replicas of " + text(i) +
              " were never all in sync; now " + std::to_string(partitions_[i].in_sync) + " are";
     });

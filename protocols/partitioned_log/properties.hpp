@@ -26,7 +26,7 @@ class LogProperties final : public WatchingProperties {
  public:
   LogProperties(sim::World& world, const Options& options);
 
-  void before_mending() override;
+  void before_healing() override;
   void finish() override;
 
  private:
@@ -37,7 +37,7 @@ class LogProperties final : public WatchingProperties {
     std::uint64_t acknowledged = 0;  ///< hash of that record
     Epoch acknowledged_in = 0;  ///< latest leader epoch with an acknowledgment
     std::size_t in_sync = 0;
-    bool was_whole = true;  ///< all replicas were in sync at some point after the faults
+    bool was_healthy = true;  ///< all replicas were in sync at some point after the faults
   };
 
   void on_recorded(const Recorded& fact);
@@ -52,7 +52,7 @@ class LogProperties final : public WatchingProperties {
   std::size_t committed_stays_;
   std::size_t acknowledged_by_enough_;
   std::size_t one_leader_an_epoch_;
-  std::size_t everybody_in_sync_;
+  std::size_t all_in_sync_;
   std::size_t leader_changed_;
   std::size_t in_sync_shrank_;
   std::size_t in_sync_grew_;
@@ -62,7 +62,7 @@ class LogProperties final : public WatchingProperties {
 
   std::vector<Partition> partitions_;
   std::map<std::pair<std::uint64_t, Epoch>, sim::NodeId> leaders_;  // by (partition, leader epoch)
-  sim::Time mended_{};
+  sim::Time healed_at_{};
 };
 
 }  // namespace ordeal::protocols::partitioned_log

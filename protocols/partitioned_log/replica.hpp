@@ -67,7 +67,7 @@ class Replica {
   void become_follower();
   void follow(Epoch epoch);
   void truncate(const EpochEnd& leader_has);
-  void tell_role(std::string_view role);
+  void report_role(std::string_view role);
 
   sim::Node& node_;
   const Options options_;

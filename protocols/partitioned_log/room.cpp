@@ -28,7 +28,7 @@ const std::vector<Variant<Rules>>& variants() {
        &Rules::joiner_has_epoch},
       {{"former_life_joins",
         "a broker is let in for what it had before it lost power (before KIP-903)"},
-       &Rules::joiner_life_is_known},
+       &Rules::joiner_incarnation_is_known},
       {{"restart_stays_in_sync",
         "who restarts still counts as in sync, and still leads: it may have lost what was never on "
         "its disk"},
@@ -61,9 +61,9 @@ const std::vector<Variant<Rules>>& variants() {
 
 std::string object(const Settings& given, std::size_t nodes) {
   const SettingsReader settings(given);
-  const Options standard;
-  const std::uint64_t replicas = settings.count("replicas", standard.replicas);
-  const std::uint64_t least = settings.count("min_insync", standard.in_sync_least);
+  const Options defaults;
+  const std::uint64_t replicas = settings.count("replicas", defaults.replicas);
+  const std::uint64_t least = settings.count("min_insync", defaults.in_sync_least);
   if (given.contains("replicas") && replicas > nodes) {
     return "replicas is " + std::to_string(replicas) + ", and there are " + std::to_string(nodes) +
            " brokers";
@@ -95,17 +95,17 @@ std::vector<StateRow> state_of(const Broker& broker, std::uint64_t partitions) {
   return rows;
 }
 
-void watch_states(sim::World& world, const TellState& tell) {
-  const auto look = [tell](const auto& fact, sim::Node& node) {
+void watch_states(sim::World& world, const StateCallback& report_state) {
+  const auto look = [report_state](const auto& fact, sim::Node& node) {
     const Broker* broker = node.program<Broker>();
-    if (broker != nullptr) tell(node, state_of(*broker, fact.partition + 1));
+    if (broker != nullptr) report_state(node, state_of(*broker, fact.partition + 1));
   };
   world.watch<Appended>(look);
   world.watch<Committed>(look);
   world.watch<Led>(look);
 }
 
-std::vector<SettingRow> settings() {
+std::vector<SettingSpec> settings() {
   return {
       {"partitions", "count", "3", "logs are kept apart in so many, each with a leader"},
       {"replicas", "count", "3", "brokers that keep a partition (replication factor)"},
@@ -135,7 +135,7 @@ Options options_of(const Cluster& cluster) {
   Options options;
   options.rules = rules_of(variants(), cluster.variant);
   options.brokers = cluster.nodes;
-  // The controller is the first node after the brokers; `Room::furnish` adds it.
+  // The controller is the first node after the brokers; `ProtocolSpec::add_auxiliary_nodes` adds it.
   options.controller = sim::NodeId{static_cast<std::uint32_t>(cluster.nodes.size())};
   options.partitions = settings.count("partitions", options.partitions);
   options.replicas = settings.count("replicas", options.replicas);
@@ -151,41 +151,41 @@ Options options_of(const Cluster& cluster) {
   return options;
 }
 
-Room room() {
-  Room room;
-  room.name = "partitioned_log";
-  room.about = "logs as Kafka keeps them: in-sync replicas, a high watermark, idempotent producers";
-  room.paper =
+ProtocolSpec spec() {
+  ProtocolSpec spec;
+  spec.name = "partitioned_log";
+  spec.about = "logs as Kafka keeps them: in-sync replicas, a high watermark, idempotent producers";
+  spec.paper =
       "J. Kreps, N. Narkhede, J. Rao: Kafka: a Distributed Messaging System for Log Processing, "
       "2011";
-  room.variants = rows_of(variants());
-  room.prerequisites = {
+  spec.variants = rows_of(variants());
+  spec.prerequisites = {
       {{"ignore_min_insync"}, "min_insync", "!1"},
   };
-  room.settings = settings();
-  room.workloads = {"log"};
-  room.messages = {"Produce",   "Produced", "Fetch",          "Fetched",
+  spec.settings = settings();
+  spec.workloads = {"log"};
+  spec.messages = {"Produce",   "Produced", "Fetch",          "Fetched",
                    "Heartbeat", "Metadata", "AlterPartition", "PartitionState"};
-  room.roles = {{"leader", "follower"}};
-  room.marks.emplace_back("appended");
-  room.role_number = "epoch";
-  room.object = object;
-  room.boot = [](const Cluster& cluster, sim::NodeId) {
+  spec.roles = {{"leader", "follower"}};
+  spec.failpoints.emplace_back("appended");
+  spec.role_number = "epoch";
+  spec.object = object;
+  spec.boot = [](const Cluster& cluster, sim::NodeId) {
     return sim::runs<Broker>(options_of(cluster));
   };
-  room.furnish = [](const Cluster& cluster) {
+  spec.add_auxiliary_nodes = [](const Cluster& cluster) {
     const auto boot = sim::runs<Controller>(options_of(cluster));
     cluster.world.start(cluster.world.add_node("controller", boot).id());
   };
-  room.client = [](const Cluster& cluster, sim::Node& machine, int process,
+  spec.client = [](const Cluster& cluster, sim::Node& machine, int process,
                    const ClientOptions& client) -> std::unique_ptr<Client> {
     return std::make_unique<LogClient>(cluster, machine, process, options_of(cluster), client);
   };
-  room.properties = [](const Cluster& cluster) -> std::unique_ptr<Properties> {
+  spec.properties = [](const Cluster& cluster) -> std::unique_ptr<Properties> {
     return std::make_unique<LogProperties>(cluster.world, options_of(cluster));
   };
-  room.watch_states = watch_states;
-  return room;
+  spec.watch_states = watch_states;
+  return spec;
 }
 
 }  // namespace ordeal::protocols::partitioned_log

@@ -14,7 +14,7 @@ struct Rules {
   /// A joining follower must have reached the start offset of the current leader epoch.
   bool joiner_has_epoch = true;
   /// A joining follower must not have restarted since it caught up (KIP-903).
-  bool joiner_life_is_known = true;
+  bool joiner_incarnation_is_known = true;
   /// A restarted broker leaves the ISR, because it may have lost records.
   bool restart_leaves = true;
   /// Nothing is acknowledged while the ISR is smaller than min.insync.replicas.

@@ -7,10 +7,10 @@
 namespace ordeal::protocols::paxos {
 
 PaxosClient::PaxosClient(const Cluster& cluster, sim::Node& machine, int process,
-                         const ClientOptions& options, sim::Duration patience)
+                         const ClientOptions& options, sim::Duration response_timeout)
     : machine_(machine),
       options_(options),
-      patience_(patience),
+      response_timeout_(response_timeout),
       servers_(cluster.nodes),
       target_(static_cast<std::size_t>(process) % cluster.nodes.size()),
       session_(static_cast<std::uint64_t>(process) + 1) {}
@@ -25,7 +25,7 @@ Outcome PaxosClient::perform(const Operation& operation) {
     const sim::Duration left = deadline - machine_.clock().monotonic();
     if (left <= sim::Duration::zero()) break;
     const sim::NodeId server = through != nullptr ? through->id() : servers_[target_];
-    const auto reply = machine_.call(server, command, std::min(left, patience_));
+    const auto reply = machine_.call(server, command, std::min(left, response_timeout_));
     const bool is_served =
         reply && (reply->status == Status::ok || reply->status == Status::mismatch);
     if (is_served) return outcome_of(*reply);

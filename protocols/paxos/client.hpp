@@ -14,10 +14,10 @@ namespace ordeal::protocols::paxos {
 
 class PaxosClient final : public Client {
  public:
-  /// `process` identifies the client's session and must be unique within the run. `patience` is the
+  /// `process` identifies the client's session and must be unique within the run. `response_timeout` is the
   /// timeout for one request to one server.
   PaxosClient(const Cluster& cluster, sim::Node& machine, int process, const ClientOptions& options,
-              sim::Duration patience);
+              sim::Duration response_timeout);
 
   /// Performs `operation` and blocks until it completes or times out. A read that times out is
   /// `fail`, because it has no effect. Any other timeout is `info`, because the command may still
@@ -30,7 +30,7 @@ class PaxosClient final : public Client {
 
   sim::Node& machine_;
   const ClientOptions options_;
-  const sim::Duration patience_;
+  const sim::Duration response_timeout_;
   const std::vector<sim::NodeId> servers_;
   std::size_t target_;  // index in `servers_` of the server to contact next
   const std::uint64_t session_;

@@ -46,14 +46,14 @@ struct Options {
   /// the two quorums intersect.
   std::size_t prepare_quorum = 0;
   std::size_t accept_quorum = 0;
-  bool anybody_proposes = false;  ///< if false, other servers redirect clients to the leader
+  bool any_node_proposes = false;  ///< if false, other servers redirect clients to the leader
   /// A server starts phase 1 if it hears from no leader for this long. Should be well above
   /// `heartbeat` plus one round trip.
   sim::Distribution leader_timeout =
       sim::Distribution::uniform(std::chrono::milliseconds(250), std::chrono::milliseconds(500));
   sim::Duration heartbeat = std::chrono::milliseconds(100);  ///< heartbeat interval
   sim::Duration round_timeout = std::chrono::milliseconds(50);  ///< retry a request after this
-  sim::Duration patience{};  ///< client's timeout for one server, before it tries another
+  sim::Duration response_timeout{};  ///< client's timeout for one server, before it tries another
   /// The random backoff of a preempted proposer before it retries.
   sim::Distribution pause =
       sim::Distribution::uniform(sim::Duration::zero(), std::chrono::milliseconds(50));

@@ -33,7 +33,7 @@ PaxosProperties::PaxosProperties(sim::World& world, std::size_t accept_quorum)
       votes_are_remembered_(declare("votes-are-remembered", PropertyKind::always)),
       chosen_is_applied_(declare("chosen-is-applied", PropertyKind::always)),
       states_agree_(declare("states-agree", PropertyKind::always)),
-      everybody_learns_(declare("everybody-learns", PropertyKind::eventually)),
+      all_learn_(declare("everybody-learns", PropertyKind::eventually)),
       leader_changed_(declare("leader-changed", PropertyKind::sometimes)),
       proposer_outranked_(declare("proposer-outranked", PropertyKind::sometimes)),
       value_taken_over_(declare("value-taken-over", PropertyKind::sometimes)),
@@ -155,23 +155,23 @@ void PaxosProperties::on_applied(const Applied& fact, sim::Node& node) {
   }
 }
 
-void PaxosProperties::before_mending() {
-  mended_ = world_.now();
-  chosen_when_mended_ = last_chosen_;
+void PaxosProperties::before_healing() {
+  healed_at_ = world_.now();
+  chosen_when_healed_ = last_chosen_;
 }
 
 // Checks that every running server has caught up. Skipped unless the run leaves enough time to
 // elect a leader after the faults are healed.
 void PaxosProperties::finish() {
-  if (world_.now() - mended_ < kCatchUp) return;
+  if (world_.now() - healed_at_ < kCatchUp) return;
   for (std::uint32_t i = 0; i < world_.node_count(); ++i) {
     const sim::Node& node = world_.node(sim::NodeId{i});
     const Paxos* paxos = node.program<Paxos>();
     if (paxos == nullptr) continue;
     const Instance applied = paxos->learner().applied();
-    expect(everybody_learns_, applied >= chosen_when_mended_, [&] {
+    expect(all_learn_, applied >= chosen_when_healed_, [&] {
       return node.name() + " has applied the instances up to " + std::to_string(applied) +
-             ", and those up to " + std::to_string(chosen_when_mended_) +
+             ", and those up to " + std::to_string(chosen_when_healed_) +
              " were chosen before the faults were mended";
     });
   }

@@ -20,7 +20,7 @@ class PaxosProperties final : public WatchingProperties {
  public:
   /// Watches the servers of `world`. REQUIRES: the servers have not started yet.
   PaxosProperties(sim::World& world, std::size_t accept_quorum);
-  void before_mending() override;
+  void before_healing() override;
   void finish() override;
 
  private:
@@ -67,7 +67,7 @@ class PaxosProperties final : public WatchingProperties {
   std::size_t votes_are_remembered_;
   std::size_t chosen_is_applied_;
   std::size_t states_agree_;
-  std::size_t everybody_learns_;
+  std::size_t all_learn_;
   std::size_t leader_changed_;
   std::size_t proposer_outranked_;
   std::size_t value_taken_over_;
@@ -80,8 +80,8 @@ class PaxosProperties final : public WatchingProperties {
   std::map<sim::NodeId, Word> words_;
   std::vector<Decision> decisions_;  // by instance
   Instance last_chosen_ = 0;
-  sim::Time mended_;
-  Instance chosen_when_mended_ = 0;
+  sim::Time healed_at_;
+  Instance chosen_when_healed_ = 0;
 };
 
 }  // namespace ordeal::protocols::paxos

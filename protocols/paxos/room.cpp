@@ -83,9 +83,9 @@ std::string object(const Settings& given, std::size_t nodes) {
     return "accept_quorum is " + std::to_string(quorum) + ", and there are " +
            std::to_string(nodes) + (nodes == 1 ? " node" : " nodes");
   }
-  const Options standard;
-  const sim::Duration lease = settings.duration("lease", standard.lease);
-  const sim::Duration heartbeat = settings.duration("heartbeat", standard.heartbeat);
+  const Options defaults;
+  const sim::Duration lease = settings.duration("lease", defaults.lease);
+  const sim::Duration heartbeat = settings.duration("heartbeat", defaults.heartbeat);
   if (lease == sim::Duration::zero() || lease > 2 * heartbeat) return "";
   return "lease is not longer than two heartbeats: it would be over before it is renewed";
 }
@@ -105,9 +105,9 @@ std::vector<StateRow> state_of(const Paxos& server) {
   return {row};
 }
 
-void watch_states(sim::World& world, const TellState& tell) {
-  const auto look = [tell](const auto&, sim::Node& node) {
-    if (const Paxos* server = node.program<Paxos>()) tell(node, state_of(*server));
+void watch_states(sim::World& world, const StateCallback& report_state) {
+  const auto look = [report_state](const auto&, sim::Node& node) {
+    if (const Paxos* server = node.program<Paxos>()) report_state(node, state_of(*server));
   };
   world.watch<Voted>(look);
   world.watch<Applied>(look);
@@ -123,29 +123,29 @@ Options options_of(const Cluster& cluster) {
   const Quorums quorums = quorums_of(cluster.settings, cluster.nodes.size());
   options.prepare_quorum = quorums.prepare - (options.rules.quorums_meet ? 0 : 1);
   options.accept_quorum = quorums.accept;
-  options.anybody_proposes = settings.word("proposers", "leader") == "anybody";
+  options.any_node_proposes = settings.word("proposers", "leader") == "anybody";
   options.leader_timeout = settings.durations("leader_timeout", options.leader_timeout);
   options.heartbeat = settings.duration("heartbeat", options.heartbeat);
   options.round_timeout = settings.duration("round_timeout", options.round_timeout);
   // A request to a leader takes two round trips: client to leader, and leader to acceptors. Dueling
   // proposers need more.
-  options.patience = (options.anybody_proposes ? 10 : 2) * options.round_timeout;
+  options.response_timeout = (options.any_node_proposes ? 10 : 2) * options.round_timeout;
   options.pause = settings.durations("pause", options.pause);
   options.lease = settings.duration("lease", options.lease);
   return options;
 }
 
-Room room() {
-  Room room;
-  room.name = "paxos";
-  room.about = "a replicated key-value store: each command is chosen by two quorums that meet";
-  room.paper = "L. Lamport: Paxos Made Simple, 2001";
-  room.variants = rows_of(variants());
-  room.prerequisites = {
+ProtocolSpec spec() {
+  ProtocolSpec spec;
+  spec.name = "paxos";
+  spec.about = "a replicated key-value store: each command is chosen by two quorums that meet";
+  spec.paper = "L. Lamport: Paxos Made Simple, 2001";
+  spec.variants = rows_of(variants());
+  spec.prerequisites = {
       {{"pause", "duel_without_pause"}, "proposers", "anybody"},
       {{"promise_during_lease", "restart_forgets_lease"}, "lease", "!0s"},
   };
-  room.settings = {
+  spec.settings = {
       {"proposers", "leader|anybody", "leader",
        "who proposes: one distinguished server, or whoever a client turns to"},
       {"accept_quorum", "majority|1|2|3|4|5|6|7|8|9", "majority",
@@ -160,31 +160,31 @@ Room room() {
        "with proposers: anybody, who was outranked tries again after so long"},
       {"lease", "duration", "0ms", "for so long a leader answers reads by itself; 0ms: never"},
   };
-  room.workloads = {"register"};
-  room.messages = {"Prepare", "Promise", "Accept",  "Accepted",
+  spec.workloads = {"register"};
+  spec.messages = {"Prepare", "Promise", "Accept",  "Accepted",
                    "Learn",   "Learned", "Command", "ClientReply"};
-  room.roles = {{"acceptor", "proposer", "leader"}};
-  room.marks = {"promise_unsynced", "vote_unsynced", "chosen"};
-  room.role_number = "ballot";
-  room.object = object;
-  room.leader_condition = [](const Settings&) { return LeaderCondition{{"proposer", "leader"}}; };
-  room.serves_with = [](const Settings& given, std::size_t nodes) {
+  spec.roles = {{"acceptor", "proposer", "leader"}};
+  spec.failpoints = {"promise_unsynced", "vote_unsynced", "chosen"};
+  spec.role_number = "ballot";
+  spec.object = object;
+  spec.leader_condition = [](const Settings&) { return LeaderCondition{{"proposer", "leader"}}; };
+  spec.serves_with = [](const Settings& given, std::size_t nodes) {
     const Quorums quorums = quorums_of(given, nodes);
     return std::max(quorums.prepare, quorums.accept);
   };
-  room.boot = [](const Cluster& cluster, sim::NodeId) {
+  spec.boot = [](const Cluster& cluster, sim::NodeId) {
     return sim::runs<Paxos>(options_of(cluster));
   };
-  room.client = [](const Cluster& cluster, sim::Node& machine, int process,
+  spec.client = [](const Cluster& cluster, sim::Node& machine, int process,
                    const ClientOptions& client) -> std::unique_ptr<Client> {
-    const sim::Duration patience = options_of(cluster).patience;
-    return std::make_unique<PaxosClient>(cluster, machine, process, client, patience);
+    const sim::Duration response_timeout = options_of(cluster).response_timeout;
+    return std::make_unique<PaxosClient>(cluster, machine, process, client, response_timeout);
   };
-  room.properties = [](const Cluster& cluster) -> std::unique_ptr<Properties> {
+  spec.properties = [](const Cluster& cluster) -> std::unique_ptr<Properties> {
     return std::make_unique<PaxosProperties>(cluster.world, options_of(cluster).accept_quorum);
   };
-  room.watch_states = watch_states;
-  return room;
+  spec.watch_states = watch_states;
+  return spec;
 }
 
 }  // namespace ordeal::protocols::paxos

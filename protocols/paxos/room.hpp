@@ -10,6 +10,6 @@ namespace ordeal::protocols::paxos {
 Options options_of(const Cluster& cluster);
 
 /// Returns the protocol descriptor for Paxos.
-Room room();
+ProtocolSpec spec();
 
 }  // namespace ordeal::protocols::paxos

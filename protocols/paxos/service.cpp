@@ -10,8 +10,8 @@ namespace ordeal::protocols::paxos {
 // 1985), but random backoff soon ends the duel.
 ClientReply Paxos::on(const Command& command, sim::NodeId) {
   node_.note(Asked{command});
-  const sim::Duration deadline = node_.clock().monotonic() + options_.patience;
-  while (options_.anybody_proposes && node_.clock().monotonic() < deadline) {
+  const sim::Duration deadline = node_.clock().monotonic() + options_.response_timeout;
+  while (options_.any_node_proposes && node_.clock().monotonic() < deadline) {
     if (role_ == Role::acceptor && lease_.allows(node_.id())) prepare();
     progress_.wait([&] { return role_ != Role::proposer; });
     if (const auto answer = serve(command)) return *answer;

@@ -7,10 +7,10 @@
 namespace ordeal::protocols::raft {
 
 RaftClient::RaftClient(const Cluster& cluster, sim::Node& machine, int process,
-                       const ClientOptions& options, Patience patience)
+                       const ClientOptions& options, RetryPolicy retry_policy)
     : machine_(machine),
       options_(options),
-      patience_(patience),
+      retry_policy_(retry_policy),
       servers_(cluster.nodes),
       target_(static_cast<std::size_t>(process) % cluster.nodes.size()),
       home_(target_),
@@ -22,7 +22,7 @@ Outcome RaftClient::perform(const Operation& operation) {
   turn_to(operation.through);
   const bool is_read = operation.function == Function::read;
   const std::size_t leader = target_;
-  const bool stays_home = is_read && patience_.reads_anywhere && !is_bound_;
+  const bool stays_home = is_read && retry_policy_.reads_anywhere && !is_bound_;
   if (stays_home) target_ = home_;
   const auto reply = is_read ? ask(Read{operation.key})
                              : ask(Command{session_, ++serial_, operation.function, operation.key,
@@ -53,7 +53,7 @@ std::optional<ClientReply> RaftClient::ask(const Message& message) {
   while (true) {
     const sim::Duration left = deadline - machine_.clock().monotonic();
     if (left <= sim::Duration::zero()) return std::nullopt;
-    const auto reply = machine_.call(servers_[target_], message, std::min(left, patience_.answer));
+    const auto reply = machine_.call(servers_[target_], message, std::min(left, retry_policy_.answer));
     if (!reply || reply->status == Status::deposed) {
       // The request may have taken effect, so sending it again counts as a retry.
       if (!options_.retries) return std::nullopt;
@@ -62,7 +62,7 @@ std::optional<ClientReply> RaftClient::ask(const Message& message) {
       // Follow a hint immediately, but back off after two hints in a row: two servers may each
       // believe that the other is the leader.
       redirected = redirect(*reply) && !redirected;
-      if (!redirected) machine_.sleep(patience_.retreat);
+      if (!redirected) machine_.sleep(retry_policy_.retreat);
     } else {
       return reply;
     }

@@ -18,7 +18,7 @@ namespace ordeal::protocols::raft {
 class RaftClient final : public Client {
  public:
   /// Timeouts and read routing.
-  struct Patience {
+  struct RetryPolicy {
     sim::Duration answer;  ///< timeout for one request to one server
     sim::Duration retreat;  ///< backoff before a retry while no leader is known
     bool reads_anywhere = false;  ///< send reads to the client's home server, leader or not
@@ -26,7 +26,7 @@ class RaftClient final : public Client {
 
   /// `process` identifies the client's session and must be unique within the run.
   RaftClient(const Cluster& cluster, sim::Node& machine, int process, const ClientOptions& options,
-             Patience patience);
+             RetryPolicy retry_policy);
 
   /// Performs `operation` and blocks until it completes or times out.
   /// - A read that times out is `fail`, because it has no effect.
@@ -49,7 +49,7 @@ class RaftClient final : public Client {
 
   sim::Node& machine_;
   const ClientOptions options_;
-  const Patience patience_;
+  const RetryPolicy retry_policy_;
   std::vector<sim::NodeId> servers_;
   std::vector<std::string> names_;  // parallel to `servers_`
   std::size_t target_;  // index of the server to contact next

@@ -18,7 +18,7 @@ RaftProperties::RaftProperties(sim::World& world, const Options& options)
       leader_completeness_(declare("leader-completeness", PropertyKind::always)),
       state_machine_safety_(declare("state-machine-safety", PropertyKind::always)),
       committed_is_on_majority_(declare("committed-is-on-majority", PropertyKind::always)),
-      everybody_catches_up_(declare("everybody-catches-up", PropertyKind::eventually)),
+      all_catch_up_(declare("everybody-catches-up", PropertyKind::eventually)),
       leader_elected_(declare("leader-elected", PropertyKind::sometimes)),
       entry_committed_(declare("entry-committed", PropertyKind::sometimes)),
       leadership_changed_(declare("leadership-changed", PropertyKind::sometimes)),
@@ -278,23 +278,23 @@ void RaftProperties::check_newest_leader() {
   if (leads && server->current_term() == term) check_completeness(server->log(), term, node);
 }
 
-void RaftProperties::before_mending() {
+void RaftProperties::before_healing() {
   check_leaders();
-  mended_ = world_.now();
-  committed_when_mended_ = shadow_.last();
+  healed_at_ = world_.now();
+  committed_when_healed_ = shadow_.last();
 }
 
 // Checks that every running server has caught up. Skipped unless the run leaves enough time for an
 // election after the faults are healed.
 void RaftProperties::finish() {
-  if (world_.now() - mended_ < kCatchUp) return;
+  if (world_.now() - healed_at_ < kCatchUp) return;
   for (std::uint32_t i = 0; i < world_.node_count(); ++i) {
     const sim::Node& node = world_.node(sim::NodeId{i});
     const Raft* server = node.program<Raft>();
     if (server == nullptr) continue;
-    expect(everybody_catches_up_, server->commit_index() >= committed_when_mended_, [&] {
+    expect(all_catch_up_, server->commit_index() >= committed_when_healed_, [&] {
       return node.name() + " has applied entries up to index " + number(server->commit_index()) +
-             ", and those up to index " + number(committed_when_mended_) +
+             ", and those up to index " + number(committed_when_healed_) +
              " were committed before the faults were mended";
     });
   }

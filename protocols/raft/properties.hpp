@@ -22,7 +22,7 @@ class RaftProperties final : public WatchingProperties {
   /// Watches the servers of `world` and declares the properties that apply under `options`.
   /// REQUIRES: the servers have not started yet.
   RaftProperties(sim::World& world, const Options& options);
-  void before_mending() override;
+  void before_healing() override;
   void finish() override;
 
  private:
@@ -75,7 +75,7 @@ class RaftProperties final : public WatchingProperties {
   std::optional<std::size_t> no_election_without_need_;  // only with pre-vote
   std::optional<std::size_t> leader_has_majority_;  // only with check quorum
   std::optional<std::size_t> lease_excludes_others_;  // only with leases
-  std::size_t everybody_catches_up_;
+  std::size_t all_catch_up_;
   std::size_t leader_elected_;
   std::size_t entry_committed_;
   std::size_t leadership_changed_;
@@ -96,8 +96,8 @@ class RaftProperties final : public WatchingProperties {
   StateMachine shadow_machine_;
   std::vector<sim::NodeId> members_;  // a majority must store all committed entries
   std::vector<sim::NodeId> outgoing_;  // likewise for C_old during joint consensus
-  sim::Time mended_;
-  LogIndex committed_when_mended_ = 0;
+  sim::Time healed_at_;
+  LogIndex committed_when_healed_ = 0;
 };
 
 }  // namespace ordeal::protocols::raft

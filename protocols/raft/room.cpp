@@ -25,54 +25,54 @@ std::vector<StateRow> state_of(const Raft& server) {
   return {row};
 }
 
-void watch_states(sim::World& world, const TellState& tell) {
-  const auto look = [tell](const auto&, sim::Node& node) {
-    if (const Raft* server = node.program<Raft>()) tell(node, state_of(*server));
+void watch_states(sim::World& world, const StateCallback& report_state) {
+  const auto look = [report_state](const auto&, sim::Node& node) {
+    if (const Raft* server = node.program<Raft>()) report_state(node, state_of(*server));
   };
   world.watch<Appended>(look);
   world.watch<Truncated>(look);
   world.watch<Committed>(look);
 }
 
-// Sends the admin request `wish` to each server in turn, since the leader is unknown. Returns true
+// Sends the admin request `admin_request` to each server in turn, since the leader is unknown. Returns true
 // on the first `ok`, or false after five rounds.
-template <class Wish>
-bool ask_leader(const Cluster& cluster, sim::Node& desk, const Wish& wish) {
+template <class AdminRequest>
+bool ask_leader(const Cluster& cluster, sim::Node& admin, const AdminRequest& admin_request) {
   for (int attempt = 0; attempt < 5; ++attempt) {
     for (const sim::NodeId server : cluster.nodes) {
-      const auto reply = desk.call(server, wish, std::chrono::seconds(1));
+      const auto reply = admin.call(server, admin_request, std::chrono::seconds(1));
       if (reply && reply->status == Status::ok) return true;
     }
-    desk.sleep(std::chrono::milliseconds(100));
+    admin.sleep(std::chrono::milliseconds(100));
   }
   return false;
 }
 
 // Replaces `server` with `by`, either by joint consensus or by two single-server changes.
-bool replace(const Cluster& cluster, sim::Node& desk, sim::NodeId server, sim::NodeId by) {
+bool replace(const Cluster& cluster, sim::Node& admin, sim::NodeId server, sim::NodeId by) {
   const bool is_joint = SettingsReader(cluster.settings).word("replacement", "joint") == "joint";
-  if (is_joint) return ask_leader(cluster, desk, ReplaceMember{server, by});
-  return ask_leader(cluster, desk, ChangeMembers{Function::add, by}) &&
-         ask_leader(cluster, desk, ChangeMembers{Function::remove, server});
+  if (is_joint) return ask_leader(cluster, admin, ReplaceMember{server, by});
+  return ask_leader(cluster, admin, ChangeMembers{Function::add, by}) &&
+         ask_leader(cluster, admin, ChangeMembers{Function::remove, server});
 }
 
-std::string operate(const Cluster& cluster, sim::Node& desk, const protocols::Command& command) {
+std::string operate(const Cluster& cluster, sim::Node& admin, const protocols::Command& command) {
   const auto server = [&](const char* word) {
     return cluster.world.find(command.words.at(word))->id();
   };
   bool is_done = false;
   if (command.name == "transfer") {
-    is_done = ask_leader(cluster, desk, TransferLeadership{server("to")});
+    is_done = ask_leader(cluster, admin, TransferLeadership{server("to")});
   } else if (command.name == "replace") {
-    is_done = replace(cluster, desk, server("server"), server("by"));
+    is_done = replace(cluster, admin, server("server"), server("by"));
   } else {
     const Function change = command.name == "add" ? Function::add : Function::remove;
-    is_done = ask_leader(cluster, desk, ChangeMembers{change, server("server")});
+    is_done = ask_leader(cluster, admin, ChangeMembers{change, server("server")});
   }
   return is_done ? "" : "no leader did it: " + command.name;
 }
 
-std::vector<SettingRow> settings() {
+std::vector<SettingSpec> settings() {
   return {
       {"election_timeout", "timeouts", "150ms..300ms",
        "without a leader's word for so long, a server starts an election; drawn anew for each"},
@@ -119,7 +119,7 @@ LeaderCondition leader_condition(const Settings& given) {
   return {{"leader"}, settings.word("check_quorum", "off") == "on"};
 }
 
-std::vector<CommandRow> commands() {
+std::vector<CommandSpec> commands() {
   return {{"transfer",
            "the leader hands over to another server",
            "{operator: transfer, to: n2}",
@@ -154,9 +154,9 @@ std::unique_ptr<Client> client_of(const Cluster& cluster, sim::Node& machine, in
                                   const ClientOptions& client) {
   const Options options = options_of(cluster);
   // A request takes two round trips: client to leader, and leader to followers.
-  const RaftClient::Patience patience{2 * options.rpc_timeout, options.heartbeat,
+  const RaftClient::RetryPolicy retry_policy{2 * options.rpc_timeout, options.heartbeat,
                                       options.follower_reads};
-  return std::make_unique<RaftClient>(cluster, machine, process, client, patience);
+  return std::make_unique<RaftClient>(cluster, machine, process, client, retry_policy);
 }
 
 std::vector<Prerequisite> prerequisites() {
@@ -205,41 +205,41 @@ Options options_of(const Cluster& cluster) {
   return options;
 }
 
-Room room() {
-  Room room;
-  room.name = "raft";
-  room.about = "a replicated key-value store: one leader, a log on every server";
-  room.paper = "D. Ongaro, J. Ousterhout: In Search of an Understandable Consensus Algorithm, 2014";
-  room.variants = rows_of(variants());
-  room.prerequisites = prerequisites();
-  room.settings = settings();
-  room.workloads = {"register"};
-  room.messages = messages();
-  room.roles = {{"follower", "candidate", "leader"}};
-  room.marks = {"entry_appended_unsynced", "committed_before_reply",
+ProtocolSpec spec() {
+  ProtocolSpec spec;
+  spec.name = "raft";
+  spec.about = "a replicated key-value store: one leader, a log on every server";
+  spec.paper = "D. Ongaro, J. Ousterhout: In Search of an Understandable Consensus Algorithm, 2014";
+  spec.variants = rows_of(variants());
+  spec.prerequisites = prerequisites();
+  spec.settings = settings();
+  spec.workloads = {"register"};
+  spec.messages = messages();
+  spec.roles = {{"follower", "candidate", "leader"}};
+  spec.failpoints = {"entry_appended_unsynced", "committed_before_reply",
                 "vote_cast_unsynced",      "vote_granted",
                 "snapshot_taken",          "leadership_offered"};
-  room.rare = {
+  spec.rare = {
       {{"RequestPreVote"}, "pre_vote", "on"},
       {{"InstallSnapshot", "InstallSnapshotReply", "snapshot_taken"}, "snapshot_every", ""},
       {{"ReadIndex", "ReadIndexReply"}, "follower_reads", "on"},
       {{"RequestVoteByOrder", "TimeoutNow", "TransferLeadership", "leadership_offered"}, "", ""},
       {{"ChangeMembers", "ReplaceMember"}, "", ""},
   };
-  room.commands = commands();
-  room.role_number = "term";
-  room.serves_with = serves_with;
-  room.leader_condition = leader_condition;
-  room.boot = [](const Cluster& cluster, sim::NodeId) {
+  spec.commands = commands();
+  spec.role_number = "term";
+  spec.serves_with = serves_with;
+  spec.leader_condition = leader_condition;
+  spec.boot = [](const Cluster& cluster, sim::NodeId) {
     return sim::runs<Raft>(options_of(cluster));
   };
-  room.client = client_of;
-  room.operate = operate;
-  room.properties = [](const Cluster& cluster) -> std::unique_ptr<Properties> {
+  spec.client = client_of;
+  spec.operate = operate;
+  spec.properties = [](const Cluster& cluster) -> std::unique_ptr<Properties> {
     return std::make_unique<RaftProperties>(cluster.world, options_of(cluster));
   };
-  room.watch_states = watch_states;
-  return room;
+  spec.watch_states = watch_states;
+  return spec;
 }
 
 }  // namespace ordeal::protocols::raft

@@ -10,6 +10,6 @@ namespace ordeal::protocols::raft {
 Options options_of(const Cluster& cluster);
 
 /// Returns the protocol descriptor for Raft.
-Room room();
+ProtocolSpec spec();
 
 }  // namespace ordeal::protocols::raft

@@ -32,18 +32,18 @@ std::vector<sim::NodeId> Server::behind() const {
 void Server::begin_line() {
   for (const sim::NodeId server : behind()) {
     followers_[server].counts = is_member(view_, server);
-    node_.spawn("tell", [this, server, view = view_.number] { tell(server, view); });
+    node_.spawn("tell", [this, server, view = view_.number] { replicate_to(server, view); });
   }
 }
 
 // Replicates to the downstream server `to` until `view` ends. Runs in its own fiber. Proposes a
 // view without `to` if it stops responding.
-void Server::tell(sim::NodeId to, std::uint64_t view) {
+void Server::replicate_to(sim::NodeId to, std::uint64_t view) {
   sim::Duration heard_at = node_.clock().monotonic();
   while (true) {
     changed_.wait([&] { return !serves(view) || followers_[to].held < store_.position(); });
     if (!serves(view)) return;
-    const std::optional<Held> answer = tell_once(to, followers_[to]);
+    const std::optional<Held> answer = replicate_once(to, followers_[to]);
     if (!serves(view)) return;
     Follower& follower = followers_[to];
     const sim::Duration now = node_.clock().monotonic();
@@ -53,7 +53,7 @@ void Server::tell(sim::NodeId to, std::uint64_t view) {
       follower.held = std::max(follower.held, std::optional(answer->position));
       if (!follower.is_joining && !is_member(view_, to)) let_join(to);
       changed_.notify_all();
-    } else if (follower.counts && now - heard_at > options_.patience) {
+    } else if (follower.counts && now - heard_at > options_.failure_timeout) {
       follower.is_silent = true;
       changed_.notify_all();
       View next{view + 1, view_.members};
@@ -67,7 +67,7 @@ void Server::tell(sim::NodeId to, std::uint64_t view) {
 
 // Sends the missing updates if they are still available, and otherwise a full state transfer.
 // Returns nullopt on timeout.
-std::optional<Held> Server::tell_once(sim::NodeId to, const Follower& follower) {
+std::optional<Held> Server::replicate_once(sim::NodeId to, const Follower& follower) {
   if (!follower.held || !store_.has_after(*follower.held)) {
     return node_.call(to, Copy{view_, store_.contents()}, options_.round_timeout);
   }
@@ -103,8 +103,8 @@ std::uint64_t Server::held_through() const {
     greatest = std::max(greatest, follower.held.value_or(0));
   }
   if (options_.acknowledged_by == AcknowledgedBy::all) return least;
-  const bool asks_nobody = is_alone || options_.acknowledged_by == AcknowledgedBy::none;
-  return asks_nobody ? store_.position() : greatest;
+  const bool needs_no_acks = is_alone || options_.acknowledged_by == AcknowledgedBy::none;
+  return needs_no_acks ? store_.position() : greatest;
 }
 
 Held Server::on(const Copy& copy, sim::NodeId) {

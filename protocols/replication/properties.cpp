@@ -11,7 +11,7 @@ ReplicationProperties::ReplicationProperties(sim::World& world, std::size_t serv
       one_history_(declare("one-history", PropertyKind::always)),
       acknowledged_is_kept_(declare("acknowledged-is-kept", PropertyKind::always)),
       copies_are_exact_(declare("copies-are-exact", PropertyKind::always)),
-      everybody_gets_in_line_(declare("everybody-gets-in-line", PropertyKind::eventually)),
+      all_join_view_(declare("everybody-gets-in-line", PropertyKind::eventually)),
       leader_replaced_(declare("leader-replaced", PropertyKind::sometimes)),
       server_rejoined_(declare("server-rejoined", PropertyKind::sometimes)),
       retry_recognised_(declare("retry-recognised", PropertyKind::sometimes)),
@@ -32,7 +32,7 @@ void ReplicationProperties::on_viewed(const Viewed& fact) {
   if (fact.heard > 0) held(leader_replaced_);
   if (fact.view.members.size() > members_) held(server_rejoined_);
   members_ = fact.view.members.size();
-  if (members_ == servers_) was_whole_ = true;
+  if (members_ == servers_) was_healthy_ = true;
 }
 
 // Checks that a new primary has every acknowledged update. Walks back from its position to the last
@@ -72,15 +72,15 @@ void ReplicationProperties::on_followed(const Followed& fact, const sim::Node& n
   });
 }
 
-void ReplicationProperties::before_mending() {
-  mended_ = world_.now();
-  was_whole_ = members_ == servers_;
+void ReplicationProperties::before_healing() {
+  healed_at_ = world_.now();
+  was_healthy_ = members_ == servers_;
 }
 
 // Checks liveness, but only if the run continued for at least `kCatchUp` after faults were healed.
 void ReplicationProperties::finish() {
-  if (world_.now() - mended_ < kCatchUp) return;
-  expect(everybody_gets_in_line_, was_whole_, [&] {
+  if (world_.now() - healed_at_ < kCatchUp) return;
+  expect(all_join_view_, was_healthy_, [&] {
     return "since the faults were mended no view had all " + std::to_string(servers_) +
            " servers; now there are " + std::to_string(members_);
   });

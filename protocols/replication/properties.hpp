@@ -24,7 +24,7 @@ class ReplicationProperties final : public WatchingProperties {
  public:
   ReplicationProperties(sim::World& world, std::size_t servers);
 
-  void before_mending() override;
+  void before_healing() override;
   void finish() override;
 
  private:
@@ -45,7 +45,7 @@ class ReplicationProperties final : public WatchingProperties {
   std::size_t one_history_;
   std::size_t acknowledged_is_kept_;
   std::size_t copies_are_exact_;
-  std::size_t everybody_gets_in_line_;
+  std::size_t all_join_view_;
   std::size_t leader_replaced_;
   std::size_t server_rejoined_;
   std::size_t retry_recognised_;
@@ -57,8 +57,8 @@ class ReplicationProperties final : public WatchingProperties {
       acknowledged_;
   std::uint64_t acknowledged_in_ = 0;  // latest view with an acknowledgment
   std::size_t members_ = 0;
-  bool was_whole_ = true;  // all servers were in the view at some point after the faults
-  sim::Time mended_{};
+  bool was_healthy_ = true;  // all servers were in the view at some point after the faults
+  sim::Time healed_at_{};
 };
 
 }  // namespace ordeal::protocols::replication

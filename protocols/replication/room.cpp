@@ -25,7 +25,7 @@ const std::vector<Variant<Rules>>& variants() {
       {{"restart_in_old_view",
         "who restarts goes on in the view that it was in, and has forgotten what it told the "
         "others in it"},
-       &Rules::new_life_needs_view},
+       &Rules::new_incarnation_needs_view},
       {{"skip_the_silent",
         "a leader does not wait for a backup that keeps silent, though it is still in the view and "
         "can lead the next: it lacks what was acknowledged"},
@@ -55,24 +55,24 @@ std::string object(const Settings& given, std::size_t) {
   if (!is_chain && settings.word("reads", "in_order") == "tail") {
     return "reads: tail needs shape: chain";
   }
-  const Options standard;
-  const bool is_patient = settings.duration("patience", standard.patience) >
-                          2 * settings.duration("round_timeout", standard.round_timeout);
+  const Options defaults;
+  const bool is_patient = settings.duration("patience", defaults.failure_timeout) >
+                          2 * settings.duration("round_timeout", defaults.round_timeout);
   return is_patient ? ""
                     : "patience is not longer than two round_timeouts: one lost message ends it";
 }
 
-std::string operate(const Cluster& cluster, sim::Node& desk, const protocols::Command& command) {
+std::string operate(const Cluster& cluster, sim::Node& admin, const protocols::Command& command) {
   const std::string& name = command.words.at("server");
   const sim::NodeId service = options_of(cluster).view_service;
   const Promote order{cluster.world.find(name)->id()};
-  const auto promoted = desk.call(service, order, std::chrono::seconds(1));
+  const auto promoted = admin.call(service, order, std::chrono::seconds(1));
   return promoted && promoted->is_done ? "" : name + " cannot lead";
 }
 
 // Reports each server's update count, view number and stored values, for diagrams.
-void watch_states(sim::World& world, const TellState& tell) {
-  const auto look = [tell](const auto&, sim::Node& node) {
+void watch_states(sim::World& world, const StateCallback& report_state) {
+  const auto look = [report_state](const auto&, sim::Node& node) {
     const Server* server = node.program<Server>();
     if (server == nullptr) return;
     std::vector<StateRow> rows = {
@@ -82,7 +82,7 @@ void watch_states(sim::World& world, const TellState& tell) {
     for (const auto& [key, value] : server->store().contents().values) {
       rows.push_back({key, {std::to_string(value)}});
     }
-    tell(node, rows);
+    report_state(node, rows);
   };
   world.watch<Wrote>(look);
   world.watch<Followed>(look);
@@ -95,7 +95,7 @@ Options options_of(const Cluster& cluster) {
   Options options;
   options.rules = rules_of(variants(), cluster.variant);
   options.servers = cluster.nodes;
-  // The view service is the first node after the servers; `Room::furnish` adds it.
+  // The view service is the first node after the servers; `ProtocolSpec::add_auxiliary_nodes` adds it.
   options.view_service = sim::NodeId{static_cast<std::uint32_t>(cluster.nodes.size())};
   options.is_chain = settings.word("shape", "star") == "chain";
   const std::string by = settings.word("acknowledged_by", "all");
@@ -109,19 +109,19 @@ Options options_of(const Cluster& cluster) {
   options.fails_over = settings.word("failover", "automatic") == "automatic";
   options.heartbeat = settings.duration("heartbeat", options.heartbeat);
   options.round_timeout = settings.duration("round_timeout", options.round_timeout);
-  options.patience = settings.duration("patience", options.patience);
+  options.failure_timeout = settings.duration("patience", options.failure_timeout);
   return options;
 }
 
-Room room() {
-  Room room;
-  room.name = "replication";
-  room.about = "one leader and its backups, or a chain: acknowledged by all, by one or by none";
-  room.paper =
+ProtocolSpec spec() {
+  ProtocolSpec spec;
+  spec.name = "replication";
+  spec.about = "one leader and its backups, or a chain: acknowledged by all, by one or by none";
+  spec.paper =
       "N. Budhiraja, K. Marzullo, F. Schneider, S. Toueg: The Primary-Backup Approach, 1993; R. "
       "van Renesse, F. Schneider: Chain Replication, 2004";
-  room.variants = rows_of(variants());
-  room.settings = {
+  spec.variants = rows_of(variants());
+  spec.settings = {
       {"shape", "star|chain", "star",
        "the leader tells all backups, or each server tells the next"},
       {"acknowledged_by", "all|one|none", "all",
@@ -137,35 +137,35 @@ Room room() {
        "in a chain for each server"},
       {"patience", "timeout", "400ms", "who was silent for so long is replaced"},
   };
-  room.workloads = {"register"};
-  room.commands = {{"promote",
+  spec.workloads = {"register"};
+  spec.commands = {{"promote",
                     "lets that server lead, and replaces the leader there is",
                     "{operator: promote, server: n2}",
                     {{"server", "node"}}}};
-  room.messages = {"Command", "ClientReply", "Copy",    "Update",   "Held", "Alive",
+  spec.messages = {"Command", "ClientReply", "Copy",    "Update",   "Held", "Alive",
                    "View",    "Propose",     "Promote", "Promoted", "Stop", "Standing"};
-  room.roles = {{"leader", "backup", "outsider"}};
-  room.marks = {"held", "waits"};
-  room.role_number = "view";
-  room.object = object;
-  room.boot = [](const Cluster& cluster, sim::NodeId) {
+  spec.roles = {{"leader", "backup", "outsider"}};
+  spec.failpoints = {"held", "waits"};
+  spec.role_number = "view";
+  spec.object = object;
+  spec.boot = [](const Cluster& cluster, sim::NodeId) {
     return sim::runs<Server>(options_of(cluster));
   };
-  room.furnish = [](const Cluster& cluster) {
+  spec.add_auxiliary_nodes = [](const Cluster& cluster) {
     const auto boot = sim::runs<ViewService>(options_of(cluster));
     cluster.world.start(cluster.world.add_node("views", boot).id());
   };
-  room.client = [](const Cluster& cluster, sim::Node& machine, int process,
+  spec.client = [](const Cluster& cluster, sim::Node& machine, int process,
                    const ClientOptions& client) -> std::unique_ptr<Client> {
     return std::make_unique<ReplicationClient>(cluster, machine, process, options_of(cluster),
                                                client);
   };
-  room.operate = operate;
-  room.properties = [](const Cluster& cluster) -> std::unique_ptr<Properties> {
+  spec.operate = operate;
+  spec.properties = [](const Cluster& cluster) -> std::unique_ptr<Properties> {
     return std::make_unique<ReplicationProperties>(cluster.world, cluster.nodes.size());
   };
-  room.watch_states = watch_states;
-  return room;
+  spec.watch_states = watch_states;
+  return spec;
 }
 
 }  // namespace ordeal::protocols::replication

@@ -10,7 +10,7 @@ struct Rules {
 
   // Single primary
   bool old_view_is_refused = true;  ///< updates from an earlier view are rejected
-  bool new_life_needs_view = true;  ///< a restarted server does not resume its old view
+  bool new_incarnation_needs_view = true;  ///< a restarted server does not resume its old view
 
   // Required acknowledgments
   bool removal_comes_first = true;  ///< a silent backup is required until a view drops it

@@ -57,7 +57,7 @@ struct Options {
   bool fails_over = true;  ///< if false, an operator must promote the next primary
   sim::Duration heartbeat = std::chrono::milliseconds(50);  ///< to the view service
   sim::Duration round_timeout = std::chrono::milliseconds(100);  ///< retry interval
-  sim::Duration patience =
+  sim::Duration failure_timeout =
       /// A server that does not respond for longer than this is removed from the view.
       std::chrono::milliseconds(400);
   Rules rules;
@@ -102,8 +102,8 @@ class Server {
   // Replication to downstream servers (line.cpp)
   std::vector<sim::NodeId> behind() const;
   void begin_line();
-  void tell(sim::NodeId to, std::uint64_t view);
-  std::optional<Held> tell_once(sim::NodeId to, const Follower& follower);
+  void replicate_to(sim::NodeId to, std::uint64_t view);
+  std::optional<Held> replicate_once(sim::NodeId to, const Follower& follower);
   void let_join(sim::NodeId server);
   std::uint64_t held_through() const;
   bool listens_in(std::uint64_t view) const;

@@ -18,7 +18,7 @@ void ViewService::watch_leader() {
   while (true) {
     node_.sleep(options_.heartbeat);
     const sim::Duration silence = node_.clock().monotonic() - heard_at_[view_.members.front()];
-    if (silence > options_.patience) replace_leader({});
+    if (silence > options_.failure_timeout) replace_leader({});
   }
 }
 

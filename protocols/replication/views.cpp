@@ -25,7 +25,7 @@ void Server::take_part() {
     const auto now = node_.call(options_.view_service, Alive{}, options_.round_timeout);
     if (!now) continue;
     knows_view_ = true;
-    if (!is_member(*now, node_.id()) || !options_.rules.new_life_needs_view) break;
+    if (!is_member(*now, node_.id()) || !options_.rules.new_incarnation_needs_view) break;
     view_.number = now->number;
     propose({now->number + 1, now->members});
   }

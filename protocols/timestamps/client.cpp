@@ -30,7 +30,7 @@ Outcome TimestampClient::perform(const Operation& operation) {
 // Runs a read-only transaction at TT.now().latest, which exceeds the timestamp of every commit
 // acknowledged earlier. With hybrid logical clocks, the read timestamp only covers this client's
 // own observations, so the read may miss commits that other clients have seen.
-Attempted TimestampClient::read(const std::vector<MicroOperation>& parts, sim::Duration deadline) {
+AttemptResult TimestampClient::read(const std::vector<MicroOperation>& parts, sim::Duration deadline) {
   known_ = std::max(known_, true_time(machine_, options_.uncertainty).latest);
   const Stamp moment = known_;
   Outcome outcome = Outcome::ok();
@@ -43,7 +43,7 @@ Attempted TimestampClient::read(const std::vector<MicroOperation>& parts, sim::D
   return {std::move(outcome)};
 }
 
-Attempted TimestampClient::change(const std::vector<MicroOperation>& parts,
+AttemptResult TimestampClient::change(const std::vector<MicroOperation>& parts,
                                   sim::Duration deadline) {
   Commit request{{session_, ++attempts_}, 0, known_, {}};
   std::map<std::string, Value> values;

@@ -27,8 +27,8 @@ class TimestampClient final : public Client {
   Outcome perform(const Operation& operation) override;
 
  private:
-  Attempted read(const std::vector<MicroOperation>& parts, sim::Duration deadline);
-  Attempted change(const std::vector<MicroOperation>& parts, sim::Duration deadline);
+  AttemptResult read(const std::vector<MicroOperation>& parts, sim::Duration deadline);
+  AttemptResult change(const std::vector<MicroOperation>& parts, sim::Duration deadline);
 
   sim::Node& machine_;
   const ClientOptions client_;

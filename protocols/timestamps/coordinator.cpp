@@ -16,7 +16,7 @@ Known Shard::on(const Commit& request, sim::NodeId) {
   changed_.wait([&] { return !deciding_.contains(transaction); });
   const auto known = outcomes_.find(transaction);
   if (known != outcomes_.end()) return known->second;
-  if (request.life != life_) return {Fate::aborted, 0};
+  if (request.life != incarnation_) return {Fate::aborted, 0};
   last_stamp_ = std::max(last_stamp_, request.known);
   deciding_.insert(transaction);
   const Known outcome = decide(transaction, request.accesses);

@@ -20,7 +20,7 @@ TimestampProperties::TimestampProperties(sim::World& world, const Options& optio
       stamps_follow_the_time_(declare("stamps-follow-the-time", PropertyKind::always)),
       all_or_nothing_(declare("all-or-nothing", PropertyKind::always)),
       reads_bind_(declare("reads-bind", PropertyKind::always)),
-      nobody_stays_in_doubt_(declare("nobody-stays-in-doubt", PropertyKind::eventually)),
+      none_stays_in_doubt_(declare("nobody-stays-in-doubt", PropertyKind::eventually)),
       committed_over_many_(declare("committed-over-many", PropertyKind::sometimes)),
       learned_by_asking_(declare("learned-by-asking", PropertyKind::sometimes)) {
   world.watch<Asked>(
@@ -71,11 +71,11 @@ void TimestampProperties::on_concluded(const Concluded& fact, const sim::Node& n
 
 // Checks liveness, but only if the run continued for at least `kCatchUp` after faults were healed.
 void TimestampProperties::finish() {
-  if (world_.now() - mended_ < kCatchUp) return;
+  if (world_.now() - healed_at_ < kCatchUp) return;
   for (const sim::NodeId id : options_.nodes) {
     const auto* shard = world_.node(id).program<Shard>();
     if (shard == nullptr) continue;
-    expect(nobody_stays_in_doubt_, shard->prepared_count() == 0, [&] {
+    expect(none_stays_in_doubt_, shard->prepared_count() == 0, [&] {
       return world_.node(id).name() + " still does not know how " +
              std::to_string(shard->prepared_count()) + " transactions end";
     });

@@ -18,7 +18,7 @@ class TimestampProperties final : public WatchingProperties {
   /// Observes the nodes of `world`.
   /// REQUIRES: the nodes have not started yet.
   TimestampProperties(sim::World& world, const Options& options);
-  void before_mending() override { mended_ = world_.now(); }
+  void before_healing() override { healed_at_ = world_.now(); }
   void finish() override;
 
  private:
@@ -37,12 +37,12 @@ class TimestampProperties final : public WatchingProperties {
   std::map<TransactionId, Fate> fates_;
   std::map<std::string, Stamp> read_below_;
   std::set<std::pair<sim::NodeId, TransactionId>> concluded_;  // commits applied per node
-  sim::Time mended_{};
+  sim::Time healed_at_{};
 
   const std::size_t stamps_follow_the_time_;
   const std::size_t all_or_nothing_;
   const std::size_t reads_bind_;
-  const std::size_t nobody_stays_in_doubt_;
+  const std::size_t none_stays_in_doubt_;
   const std::size_t committed_over_many_;
   const std::size_t learned_by_asking_;
 };

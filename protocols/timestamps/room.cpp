@@ -42,9 +42,9 @@ std::vector<StateRow> state_of(const Shard& shard) {
   return {row};
 }
 
-void watch_states(sim::World& world, const TellState& tell) {
-  world.watch<Concluded>([tell](const Concluded&, sim::Node& node) {
-    if (const auto* shard = node.program<Shard>()) tell(node, state_of(*shard));
+void watch_states(sim::World& world, const StateCallback& report_state) {
+  world.watch<Concluded>([report_state](const Concluded&, sim::Node& node) {
+    if (const auto* shard = node.program<Shard>()) report_state(node, state_of(*shard));
   });
 }
 
@@ -61,19 +61,19 @@ Options options_of(const Cluster& cluster) {
   return options;
 }
 
-Room room() {
-  Room room;
-  room.name = "timestamps";
-  room.about = "a transactional store over many nodes, in the order of their clocks";
-  room.paper =
+ProtocolSpec spec() {
+  ProtocolSpec spec;
+  spec.name = "timestamps";
+  spec.about = "a transactional store over many nodes, in the order of their clocks";
+  spec.paper =
       "J. Corbett and others: Spanner: Google's Globally-Distributed Database, 2012; hybrid "
       "clocks: "
       "S. Kulkarni and others, 2014";
-  room.variants = rows_of(variants());
-  room.prerequisites = {
+  spec.variants = rows_of(variants());
+  spec.prerequisites = {
       {{"answer_at_once"}, "uncertainty", "!0s"},
   };
-  room.settings = {
+  spec.settings = {
       {"uncertainty", "duration", "7ms",
        "every wall clock is so near to the true time, and commits wait it out; 0ms: hybrid clocks, "
        "and nobody waits"},
@@ -82,22 +82,22 @@ Room room() {
       {"inquiry_interval", "timeout", "100ms",
        "a participant that hears nothing of a transaction for so long asks what became of it"},
   };
-  room.workloads = {"list-append", "rw-register", "bank"};
-  room.messages = {"Read", "ReadAt",  "Seen",   "Commit", "Known",
+  spec.workloads = {"list-append", "rw-register", "bank"};
+  spec.messages = {"Read", "ReadAt",  "Seen",   "Commit", "Known",
                    "Vote", "Prepare", "Decide", "Inquire"};
-  room.roles = std::vector<std::string>{};
-  room.boot = [](const Cluster& cluster, sim::NodeId) {
+  spec.roles = std::vector<std::string>{};
+  spec.boot = [](const Cluster& cluster, sim::NodeId) {
     return sim::runs<Shard>(options_of(cluster));
   };
-  room.client = [](const Cluster& cluster, sim::Node& machine, int process,
+  spec.client = [](const Cluster& cluster, sim::Node& machine, int process,
                    const ClientOptions& client) -> std::unique_ptr<Client> {
     return std::make_unique<TimestampClient>(machine, process, client, options_of(cluster));
   };
-  room.properties = [](const Cluster& cluster) -> std::unique_ptr<Properties> {
+  spec.properties = [](const Cluster& cluster) -> std::unique_ptr<Properties> {
     return std::make_unique<TimestampProperties>(cluster.world, options_of(cluster));
   };
-  room.watch_states = watch_states;
-  return room;
+  spec.watch_states = watch_states;
+  return spec;
 }
 
 }  // namespace ordeal::protocols::timestamps

@@ -10,7 +10,7 @@ namespace ordeal::protocols::timestamps {
 Shard::Shard(sim::Node& node, const Options& options)
     : node_(node), options_(options), log_(node, "log"), changed_(node) {
   log_.recover([this](const Record& record) { recover(record); });
-  ++life_;
+  ++incarnation_;
   log_.append({});
   log_.sync();
   // The crash may have interrupted a commit wait, so finish it before exposing any recovered
@@ -22,7 +22,7 @@ void Shard::recover(const Record& record) {
   last_stamp_ = std::max(last_stamp_, record.stamp);
   switch (record.kind) {
     case RecordKind::life:
-      ++life_;
+      ++incarnation_;
       break;
     case RecordKind::bound:
       bound_ = record.stamp;
@@ -55,7 +55,7 @@ std::optional<Seen> Shard::on(const Read& read, sim::NodeId) {
   changed_.wait(options_.answer_timeout / 2,
                 [&] { return !is_written_below(read.key, last_stamp_); });
   const Version* version = last(read.key);
-  return version == nullptr ? Seen{0, {}, life_} : Seen{version->stamp, version->value, life_};
+  return version == nullptr ? Seen{0, {}, incarnation_} : Seen{version->stamp, version->value, incarnation_};
 }
 
 // A commit timestamp can equal the prepare timestamp, so a read at exactly the prepare timestamp
@@ -67,11 +67,11 @@ std::optional<Seen> Shard::on(const ReadAt& read, sim::NodeId) {
   });
   if (!is_settled) return std::nullopt;
   node_.note(ReadBelow{read.key, read.moment});
-  Seen answer{0, {}, life_};
+  Seen answer{0, {}, incarnation_};
   const auto found = store_.find(read.key);
   if (found == store_.end()) return answer;
   for (const Version& version : found->second) {
-    if (version.stamp <= read.moment) answer = {version.stamp, version.value, life_};
+    if (version.stamp <= read.moment) answer = {version.stamp, version.value, incarnation_};
   }
   return answer;
 }

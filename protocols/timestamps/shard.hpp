@@ -119,7 +119,7 @@ class Shard {
   sim::Node& node_;
   const Options options_;
   RecordFile<Record> log_;
-  std::uint64_t life_ = 0;
+  std::uint64_t incarnation_ = 0;
 
   // State rebuilt from the log after a crash. Recovery preserves every promise made to other nodes.
   std::map<std::string, std::vector<Version>> store_;  // versions per key, oldest first

@@ -112,11 +112,11 @@ std::vector<std::string> BlockingWindows::lines() const {
   std::stable_sort(windows.begin(), windows.end(),
                    [](const Window& a, const Window& b) { return a.since < b.since; });
   std::vector<std::string> lines;
-  for (const Window& window : windows) tell(window, lines);
+  for (const Window& window : windows) describe_window(window, lines);
   return lines;
 }
 
-void BlockingWindows::tell(const Window& window, std::vector<std::string>& lines) const {
+void BlockingWindows::describe_window(const Window& window, std::vector<std::string>& lines) const {
   std::string line = world_.node(window.place.first).name() + " is in doubt about " +
                      transaction_name(world_, window.place.second) + " from " + at(window.since);
   line += window.by ? " to " + at(window.until) + ": " + how(*window.by) : ", and still is";

@@ -56,7 +56,7 @@ class BlockingWindows {
   void on_recovered(const Recovered& fact, const sim::Node& node);
   void open(const Place& place);
   static void keep(std::vector<Window>& windows, Window window);
-  void tell(const Window& window, std::vector<std::string>& lines) const;
+  void describe_window(const Window& window, std::vector<std::string>& lines) const;
 
   sim::World& world_;
   std::map<Place, std::set<std::string>> locked_;  // write-locked keys

@@ -25,23 +25,23 @@ const char* why(Finish finish) {
 }  // namespace
 
 TransactionClient::TransactionClient(const Cluster& cluster, sim::Node& machine, int process,
-                                     std::vector<sim::NodeId> coordinators, sim::Duration patience,
+                                     std::vector<sim::NodeId> coordinators, sim::Duration response_timeout,
                                      const ClientOptions& options)
     : cluster_(cluster),
       machine_(machine),
       coordinators_(std::move(coordinators)),
-      patience_(patience),
+      response_timeout_(response_timeout),
       options_(options),
       process_(static_cast<std::uint64_t>(process)),
       target_(process_ % coordinators_.size()) {}
 
 Outcome TransactionClient::perform(const Operation& operation) {
   sim::require(operation.function == Function::transaction, "the store executes transactions");
-  return try_until_done(machine_, options_, patience_,
+  return try_until_done(machine_, options_, response_timeout_,
                         [&](sim::Duration deadline) { return attempt(operation, deadline); });
 }
 
-Attempted TransactionClient::attempt(const Operation& operation, sim::Duration deadline) {
+AttemptResult TransactionClient::attempt(const Operation& operation, sim::Duration deadline) {
   const auto transaction = begin(operation.through, deadline);
   if (!transaction) return {Outcome::failed("no coordinator")};
   const auto executed =
@@ -73,7 +73,7 @@ std::optional<TransactionId> TransactionClient::begin(const std::string& through
     const sim::Duration left = deadline - machine_.clock().monotonic();
     if (left <= sim::Duration::zero()) return std::nullopt;
     const sim::NodeId target = named != nullptr ? named->id() : coordinators_[target_];
-    const auto begun = machine_.call(target, Begin{process_}, std::min(left, patience_));
+    const auto begun = machine_.call(target, Begin{process_}, std::min(left, response_timeout_));
     if (begun) return begun;
     if (!options_.retries) return std::nullopt;
     target_ = (target_ + 1) % coordinators_.size();

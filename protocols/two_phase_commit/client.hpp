@@ -18,9 +18,9 @@ namespace ordeal::protocols::two_phase_commit {
 class TransactionClient final : public Client {
  public:
   /// `process` must be unique within the run. If a coordinator does not reply to Begin within
-  /// `patience`, the client tries the next one. It never switches after sending Execute.
+  /// `response_timeout`, the client tries the next one. It never switches after sending Execute.
   TransactionClient(const Cluster& cluster, sim::Node& machine, int process,
-                    std::vector<sim::NodeId> coordinators, sim::Duration patience,
+                    std::vector<sim::NodeId> coordinators, sim::Duration response_timeout,
                     const ClientOptions& options);
 
   /// Executes a transaction. If the client options allow retries, an aborted transaction is retried
@@ -31,13 +31,13 @@ class TransactionClient final : public Client {
   Outcome perform(const Operation& operation) override;
 
  private:
-  Attempted attempt(const Operation& operation, sim::Duration deadline);
+  AttemptResult attempt(const Operation& operation, sim::Duration deadline);
   std::optional<TransactionId> begin(const std::string& through, sim::Duration deadline);
 
   const Cluster& cluster_;
   sim::Node& machine_;
   const std::vector<sim::NodeId> coordinators_;
-  const sim::Duration patience_;
+  const sim::Duration response_timeout_;
   const ClientOptions options_;
   const std::uint64_t process_;
   std::size_t target_;  // index of the coordinator to contact next

@@ -142,7 +142,7 @@ void Site::decide_commit(const Attempt& attempt) {
   node_.note(Decided{transaction, true, attempt.participants, attempt.writers, attempt.yes});
   node_.reached("decided");
   if (options_.rules.remembers_until_done) {
-    tell_for_ever(transaction, attempt.writers);
+    gossip_loop(transaction, attempt.writers);
   } else {
     for (const sim::NodeId writer : attempt.writers) node_.send(writer, Commit{transaction});
   }
@@ -158,7 +158,7 @@ void Site::decide_abort(const Attempt& attempt) {
   }
 }
 
-void Site::tell_for_ever(const TransactionId& transaction, std::vector<sim::NodeId> writers) {
+void Site::gossip_loop(const TransactionId& transaction, std::vector<sim::NodeId> writers) {
   for (const sim::NodeId writer : writers) {
     node_.spawn("commit", [this, transaction, writer] {
       while (!node_.call(writer, Commit{transaction}, options_.answer_timeout)) {

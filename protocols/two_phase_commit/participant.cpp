@@ -58,7 +58,7 @@ void Site::start() {
                                      node_.id()) != options_.coordinators.end();
   node_.take_role(coordinates ? "coordinator" : "participant", wal_.life());
   for (const auto& [transaction, writers] : decided_) {
-    tell_for_ever(transaction, {writers.begin(), writers.end()});
+    gossip_loop(transaction, {writers.begin(), writers.end()});
   }
   node_.spawn("inquiries", [this] { watch_for_ever(); });
   if (options_.deadlocks == Deadlocks::detection && options_.rules.deadlocks_are_broken) {

@@ -29,7 +29,7 @@ CommitProperties::CommitProperties(const Cluster& cluster, const Options& option
       no_reversal_(declare("no-reversal", PropertyKind::always)),
       commit_needs_every_yes_(declare("commit-needs-every-yes", PropertyKind::always)),
       all_yes_commits_(declare("all-yes-commits", PropertyKind::always)),
-      everybody_decides_(declare("everybody-decides", PropertyKind::eventually)),
+      all_decide_(declare("everybody-decides", PropertyKind::eventually)),
       locks_exclude_(declare("locks-exclude", PropertyKind::always)),
       serial_at_lock_point_(declare("serial-at-lock-point", PropertyKind::always)),
       done_is_done_(declare("done-is-done", PropertyKind::always)),
@@ -45,7 +45,7 @@ CommitProperties::CommitProperties(const Cluster& cluster, const Options& option
       coordinator_resumed_(declare("coordinator-resumed", PropertyKind::sometimes)),
       learned_by_asking_(declare("learned-by-asking", PropertyKind::sometimes)),
       learned_from_a_peer_(declare("learned-from-a-peer", PropertyKind::sometimes)),
-      waited_for_who_is_in_doubt_(declare("waited-for-who-is-in-doubt", PropertyKind::sometimes)),
+      waited_for_in_doubt_(declare("waited-for-who-is-in-doubt", PropertyKind::sometimes)),
       deadlock_was_broken_(declare("deadlock-was-broken", PropertyKind::sometimes)),
       heuristic_damage_(declare("heuristic-damage", PropertyKind::sometimes)) {
   watch_commitment();
@@ -84,7 +84,7 @@ void CommitProperties::watch_locks() {
       [this](const Unlocked& fact, sim::Node& node) { on_unlocked(fact, node); });
   world_.watch<Blocked>([this](const Blocked& fact, sim::Node& node) {
     for (const TransactionId& holder : fact.holders) {
-      if (transactions_[holder].in_doubt.contains(node.id())) held(waited_for_who_is_in_doubt_);
+      if (transactions_[holder].in_doubt.contains(node.id())) held(waited_for_in_doubt_);
     }
   });
   world_.watch<Victim>([this](const Victim&, sim::Node&) { held(deadlock_was_broken_); });
@@ -244,24 +244,24 @@ const Value& CommitProperties::now(const std::string& key) const {
 // Checks AC5: once all failures are repaired, no participant remains in doubt. Transactions that
 // have not prepared may still be running.
 void CommitProperties::finish() {
-  if (mended_ && world_.now() - *mended_ < kSettling) return;
+  if (healed_at_ && world_.now() - *healed_at_ < kSettling) return;
   for (const auto& [transaction, its] : transactions_) {
     for (const sim::NodeId node : its.in_doubt) {
-      expect(everybody_decides_, false, [&, who = node, id = transaction] {
+      expect(all_decide_, false, [&, who = node, id = transaction] {
         return world_.node(who).name() + " is still in doubt about " + name(id);
       });
     }
   }
-  held(everybody_decides_);
+  held(all_decide_);
   compare_stores();
   look_for_lasting_circles();
   look_at_sites();
 }
 
-void CommitProperties::before_mending() {
-  mended_ = world_.now();
+void CommitProperties::before_healing() {
+  healed_at_ = world_.now();
   for (const auto& [transaction, its] : transactions_) {
-    if (its.decision == true) committed_when_mended_.insert(transaction);
+    if (its.decision == true) committed_when_healed_.insert(transaction);
   }
 }
 
@@ -272,9 +272,9 @@ void CommitProperties::look_at_sites() {
     const sim::Node& node = world_.node(sim::NodeId{i});
     const Site* site = node.program<Site>();
     if (site == nullptr) continue;
-    for (const TransactionId& transaction : committed_when_mended_) {
+    for (const TransactionId& transaction : committed_when_healed_) {
       if (transaction.coordinator != node.id()) continue;
-      expect(commits_are_forgotten_, !site->is_telling(transaction), [&, id = transaction] {
+      expect(commits_are_forgotten_, !site->is_announcing(transaction), [&, id = transaction] {
         return node.name() + " still tells that " + name(id) + " is committed";
       });
     }

@@ -24,7 +24,7 @@ class CommitProperties final : public WatchingProperties {
  public:
   /// Watches the nodes of `cluster`. REQUIRES: the nodes have not started yet.
   CommitProperties(const Cluster& cluster, const Options& options);
-  void before_mending() override;
+  void before_healing() override;
   void finish() override;
   /// Returns the longest in-doubt periods, with the locked keys and the blocked transactions.
   std::vector<Finding> findings() const override;
@@ -68,7 +68,7 @@ class CommitProperties final : public WatchingProperties {
   std::size_t no_reversal_;
   std::size_t commit_needs_every_yes_;
   std::size_t all_yes_commits_;
-  std::size_t everybody_decides_;
+  std::size_t all_decide_;
   std::size_t locks_exclude_;
   std::size_t serial_at_lock_point_;
   std::size_t done_is_done_;
@@ -83,15 +83,15 @@ class CommitProperties final : public WatchingProperties {
   std::size_t coordinator_resumed_;
   std::size_t learned_by_asking_;
   std::size_t learned_from_a_peer_;
-  std::size_t waited_for_who_is_in_doubt_;
+  std::size_t waited_for_in_doubt_;
   std::size_t deadlock_was_broken_;
   std::size_t heuristic_damage_;
 
   std::map<TransactionId, Shadow> transactions_;
   std::map<std::string, Value> store_;  // committed state, applied in decision order
   std::map<sim::NodeId, Locks> locks_;
-  std::optional<sim::Time> mended_;  // when the faults were healed, if ever
-  std::set<TransactionId> committed_when_mended_;
+  std::optional<sim::Time> healed_at_;  // when the faults were healed, if ever
+  std::set<TransactionId> committed_when_healed_;
 };
 
 }  // namespace ordeal::protocols::two_phase_commit

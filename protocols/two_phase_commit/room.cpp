@@ -84,7 +84,7 @@ const std::vector<Variant<Rules>>& variants() {
   return rows;
 }
 
-std::vector<SettingRow> settings() {
+std::vector<SettingSpec> settings() {
   return {
       {"roles", "all|apart", "all",
        "every node coordinates and keeps keys; or the first one coordinates, and the others keep "
@@ -109,7 +109,7 @@ std::vector<SettingRow> settings() {
 
 // Runs an operator command such as `{operator: decide, at: n2, outcome: abort}`. Returns an error
 // message, or an empty string on success.
-std::string operate(const Cluster& cluster, sim::Node& desk, const Command& command) {
+std::string operate(const Cluster& cluster, sim::Node& admin, const Command& command) {
   const auto word = [&](const char* name) {
     const auto found = command.words.find(name);
     return found == command.words.end() ? std::string() : found->second;
@@ -119,7 +119,7 @@ std::string operate(const Cluster& cluster, sim::Node& desk, const Command& comm
   if (node == nullptr || (outcome != "commit" && outcome != "abort")) {
     return "decide needs a node and an outcome: {operator: decide, at: n2, outcome: abort}";
   }
-  const auto forced = desk.call(node->id(), Force{outcome == "commit"}, std::chrono::seconds(1));
+  const auto forced = admin.call(node->id(), Force{outcome == "commit"}, std::chrono::seconds(1));
   return forced ? "" : node->name() + " does not answer";
 }
 
@@ -145,9 +145,9 @@ std::vector<StateRow> state_of(const sim::World& world, const Site& site) {
   return {stored, doubt, locked};
 }
 
-void watch_states(sim::World& world, const TellState& tell) {
-  const auto look = [tell, &world](const auto&, sim::Node& node) {
-    if (const Site* site = node.program<Site>()) tell(node, state_of(world, *site));
+void watch_states(sim::World& world, const StateCallback& report_state) {
+  const auto look = [report_state, &world](const auto&, sim::Node& node) {
+    if (const Site* site = node.program<Site>()) report_state(node, state_of(world, *site));
   };
   world.watch<Locked>(look);
   world.watch<Unlocked>(look);
@@ -157,9 +157,9 @@ void watch_states(sim::World& world, const TellState& tell) {
 }
 
 // Groups the events that end one transaction on all nodes, for diagrams.
-void watch_cuts(sim::World& world, const TellCut& tell) {
-  const auto look = [tell, &world](const auto& fact, const sim::Node&) {
-    tell(transaction_name(world, fact.transaction), fact.commit ? "commits" : "aborts");
+void watch_cuts(sim::World& world, const CutCallback& report_state) {
+  const auto look = [report_state, &world](const auto& fact, const sim::Node&) {
+    report_state(transaction_name(world, fact.transaction), fact.commit ? "commits" : "aborts");
   };
   world.watch<Decided>(look);
   world.watch<Concluded>(look);
@@ -190,53 +190,53 @@ Options options_of(const Cluster& cluster) {
   return options;
 }
 
-Room room() {
-  Room room;
-  room.name = "two_phase_commit";
-  room.about = "a transactional key-value store over many nodes: all commit, or none does";
-  room.paper =
+ProtocolSpec spec() {
+  ProtocolSpec spec;
+  spec.name = "two_phase_commit";
+  spec.about = "a transactional key-value store over many nodes: all commit, or none does";
+  spec.paper =
       "J. Gray: Notes on Data Base Operating Systems, 1978; presumed abort: C. Mohan, "
       "B. Lindsay, R. Obermarck, 1986";
-  room.variants = rows_of(variants());
-  room.prerequisites = {
+  spec.variants = rows_of(variants());
+  spec.prerequisites = {
       {{"deadlock_interval", "wait_for_ever"}, "deadlocks", "detection"},
       {{"take_over_by_guess"}, "asks", "everybody"},
       {{"disk_full_at_commit"}, "log_max", ""},
   };
-  room.settings = settings();
-  room.workloads = {"bank", "list-append", "rw-register"};
-  room.commands = {{"decide",
+  spec.settings = settings();
+  spec.workloads = {"bank", "list-append", "rw-register"};
+  spec.commands = {{"decide",
                     "ends whatever is in doubt at a node, without its coordinator",
                     "{operator: decide, at: n2, outcome: abort}",
                     {{"at", "node"}, {"outcome", "commit|abort"}}}};
-  room.messages = {"Begin",    "TransactionId", "Execute", "Executed", "Work",   "Worked",
+  spec.messages = {"Begin",    "TransactionId", "Execute", "Executed", "Work",   "Worked",
                    "WhoWaits", "Waits",         "Prepare", "Vote",     "Commit", "Acknowledged",
                    "Abort",    "Inquire",       "Known",   "Force",    "Forced"};
-  room.rare = {{{"WhoWaits", "Waits"}, "deadlocks", "detection"}, {{"Force", "Forced"}, "", ""}};
-  room.roles = {{"coordinator", "participant"}};
-  room.marks = {"voted_yes", "all_voted_yes", "decided", "committed"};
-  room.boot = [](const Cluster& cluster, sim::NodeId) {
+  spec.rare = {{{"WhoWaits", "Waits"}, "deadlocks", "detection"}, {{"Force", "Forced"}, "", ""}};
+  spec.roles = {{"coordinator", "participant"}};
+  spec.failpoints = {"voted_yes", "all_voted_yes", "decided", "committed"};
+  spec.boot = [](const Cluster& cluster, sim::NodeId) {
     return sim::runs<Site>(options_of(cluster));
   };
-  room.client = [](const Cluster& cluster, sim::Node& machine, int process,
+  spec.client = [](const Cluster& cluster, sim::Node& machine, int process,
                    const ClientOptions& client) -> std::unique_ptr<Client> {
     const Options options = options_of(cluster);
     return std::make_unique<TransactionClient>(cluster, machine, process, options.coordinators,
                                                options.answer_timeout, client);
   };
-  room.object = [](const Settings& settings, std::size_t nodes) -> std::string {
+  spec.object = [](const Settings& settings, std::size_t nodes) -> std::string {
     const bool are_apart = SettingsReader(settings).word("roles", "all") == "apart";
     return are_apart && nodes < 2
                ? "roles apart need a node that coordinates and one that keeps keys"
                : "";
   };
-  room.operate = operate;
-  room.properties = [](const Cluster& cluster) -> std::unique_ptr<Properties> {
+  spec.operate = operate;
+  spec.properties = [](const Cluster& cluster) -> std::unique_ptr<Properties> {
     return std::make_unique<CommitProperties>(cluster, options_of(cluster));
   };
-  room.watch_states = watch_states;
-  room.watch_cuts = watch_cuts;
-  return room;
+  spec.watch_states = watch_states;
+  spec.watch_cuts = watch_cuts;
+  return spec;
 }
 
 }  // namespace ordeal::protocols::two_phase_commit

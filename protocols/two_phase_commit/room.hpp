@@ -10,6 +10,6 @@ namespace ordeal::protocols::two_phase_commit {
 Options options_of(const Cluster& cluster);
 
 /// Returns the protocol descriptor for two-phase commit.
-Room room();
+ProtocolSpec spec();
 
 }  // namespace ordeal::protocols::two_phase_commit

@@ -82,7 +82,7 @@ class Site {
   Edges waits() const { return locks_.edges(); }
   /// Returns true if this node decided to commit `transaction` and some writer has not acknowledged
   /// it.
-  bool is_telling(const TransactionId& transaction) const { return decided_.contains(transaction); }
+  bool is_announcing(const TransactionId& transaction) const { return decided_.contains(transaction); }
   /// Returns true if the reserved log space is exactly what pending outcome and end records need.
   /// Always true while this node is coordinating a transaction, whose reservation may be temporary.
   bool has_its_places() const;
@@ -120,7 +120,7 @@ class Site {
   std::optional<Finish> ask_for_votes(Attempt& attempt);
   void decide_commit(const Attempt& attempt);
   void decide_abort(const Attempt& attempt);
-  void tell_for_ever(const TransactionId& transaction, std::vector<sim::NodeId> writers);
+  void gossip_loop(const TransactionId& transaction, std::vector<sim::NodeId> writers);
   void forget(const TransactionId& transaction, sim::NodeId writer);
 
   // Participant (participant.cpp)

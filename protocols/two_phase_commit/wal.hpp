@@ -45,19 +45,19 @@ class Wal {
   void recover(Take take) {
     file_.recover([&](Record record) {
       if (record.kind == RecordKind::life) {
-        ++life_;
+        ++incarnation_;
       } else {
         ++count_;
         take(std::move(record));
       }
     });
-    ++life_;
+    ++incarnation_;
     file_.append(Record{});
     file_.sync();
   }
 
   /// Returns the node's incarnation number, starting at 1.
-  std::uint64_t life() const { return life_; }
+  std::uint64_t life() const { return incarnation_; }
 
   /// Reserves space for `records` records. Returns false, and reserves nothing, if they do not fit.
   bool reserve(std::uint64_t records) {
@@ -86,7 +86,7 @@ class Wal {
   const std::uint64_t records_max_;
   std::uint64_t count_ = 0;
   std::uint64_t reserved_ = 0;
-  std::uint64_t life_ = 0;
+  std::uint64_t incarnation_ = 0;
 };
 
 }  // namespace ordeal::protocols::two_phase_commit

@@ -6,17 +6,17 @@
 
 namespace ordeal::sim {
 
-Decisions::Decisions(std::uint64_t seed, const Overrides& overrides, Luck luck) {
+Decisions::Decisions(std::uint64_t seed, const Overrides& overrides, Randomness randomness) {
   for (const auto& [name, value] : overrides) {
     overrides_[Name::parse(name).key()] = Given{name, value};
   }
-  reseed(seed, luck);
+  reseed(seed, randomness);
 }
 
-void Decisions::reseed(std::uint64_t seed, Luck luck) {
+void Decisions::reseed(std::uint64_t seed, Randomness randomness) {
   seed_ = seed;
   seed_key_ = mix(seed ^ 0x6f7264656131ULL);
-  luck_ = luck;
+  randomness_ = randomness;
   note_plainness();
 }
 
@@ -66,7 +66,7 @@ void Decisions::note(std::string name, std::string value, bool overridden) {
 }
 
 bool Decisions::chance_slowly(Name name, Probability probability, std::string text) {
-  bool value = by_luck(name, probability);
+  bool value = draw_randomly(name, probability);
   const std::string* override_text = given(name);
   if (override_text != nullptr) {
     if (*override_text == "true" || *override_text == "false") {
@@ -82,7 +82,7 @@ bool Decisions::chance_slowly(Name name, Probability probability, std::string te
 }
 
 Duration Decisions::duration_slowly(Name name, const Distribution& distribution, std::string text) {
-  Duration value = by_luck(name, distribution);
+  Duration value = draw_randomly(name, distribution);
   const std::string* override_text = given(name);
   if (override_text != nullptr) {
     Duration read{};
@@ -101,7 +101,7 @@ Duration Decisions::duration_slowly(Name name, const Distribution& distribution,
 }
 
 std::uint64_t Decisions::index_slowly(Name name, std::uint64_t count, std::string text) {
-  std::uint64_t value = by_luck(name, count);
+  std::uint64_t value = draw_randomly(name, count);
   const std::string* override_text = given(name);
   if (override_text != nullptr) {
     std::uint64_t read = 0;
@@ -121,7 +121,7 @@ std::uint64_t Decisions::index_slowly(Name name, std::uint64_t count, std::strin
 
 std::size_t Decisions::choice(Name name, const std::vector<std::string>& choices,
                               const std::string& text) {
-  std::size_t value = by_luck(name, choices.size());
+  std::size_t value = draw_randomly(name, choices.size());
   const std::string* override_text = given(name);
   if (override_text != nullptr) {
     const auto found = std::find(choices.begin(), choices.end(), *override_text);

@@ -89,7 +89,7 @@ class Name {
 using Overrides = std::map<std::string, std::string>;
 
 /// Selects how decisions without an override get their values.
-enum class Luck : std::uint8_t {
+enum class Randomness : std::uint8_t {
   drawn,  ///< Derived from the seed.
   /// Fixed, regardless of the seed: an event happens only if it is more likely than not, a duration
   /// is the middle of its distribution, and a choice takes the first option.
@@ -97,7 +97,7 @@ enum class Luck : std::uint8_t {
 };
 
 /// A decision made during a run, as listed by `sim run --decisions`.
-struct AskedDecision {
+struct DecisionRecord {
   std::string name;
   std::string value;
   /// True if the value came from an override, or if an answer_by() byte made it differ from the
@@ -116,12 +116,12 @@ struct BadOverride {
 /// after answer_by(), on the order of the calls.
 class Decisions {
  public:
-  explicit Decisions(std::uint64_t seed, const Overrides& overrides = {}, Luck luck = Luck::drawn);
+  explicit Decisions(std::uint64_t seed, const Overrides& overrides = {}, Randomness randomness = Randomness::drawn);
 
   std::uint64_t seed() const { return seed_; }
-  /// Uses `seed` and `luck` for all later decisions, even if the mode was Luck::none until now.
+  /// Uses `seed` and `randomness` for all later decisions, even if the mode was Randomness::none until now.
   /// Overrides remain in effect.
-  void reseed(std::uint64_t seed, Luck luck = Luck::drawn);
+  void reseed(std::uint64_t seed, Randomness randomness = Randomness::drawn);
   /// Supplies input bytes for the next decisions that have more than one possible value, one byte
   /// per decision in call order. A byte of 0 selects the shortest duration, the first choice, or
   /// that an unlikely event does not happen. The seed provides the low-order bits of these
@@ -130,7 +130,7 @@ class Decisions {
   void answer_by(std::span<const std::uint8_t> bytes);
 
   /// Returns the 64 uniformly distributed bits for `name`. Unlike the typed methods below, ignores
-  /// overrides and Luck::none.
+  /// overrides and Randomness::none.
   std::uint64_t bits(Name name) const { return mix(seed_key_ ^ name.key()); }
 
   /// Returns true with the given probability. Here and below, `text` is a callable that returns the
@@ -139,7 +139,7 @@ class Decisions {
   bool chance(Name name, Probability probability, const Text& text) {
     if (plain_) [[likely]]
       return probability.holds(bits(name));
-    if (is_quiet(name)) return by_luck(name, probability);
+    if (is_quiet(name)) return draw_randomly(name, probability);
     return chance_slowly(name, probability, text());
   }
   /// Returns a sample from `distribution`.
@@ -147,7 +147,7 @@ class Decisions {
   Duration duration(Name name, const Distribution& distribution, const Text& text) {
     if (plain_) [[likely]]
       return distribution.sample(bits(name));
-    if (is_quiet(name)) return by_luck(name, distribution);
+    if (is_quiet(name)) return draw_randomly(name, distribution);
     return duration_slowly(name, distribution, text());
   }
   /// Returns a uniform integer in [0, count). An override outside that range is reported by bad().
@@ -156,7 +156,7 @@ class Decisions {
   std::uint64_t index(Name name, std::uint64_t count, const Text& text) {
     if (plain_) [[likely]]
       return below(bits(name), count);
-    if (is_quiet(name)) return by_luck(name, count);
+    if (is_quiet(name)) return draw_randomly(name, count);
     return index_slowly(name, count, text());
   }
   /// Returns the index of one of `choices`. Listings and overrides use the text of the choice, not
@@ -172,7 +172,7 @@ class Decisions {
 
   /// Starts recording decisions. asked() returns them in the order they were made.
   void listen();
-  const std::vector<AskedDecision>& asked() const { return asked_; }
+  const std::vector<DecisionRecord>& asked() const { return asked_; }
 
   /// Returns the sorted names of the overrides that no decision has used so far. They are probably
   /// misspelled, or the run no longer reaches them.
@@ -190,31 +190,31 @@ class Decisions {
   /// Returns true if the decision is neither overridden nor being recorded.
   bool is_quiet(Name name) const { return !listening_ && !overrides_.contains(name.key()); }
   void note_plainness() {
-    plain_ = overrides_.empty() && luck_ == Luck::drawn && !listening_ && answers_.empty();
+    plain_ = overrides_.empty() && randomness_ == Randomness::drawn && !listening_ && answers_.empty();
   }
   // Computes a decision that has no override: from the next input byte if one is left, otherwise
   // from the seed.
-  bool by_luck(Name name, Probability probability) {
+  bool draw_randomly(Name name, Probability probability) {
     if (answers_.empty() || !probability.is_open()) return by_seed(name, probability);
     return probability.holds(~next_answer(name));
   }
-  Duration by_luck(Name name, const Distribution& distribution) {
+  Duration draw_randomly(Name name, const Distribution& distribution) {
     const bool is_open = distribution.kind != Distribution::Kind::constant;
     if (answers_.empty() || !is_open) return by_seed(name, distribution);
     return distribution.sample(next_answer(name));
   }
-  std::uint64_t by_luck(Name name, std::uint64_t count) {
+  std::uint64_t draw_randomly(Name name, std::uint64_t count) {
     if (answers_.empty() || count == 1) return by_seed(name, count);
     return below(next_answer(name), count);
   }
   bool by_seed(Name name, Probability probability) const {
-    return luck_ == Luck::none ? probability.is_likely() : probability.holds(bits(name));
+    return randomness_ == Randomness::none ? probability.is_likely() : probability.holds(bits(name));
   }
   Duration by_seed(Name name, const Distribution& distribution) const {
-    return luck_ == Luck::none ? distribution.middle() : distribution.sample(bits(name));
+    return randomness_ == Randomness::none ? distribution.middle() : distribution.sample(bits(name));
   }
   std::uint64_t by_seed(Name name, std::uint64_t count) const {
-    return luck_ == Luck::none ? 0 : below(bits(name), count);
+    return randomness_ == Randomness::none ? 0 : below(bits(name), count);
   }
   std::uint64_t next_answer(Name name);
   bool chance_slowly(Name name, Probability probability, std::string text);
@@ -226,12 +226,12 @@ class Decisions {
 
   std::uint64_t seed_ = 0;
   std::uint64_t seed_key_ = 0;
-  Luck luck_ = Luck::drawn;
+  Randomness randomness_ = Randomness::drawn;
   bool plain_ = true;
   bool listening_ = false;
   std::span<const std::uint8_t> answers_;  // Input bytes not yet consumed.
   std::map<std::uint64_t, Given> overrides_;
-  std::vector<AskedDecision> asked_;
+  std::vector<DecisionRecord> asked_;
   std::vector<BadOverride> bad_;
 };
 

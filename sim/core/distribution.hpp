@@ -62,7 +62,7 @@ struct Distribution {
     return sample_slowly(bits);
   }
 
-  /// Returns the value used when randomness is disabled (Luck::none): the midpoint of a uniform
+  /// Returns the value used when randomness is disabled (Randomness::none): the midpoint of a uniform
   /// distribution, the mean of an exponential one, or the median of a lognormal one.
   constexpr Duration middle() const {
     return kind == Kind::constant  ? low

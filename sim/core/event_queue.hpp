@@ -54,7 +54,7 @@ struct alignas(64) Event {
   /// ends.
   std::uint32_t node = 0;
   /// The owning incarnation, or 0 if any incarnation may receive the event.
-  std::uint32_t life = 0;
+  std::uint32_t incarnation = 0;
   /// Maintained by the queue to distinguish successive uses of a slot.
   std::uint32_t generation = 0;
   /// Nonzero if the event was held at a paused or slow node and then released; gives its position
@@ -92,7 +92,7 @@ class EventQueue {
     stored.number = pushed.number;
     stored.cause = pushed.cause;
     stored.node = pushed.node;
-    stored.life = pushed.life;
+    stored.incarnation = pushed.incarnation;
     stored.extra = pushed.extra;
     stored.words = pushed.words;
     if (stored.generation == 0) stored.generation = 1;

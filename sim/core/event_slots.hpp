@@ -22,7 +22,7 @@ class EventSlots {
   std::uint32_t size() const { return size_; }
   /// Appends a zero-initialized slot and returns its index. Invalidates all references to events.
   std::uint32_t add() {
-    if (size_ == room_) grow();
+    if (size_ == capacity_) grow();
     return size_++;
   }
   Event* events() const { return events_; }
@@ -32,7 +32,7 @@ class EventSlots {
 
   Event* events_ = nullptr;
   std::uint32_t size_ = 0;
-  std::uint32_t room_ = 0;
+  std::uint32_t capacity_ = 0;
 };
 
 }  // namespace ordeal::sim

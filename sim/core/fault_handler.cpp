@@ -18,7 +18,7 @@ namespace {
 constexpr std::size_t kStackSize = 64 * 1024;
 
 thread_local const Kernel* current_kernel = nullptr;
-thread_local LastWords::Farewell current_farewell = nullptr;
+thread_local CrashCallback::Farewell current_farewell = nullptr;
 
 // The handlers that were installed before ours.
 struct sigaction segv_before {};
@@ -58,9 +58,9 @@ class Line {
 };
 
 [[noreturn]] void end(FailureKind kind, const char* message) {
-  LastWords::write_place(*current_kernel, kind, message);
+  CrashCallback::write_place(*current_kernel, kind, message);
   if (current_farewell != nullptr) current_farewell(*current_kernel, kind, message);
-  _exit(LastWords::kExitCode);
+  _exit(CrashCallback::kExitCode);
 }
 
 void on_fault(int signal, siginfo_t* info, void* context) {
@@ -107,7 +107,7 @@ void take_over(int signal, struct sigaction& before) {
 
 }  // namespace
 
-LastWords::LastWords(const Kernel& kernel, Farewell farewell) {
+CrashCallback::CrashCallback(const Kernel& kernel, Farewell farewell) {
   require(current_kernel == nullptr, "a thread has one fault handler at a time");
   stack_ = mmap(nullptr, kStackSize, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
   if (stack_ == MAP_FAILED) throw std::bad_alloc();
@@ -122,13 +122,13 @@ LastWords::LastWords(const Kernel& kernel, Farewell farewell) {
   if (std::get_terminate() != on_terminate) terminate_before = std::set_terminate(on_terminate);
 }
 
-LastWords::~LastWords() {
+CrashCallback::~CrashCallback() {
   current_kernel = nullptr;
   sigaltstack(&stack_before_, nullptr);
   munmap(stack_, kStackSize);
 }
 
-void LastWords::write_place(const Kernel& kernel, FailureKind kind, const char* message) {
+void CrashCallback::write_place(const Kernel& kernel, FailureKind kind, const char* message) {
   const Fiber* fiber = kernel.running_fiber();
   const std::int64_t ms = kernel.now().time_since_epoch().count() / 1'000'000;
   const std::string_view zeros = ms % 1000 < 10 ? "00" : ms % 1000 < 100 ? "0" : "";

@@ -19,7 +19,7 @@ class Kernel;
 ///
 /// Each thread may have one instance at a time. The signal handlers are process-wide and stay
 /// installed; on a thread without an instance they forward to the previous handlers.
-class LastWords {
+class CrashCallback {
  public:
   static constexpr int kExitCode = 3;
   /// An optional callback that reports more before the process exits. It runs inside the signal
@@ -27,11 +27,11 @@ class LastWords {
   using Farewell = void (*)(const Kernel& kernel, FailureKind kind, const char* message);
 
   /// REQUIRES: `kernel` outlives this object, and this thread has no other instance.
-  explicit LastWords(const Kernel& kernel, Farewell farewell = nullptr);
-  LastWords(const LastWords&) = delete;
-  LastWords& operator=(const LastWords&) = delete;
+  explicit CrashCallback(const Kernel& kernel, Farewell farewell = nullptr);
+  CrashCallback(const CrashCallback&) = delete;
+  CrashCallback& operator=(const CrashCallback&) = delete;
   /// REQUIRES: called on the constructing thread.
-  ~LastWords();
+  ~CrashCallback();
 
   /// Writes the failure and the current position in the run to stderr, in the format of
   /// Failure::text(). Async-signal-safe.

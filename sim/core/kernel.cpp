@@ -188,7 +188,7 @@ void Kernel::spawn(NodeId node, std::string_view label, Task task) {
   Event event;
   event.type = &kSpawn;
   event.node = node.value;
-  event.life = machine(node).life;
+  event.incarnation = machine(node).incarnation;
   event.number = ++machine(node).wakes;
   event.words[0] = reinterpret_cast<std::uintptr_t>(new Spawned(std::move(task), label));
   schedule(now_, event);
@@ -200,7 +200,7 @@ void Kernel::wake_soon(Waiter waiter) {
   Event event;
   event.type = &kWake;
   event.node = waiter.fiber->node;
-  event.life = owner.life;
+  event.incarnation = owner.incarnation;
   event.number = ++owner.wakes;
   event.words = {reinterpret_cast<std::uintptr_t>(waiter.fiber), waiter.wait, 0};
   schedule(now_, event);
@@ -211,7 +211,7 @@ EventHandle Kernel::wake_at(Time when, Waiter waiter) {
   Event event;
   event.type = &kWaitEnd;
   event.node = waiter.fiber->node;
-  event.life = owner.life;
+  event.incarnation = owner.incarnation;
   event.number = ++owner.timers;
   event.words = {reinterpret_cast<std::uintptr_t>(waiter.fiber), waiter.wait, 0};
   return schedule(when, event);
@@ -259,7 +259,7 @@ void Kernel::in_hub(Task action) {
   }
   if (event.node != kNoNode.value) {
     Machine& owner = machines_[event.node];
-    if (event.life != 0 && (event.life != owner.life || !owner.up)) {
+    if (event.incarnation != 0 && (event.incarnation != owner.incarnation || !owner.up)) {
       event.type->discard(event);
       return true;
     }

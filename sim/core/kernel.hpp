@@ -33,14 +33,14 @@ struct Limits {
 };
 
 /// The order in which a resumed node processes the events that came due during its pause.
-enum class Waking : std::uint8_t { in_order, timers_first, messages_first };
+enum class ResumeOrder : std::uint8_t { in_order, timers_first, messages_first };
 
 /// The kernel's state for one node.
 struct Machine {
   std::string name;
   Name root;  ///< Name(name), the prefix of the node's decision names.
   /// Incarnation number, incremented at each start. Events of earlier incarnations are dropped.
-  std::uint32_t life = 0;
+  std::uint32_t incarnation = 0;
   bool up = false;
   bool paused = false;
   /// If true, calls are refused while the node is down instead of timing out.
@@ -112,7 +112,7 @@ class Kernel {
   /// program. Until this returns, is_ending() is true and calls that destructors make into the
   /// simulator have no effect.
   /// REQUIRES: called from the hub.
-  void end_life(NodeId node, Task forget = {});
+  void end_incarnation(NodeId node, Task forget = {});
   bool is_ending() const { return ending_; }
   /// Ends the incarnations of all nodes and discards all events. is_ending() remains true
   /// afterwards.
@@ -129,7 +129,7 @@ class Kernel {
   /// Reschedules the events held while the node was paused to fire now, in the order given by
   /// `waking`. `frozen` is how long the node's clock was stopped; events timed by that clock are
   /// postponed by this amount.
-  void release_held(NodeId node, Duration frozen = {}, Waking waking = Waking::in_order);
+  void release_held(NodeId node, Duration frozen = {}, ResumeOrder waking = ResumeOrder::in_order);
   /// Makes each event of the node take a processing time sampled from `each`, while later events
   /// queue behind it. `name` is the prefix of these decisions.
   /// REQUIRES: the node is not already slow.

@@ -18,14 +18,14 @@ NodeId Kernel::add_machine(std::string name) {
   return node;
 }
 
-void Kernel::end_life(NodeId node, Task forget) {
+void Kernel::end_incarnation(NodeId node, Task forget) {
   const bool was_ending = std::exchange(ending_, true);
   end_fibers(machine(node));
-  const std::uint32_t life = machine(node).life;
-  const auto is_of_life = [&](const Event& event) {
-    return event.node == node.value && event.life == life && life != 0;
+  const std::uint32_t incarnation = machine(node).incarnation;
+  const auto is_of_incarnation = [&](const Event& event) {
+    return event.node == node.value && event.incarnation == incarnation && incarnation != 0;
   };
-  for (const EventHandle event : queue_.pending(is_of_life)) queue_.cancel(event);
+  for (const EventHandle event : queue_.pending(is_of_incarnation)) queue_.cancel(event);
   for (const Machine::Held& held : std::exchange(machine(node).held, {})) queue_.cancel(held.event);
   if (forget) forget();
   ending_ = was_ending;
@@ -98,15 +98,15 @@ void Kernel::drop_held(NodeId node) {
   }
 }
 
-void Kernel::release_held(NodeId node, Duration frozen, Waking waking) {
+void Kernel::release_held(NodeId node, Duration frozen, ResumeOrder waking) {
   std::vector<Machine::Held> held = std::exchange(machine(node).held, {});
   std::erase_if(held, [this](const auto& late) { return queue_.find(late.event) == nullptr; });
   const auto is_timer = [this](const auto& late) {
     return queue_.find(late.event)->type->by_clock;
   };
-  if (waking != Waking::in_order) {
+  if (waking != ResumeOrder::in_order) {
     std::stable_partition(held.begin(), held.end(), [&](const auto& late) {
-      return is_timer(late) == (waking == Waking::timers_first);
+      return is_timer(late) == (waking == ResumeOrder::timers_first);
     });
   }
   std::uint32_t position = 0;

@@ -91,7 +91,7 @@ void Disk::rename(const std::string& from, const std::string& to) {
 
 void Disk::sync(const std::string& name) {
   if (try_sync(name)) return;
-  ended_life_ = kernel_.machine(node_).life;
+  ended_incarnation_ = kernel_.machine(node_).incarnation;
   kernel_.world->crash(node_);
 }
 
@@ -109,13 +109,13 @@ bool Disk::try_sync(const std::string& name) {
       [&] { return kernel_.name_of(node_) + "/disk/sync/" + std::to_string(number) + "/delay"; });
   kernel_.wake_at(kernel_.now() + latency, kernel_.waiter());
   kernel_.block();
-  while (!kernel_.is_ending() && has(DiskTrouble::Kind::stalls, name)) {
+  while (!kernel_.is_ending() && has(SyncFaults::Kind::stalls, name)) {
     ++disrupted_syncs_[name];
     stalled_.push_back(kernel_.waiter());
     kernel_.block();
   }
   if (kernel_.is_ending()) return true;
-  if (has(DiskTrouble::Kind::fails, name)) {
+  if (has(SyncFaults::Kind::fails, name)) {
     ++disrupted_syncs_[name];
     kernel_.record(EventKind::disk, node_, kNoNode, fold(number, hash_bytes(name)), kFailed);
     file->pending.clear();
@@ -135,13 +135,13 @@ bool Disk::try_sync(const std::string& name) {
   return true;
 }
 
-bool Disk::has(DiskTrouble::Kind kind, const std::string& name) const {
-  return std::any_of(troubles_.begin(), troubles_.end(), [&](const DiskTrouble& trouble) {
+bool Disk::has(SyncFaults::Kind kind, const std::string& name) const {
+  return std::any_of(troubles_.begin(), troubles_.end(), [&](const SyncFaults& trouble) {
     return trouble.kind == kind && (trouble.file.empty() || trouble.file == name);
   });
 }
 
-void Disk::end(const DiskTrouble& trouble) {
+void Disk::end(const SyncFaults& trouble) {
   const auto found = std::find(troubles_.begin(), troubles_.end(), trouble);
   require(found != troubles_.end(), "trouble that ends has begun");
   troubles_.erase(found);
@@ -156,9 +156,9 @@ std::uint64_t Disk::disrupted_syncs(const std::string& name) const {
   return total;
 }
 
-bool Disk::has_ended_life() const {
+bool Disk::has_ended_incarnation() const {
   const Machine& machine = kernel_.machine(node_);
-  return !machine.up && ended_life_ == machine.life && ended_life_ != 0;
+  return !machine.up && ended_incarnation_ == machine.incarnation && ended_incarnation_ != 0;
 }
 
 std::vector<std::string> Disk::files() const {

@@ -17,8 +17,8 @@ std::string ordinal(std::uint64_t number) {
   return std::to_string(number) + ending;
 }
 
-FaultWords words_of(const std::string& kind, const Aim& aim) {
-  FaultWords words = {{kind, aim.type}};
+FaultFields words_of(const std::string& kind, const MessageTarget& aim) {
+  FaultFields words = {{kind, aim.type}};
   if (aim.from) words.emplace_back("from", target_text(*aim.from));
   if (aim.to) words.emplace_back("to", target_text(*aim.to));
   words.emplace_back("nth", aim.nth == 0 ? "all" : std::to_string(aim.nth));
@@ -27,7 +27,7 @@ FaultWords words_of(const std::string& kind, const Aim& aim) {
 
 class Gate final : public ActiveFault {
  public:
-  Gate(MessagePattern pattern, GateAct act, std::uint64_t nth)
+  Gate(MessagePattern pattern, GateAction act, std::uint64_t nth)
       : pattern_(std::move(pattern)), act_(act), nth_(nth) {}
 
   Victims victims() const override {
@@ -35,10 +35,10 @@ class Gate final : public ActiveFault {
     if (pattern_.to.empty()) return {pattern_.from, {}};
     return {{}, {LinkSet::one_way(pattern_.from, pattern_.to)}};
   }
-  void begin(Stage& stage) override {
+  void begin(FaultContext& stage) override {
     Network& network = stage.world().network();
     std::uint64_t left = nth_;
-    if (act_ == GateAct::lose) {
+    if (act_ == GateAction::lose) {
       const std::uint64_t waiting = network.held_count(pattern_, Waiting::all);
       network.lose_held(pattern_, nth_);
       dropped_held_ = waiting > 0 && nth_ <= waiting;
@@ -47,23 +47,23 @@ class Gate final : public ActiveFault {
     }
     gate_ = network.close_gate(pattern_, act_, left);
   }
-  bool has_acted(const Stage& stage) const override {
+  bool has_acted(const FaultContext& stage) const override {
     return dropped_held_ || stage.world().network().gate_has_acted(gate_);
   }
-  void end(Stage& stage) override {
+  void end(FaultContext& stage) override {
     if (gate_ != 0) stage.world().network().open_gate(gate_);
   }
 
  private:
   MessagePattern pattern_;
-  GateAct act_;
+  GateAction act_;
   std::uint64_t nth_;
   std::uint32_t gate_ = 0;
   bool dropped_held_ = false;  // it dropped a message that a hold had stopped earlier
 };
 
 // Returns a description such as "hold every Keep from n1 to n3" or "drop the 2nd Prepare to n2".
-std::string aim_phrase(const std::string& act, const Aim& aim, const std::string& from,
+std::string aim_phrase(const std::string& act, const MessageTarget& aim, const std::string& from,
                        const std::string& to) {
   const std::string type = aim.type == "all" ? "message" : aim.type;
   std::string text = act + (aim.nth == 0 ? " every " : " the " + ordinal(aim.nth) + " ") + type;
@@ -74,7 +74,7 @@ std::string aim_phrase(const std::string& act, const Aim& aim, const std::string
 
 // Resolves the sender or receiver `target` into `side` and describes it in `text`. Returns false if
 // a target is given but matches no node.
-bool find_side(Stage& stage, const std::optional<Target>& target, const std::string& name,
+bool find_side(FaultContext& stage, const std::optional<Target>& target, const std::string& name,
                std::vector<NodeId>& side, std::string& text) {
   if (!target) return true;
   side = stage.resolve(*target, name);
@@ -82,15 +82,15 @@ bool find_side(Stage& stage, const std::optional<Target>& target, const std::str
   return !side.empty();
 }
 
-std::unique_ptr<ActiveFault> aim_gate(Stage& stage, const std::string& name, const Aim& aim,
-                                      GateAct act, std::string& text) {
+std::unique_ptr<ActiveFault> aim_gate(FaultContext& stage, const std::string& name, const MessageTarget& aim,
+                                      GateAction act, std::string& text) {
   MessagePattern pattern;
   if (aim.type != "all") pattern.type = aim.type;
   std::string from;
   std::string to;
   const bool is_from = find_side(stage, aim.from, name + "/from", pattern.from, from);
   const bool is_to = find_side(stage, aim.to, name + "/to", pattern.to, to);
-  text = aim_phrase(act == GateAct::hold ? "hold" : "drop", aim, from, to);
+  text = aim_phrase(act == GateAction::hold ? "hold" : "drop", aim, from, to);
   if (is_from && is_to) return std::make_unique<Gate>(std::move(pattern), act, aim.nth);
   text += ": nobody fits";
   return nullptr;
@@ -98,17 +98,17 @@ std::unique_ptr<ActiveFault> aim_gate(Stage& stage, const std::string& name, con
 
 }  // namespace
 
-FaultWords Hold::words() const { return words_of("hold", aim_); }
-FaultWords Drop::words() const { return words_of("drop", aim_); }
+FaultFields Hold::words() const { return words_of("hold", aim_); }
+FaultFields Drop::words() const { return words_of("drop", aim_); }
 
-std::unique_ptr<ActiveFault> Hold::aim(Stage& stage, const std::string& name,
+std::unique_ptr<ActiveFault> Hold::aim(FaultContext& stage, const std::string& name,
                                        std::string& text) const {
-  return aim_gate(stage, name, aim_, GateAct::hold, text);
+  return aim_gate(stage, name, aim_, GateAction::hold, text);
 }
 
-std::unique_ptr<ActiveFault> Drop::aim(Stage& stage, const std::string& name,
+std::unique_ptr<ActiveFault> Drop::aim(FaultContext& stage, const std::string& name,
                                        std::string& text) const {
-  return aim_gate(stage, name, aim_, GateAct::lose, text);
+  return aim_gate(stage, name, aim_, GateAction::lose, text);
 }
 
 }  // namespace ordeal::sim

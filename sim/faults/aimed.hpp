@@ -13,7 +13,7 @@
 namespace ordeal::sim {
 
 /// Selects the messages that a Hold or Drop fault affects.
-struct Aim {
+struct MessageTarget {
   std::string type;  ///< A message type such as "Prepare", or "all".
   std::optional<Target> from;  ///< The sender, which may be a client; empty matches any.
   std::optional<Target> to;
@@ -26,27 +26,27 @@ struct Aim {
 /// Network::let_through()).
 class Hold final : public Fault {
  public:
-  explicit Hold(Aim aim) : aim_(std::move(aim)) {}
+  explicit Hold(MessageTarget aim) : aim_(std::move(aim)) {}
   std::string kind() const override { return "hold"; }
-  FaultWords words() const override;
-  std::unique_ptr<ActiveFault> aim(Stage& stage, const std::string& name,
+  FaultFields words() const override;
+  std::unique_ptr<ActiveFault> aim(FaultContext& stage, const std::string& name,
                                    std::string& text) const override;
 
  private:
-  Aim aim_;
+  MessageTarget aim_;
 };
 
 /// Drops matching messages. Messages that are already being held count first towards `nth`.
 class Drop final : public Fault {
  public:
-  explicit Drop(Aim aim) : aim_(std::move(aim)) {}
+  explicit Drop(MessageTarget aim) : aim_(std::move(aim)) {}
   std::string kind() const override { return "drop"; }
-  FaultWords words() const override;
-  std::unique_ptr<ActiveFault> aim(Stage& stage, const std::string& name,
+  FaultFields words() const override;
+  std::unique_ptr<ActiveFault> aim(FaultContext& stage, const std::string& name,
                                    std::string& text) const override;
 
  private:
-  Aim aim_;
+  MessageTarget aim_;
 };
 
 }  // namespace ordeal::sim

@@ -12,15 +12,15 @@ class ActiveBitFlip final : public ActiveFault {
   ActiveBitFlip(NodeId victim, std::string file, std::uint64_t bit)
       : victim_(victim), file_(std::move(file)), bit_(bit) {}
   Victims victims() const override { return {{victim_}, {}}; }
-  void begin(Stage& stage) override {
+  void begin(FaultContext& stage) override {
     Disk& disk = stage.world().node(victim_).disk();
     disk.flip(file_, bit_);
     reads_before_ = disk.read_count(file_);
   }
-  bool has_acted(const Stage& stage) const override {
+  bool has_acted(const FaultContext& stage) const override {
     return stage.world().node(victim_).disk().read_count(file_) > reads_before_;
   }
-  void end(Stage&) override {}
+  void end(FaultContext&) override {}
   bool lasts() const override { return false; }
 
  private:
@@ -32,13 +32,13 @@ class ActiveBitFlip final : public ActiveFault {
 
 }  // namespace
 
-FaultWords BitFlip::words() const {
-  FaultWords words = {{"bit_flip", target_text(target_)}};
+FaultFields BitFlip::words() const {
+  FaultFields words = {{"bit_flip", target_text(target_)}};
   if (!file_.empty()) words.push_back({"file", file_});
   return words;
 }
 
-std::unique_ptr<ActiveFault> BitFlip::aim(Stage& stage, const std::string& name,
+std::unique_ptr<ActiveFault> BitFlip::aim(FaultContext& stage, const std::string& name,
                                           std::string& text) const {
   const std::vector<NodeId> victims = stage.resolve(target_, name);
   text = "a bit on the disk of " + target_phrase(target_) + ": nobody fits";

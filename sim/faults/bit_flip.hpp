@@ -16,9 +16,9 @@ class BitFlip final : public Fault {
   explicit BitFlip(Target target, std::string file = "")
       : target_(std::move(target)), file_(std::move(file)) {}
   std::string kind() const override { return "bit_flip"; }
-  FaultWords words() const override;
+  FaultFields words() const override;
   /// Returns null if no node matches the target or its disk has no durable data in the file.
-  std::unique_ptr<ActiveFault> aim(Stage& stage, const std::string& name,
+  std::unique_ptr<ActiveFault> aim(FaultContext& stage, const std::string& name,
                                    std::string& text) const override;
 
  private:

@@ -20,8 +20,8 @@ class ClockFault final : public Fault {
   ClockFault(Target target, std::int64_t drift_ppm, Duration step)
       : target_(std::move(target)), drift_ppm_(drift_ppm), step_(step) {}
   std::string kind() const override { return "clock"; }
-  FaultWords words() const override;
-  std::unique_ptr<ActiveFault> aim(Stage& stage, const std::string& name,
+  FaultFields words() const override;
+  std::unique_ptr<ActiveFault> aim(FaultContext& stage, const std::string& name,
                                    std::string& text) const override;
 
  private:

@@ -18,8 +18,8 @@ class Corrupt final : public LinkDisturbance {
   std::string kind() const override { return "corrupt"; }
 
  private:
-  FaultWords own_words() const override {
-    FaultWords words = {{"corrupt", percent_text(how_.share)},
+  FaultFields own_words() const override {
+    FaultFields words = {{"corrupt", percent_text(how_.share)},
                         {"checksum", how_.has_checksum ? "true" : "false"}};
     if (!how_.field.empty()) words.push_back({"field", how_.field});
     return words;

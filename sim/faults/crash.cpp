@@ -10,14 +10,14 @@ class ActiveCrash final : public ActiveFault {
   ActiveCrash(std::vector<NodeId> victims, UnsyncedWrites rule, AfterCrash after)
       : victims_(std::move(victims)), rule_(rule), after_(std::move(after)) {}
   Victims victims() const override { return {victims_, {}}; }
-  void begin(Stage& stage) override {
+  void begin(FaultContext& stage) override {
     for (const NodeId victim : victims_) {
       stage.world().crash(victim, rule_);
       stage.world().kernel().machine(victim).refuses_calls = after_.refuses_calls;
       stage.world().install(victim, after_.version);
     }
   }
-  void end(Stage& stage) override {
+  void end(FaultContext& stage) override {
     for (const NodeId victim : victims_) stage.world().start(victim);
   }
 
@@ -45,14 +45,14 @@ std::string unsynced_writes_text(UnsyncedWrites rule) {
   return "";
 }
 
-FaultWords Crash::words() const {
-  FaultWords words = {{"crash", target_text(target_)}, {"disk", unsynced_writes_text(rule_)}};
+FaultFields Crash::words() const {
+  FaultFields words = {{"crash", target_text(target_)}, {"disk", unsynced_writes_text(rule_)}};
   if (after_.refuses_calls) words.push_back({"calls", "refused"});
   if (!after_.version.empty()) words.push_back({"restart_as", after_.version});
   return words;
 }
 
-std::unique_ptr<ActiveFault> Crash::aim(Stage& stage, const std::string& name,
+std::unique_ptr<ActiveFault> Crash::aim(FaultContext& stage, const std::string& name,
                                         std::string& text) const {
   const std::vector<NodeId> meant = stage.resolve(target_, name);
   std::vector<NodeId> victims;

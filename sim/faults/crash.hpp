@@ -24,10 +24,10 @@ class Crash final : public Fault {
   explicit Crash(Target target, UnsyncedWrites rule = UnsyncedWrites::random, AfterCrash after = {})
       : target_(std::move(target)), rule_(rule), after_(std::move(after)) {}
   std::string kind() const override { return "crash"; }
-  FaultWords words() const override;
+  FaultFields words() const override;
   /// Returns null if no node matches the target, or if all targets are already down and no new
   /// version is to be installed.
-  std::unique_ptr<ActiveFault> aim(Stage& stage, const std::string& name,
+  std::unique_ptr<ActiveFault> aim(FaultContext& stage, const std::string& name,
                                    std::string& text) const override;
 
  private:

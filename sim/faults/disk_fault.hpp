@@ -12,17 +12,17 @@ namespace ordeal::sim {
 
 class DiskFault final : public Fault {
  public:
-  DiskFault(Target target, DiskTrouble trouble)
+  DiskFault(Target target, SyncFaults trouble)
       : target_(std::move(target)), trouble_(std::move(trouble)) {}
   /// Returns "stall" or "write_error".
   std::string kind() const override;
-  FaultWords words() const override;
-  std::unique_ptr<ActiveFault> aim(Stage& stage, const std::string& name,
+  FaultFields words() const override;
+  std::unique_ptr<ActiveFault> aim(FaultContext& stage, const std::string& name,
                                    std::string& text) const override;
 
  private:
   Target target_;
-  DiskTrouble trouble_;
+  SyncFaults trouble_;
 };
 
 }  // namespace ordeal::sim

@@ -16,7 +16,7 @@ class Duplicate final : public LinkDisturbance {
   std::string kind() const override { return "duplicate"; }
 
  private:
-  FaultWords own_words() const override { return {{"duplicate", percent_text(share_)}}; }
+  FaultFields own_words() const override { return {{"duplicate", percent_text(share_)}}; }
   std::string phrase() const override { return "duplicate " + percent_text(share_); }
   void disturb(LinkRule& rule) const override { rule.duplicate = share_; }
 

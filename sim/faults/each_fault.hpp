@@ -15,19 +15,19 @@
 
 namespace ordeal::sim {
 
-/// The space of faults to enumerate: the cross product of `kinds`, `nodes`, `marks` and `times`.
+/// The space of faults to enumerate: the cross product of `kinds`, `nodes`, `failpoints` and `times`.
 struct EachFault {
   std::string id;
   std::vector<std::string> kinds;  ///< A subset of each_fault_kinds().
   std::vector<std::string> nodes;  ///< The nodes to target.
-  std::vector<std::string> marks;  ///< The failpoints that trigger the faults.
+  std::vector<std::string> failpoints;  ///< The failpoints that trigger the faults.
   std::uint64_t times = 1;  ///< Covers the first `times` hits of each failpoint, by any node.
   bool pairs = false;  ///< Also enumerates runs with two faults.
   Duration lasts{};
 
   /// faults() returns the number of single faults; combinations() also counts the pairs, if
   /// enabled.
-  std::uint64_t faults() const { return kinds.size() * nodes.size() * marks.size() * times; }
+  std::uint64_t faults() const { return kinds.size() * nodes.size() * failpoints.size() * times; }
   std::uint64_t combinations() const {
     return faults() + (pairs ? faults() * (faults() - 1) / 2 : 0);
   }

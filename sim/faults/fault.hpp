@@ -28,7 +28,7 @@ struct Target {
     all,  ///< All nodes.
     /// The node that triggered the fault (see Moment). Behaves like `any` if the fault began
     /// without a trigger.
-    whoever,
+    trigger_node,
   };
   Kind kind = Kind::node;
   std::string name;
@@ -38,9 +38,9 @@ struct Target {
 };
 
 /// The environment in which faults are applied: a World and the nodes that may be targeted.
-class Stage {
+class FaultContext {
  public:
-  Stage(World& world, std::vector<NodeId> nodes) : world_(world), nodes_(std::move(nodes)) {}
+  FaultContext(World& world, std::vector<NodeId> nodes) : world_(world), nodes_(std::move(nodes)) {}
 
   World& world() const { return world_; }
   /// Returns the nodes that faults may target: the protocol's nodes, excluding clients.
@@ -49,8 +49,8 @@ class Stage {
   /// there is no leader or no node has that name. `fault` is the fault's name, used as the prefix
   /// of any decisions.
   std::vector<NodeId> resolve(const Target& target, const std::string& fault) const;
-  /// Returns a copy of this stage in which `Target::Kind::whoever` resolves to `node`.
-  Stage at_moment_of(NodeId node) const;
+  /// Returns a copy of this stage in which `Target::Kind::trigger_node` resolves to `node`.
+  FaultContext at_moment_of(NodeId node) const;
   /// Returns the ids of the named nodes or clients, sorted. Unknown names are skipped.
   std::vector<NodeId> find(const std::vector<std::string>& names) const;
   /// Returns the members of nodes() that are not in `nodes`.
@@ -63,7 +63,7 @@ class Stage {
 
   World& world_;
   std::vector<NodeId> nodes_;
-  NodeId whoever_ = kNoNode;
+  NodeId trigger_node_ = kNoNode;
 };
 
 /// The nodes or links that a fault affects. If both lists are empty, it affects the whole cluster.
@@ -80,21 +80,21 @@ class ActiveFault {
   /// Returns the affected nodes and links. Called before begin().
   virtual Victims victims() const = 0;
   /// Injects the fault. Called once, right after the fault's trace event is recorded.
-  virtual void begin(Stage& stage) = 0;
+  virtual void begin(FaultContext& stage) = 0;
   /// Heals the fault, e.g. restores links or restarts or resumes nodes. Called at most once, after
   /// begin().
-  virtual void end(Stage& stage) = 0;
+  virtual void end(FaultContext& stage) = 0;
   /// Returns true if the fault persists until end(), or false for a one-time effect such as a clock
   /// step.
   virtual bool lasts() const { return true; }
   /// Returns true if the fault has changed anything since begin(). For example, a partition has not
   /// if no message tried to cross it. Must not change the world. REQUIRES: end() was not called.
-  virtual bool has_acted(const Stage& /*stage*/) const { return true; }
+  virtual bool has_acted(const FaultContext& /*stage*/) const { return true; }
 };
 
 /// A fault in scenario syntax, as key-value pairs: {"crash", "n5"}, {"disk", "lose-unsynced"}.
 /// Values are flow-style YAML. The first key is the fault's kind.
-using FaultWords = std::vector<std::pair<std::string, std::string>>;
+using FaultFields = std::vector<std::pair<std::string, std::string>>;
 
 /// An immutable description of a fault, independent of any run.
 class Fault {
@@ -104,12 +104,12 @@ class Fault {
   virtual std::string kind() const = 0;
   /// Returns all parameters except the start time and duration. Parsing them as part of a scenario
   /// yields an equal fault.
-  virtual FaultWords words() const = 0;
+  virtual FaultFields words() const = 0;
   /// Resolves the fault's targets in the current state, without injecting it. `name` (e.g.
   /// "faults/2") is the prefix of its decisions. Sets `text` to a description with resolved
   /// targets, e.g. "partition {n1 n2} | {n3}". If there is nothing to affect, returns null and sets
   /// `text` to the reason.
-  virtual std::unique_ptr<ActiveFault> aim(Stage& stage, const std::string& name,
+  virtual std::unique_ptr<ActiveFault> aim(FaultContext& stage, const std::string& name,
                                            std::string& text) const = 0;
 };
 

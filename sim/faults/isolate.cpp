@@ -5,9 +5,9 @@
 
 namespace ordeal::sim {
 
-FaultWords Isolate::words() const { return {{"isolate", target_text(target_)}}; }
+FaultFields Isolate::words() const { return {{"isolate", target_text(target_)}}; }
 
-std::unique_ptr<ActiveFault> Isolate::aim(Stage& stage, const std::string& name,
+std::unique_ptr<ActiveFault> Isolate::aim(FaultContext& stage, const std::string& name,
                                           std::string& text) const {
   const std::vector<NodeId> victims = stage.resolve(target_, name);
   if (victims.empty()) {

@@ -13,8 +13,8 @@ class Isolate final : public Fault {
  public:
   explicit Isolate(Target target) : target_(std::move(target)) {}
   std::string kind() const override { return "isolate"; }
-  FaultWords words() const override;
-  std::unique_ptr<ActiveFault> aim(Stage& stage, const std::string& name,
+  FaultFields words() const override;
+  std::unique_ptr<ActiveFault> aim(FaultContext& stage, const std::string& name,
                                    std::string& text) const override;
 
  private:

@@ -5,8 +5,8 @@
 
 namespace ordeal::sim {
 
-FaultWords LinkDisturbance::words() const {
-  FaultWords words = own_words();
+FaultFields LinkDisturbance::words() const {
+  FaultFields words = own_words();
   switch (links_.kind) {
     case Links::Kind::all:
       words.push_back({"links", "all"});
@@ -20,10 +20,10 @@ FaultWords LinkDisturbance::words() const {
   return words;
 }
 
-std::unique_ptr<ActiveFault> LinkDisturbance::aim(Stage& stage, const std::string& name,
+std::unique_ptr<ActiveFault> LinkDisturbance::aim(FaultContext& stage, const std::string& name,
                                                   std::string& text) const {
   LinkRule rule;
-  Victims befallen;
+  Victims affected_nodes;
   rule.name = rule_name(name);
   switch (links_.kind) {
     case Links::Kind::all:
@@ -31,24 +31,24 @@ std::unique_ptr<ActiveFault> LinkDisturbance::aim(Stage& stage, const std::strin
       text = phrase() + " on all links";
       break;
     case Links::Kind::touching: {
-      befallen.nodes = stage.resolve(links_.target, name);
-      if (befallen.nodes.empty()) {
+      affected_nodes.nodes = stage.resolve(links_.target, name);
+      if (affected_nodes.nodes.empty()) {
         text = phrase() + " around " + target_phrase(links_.target) + ": nobody fits";
         return nullptr;
       }
-      rule.links = LinkSet::touching(befallen.nodes);
-      text = phrase() + " around " + stage.text(befallen.nodes);
+      rule.links = LinkSet::touching(affected_nodes.nodes);
+      text = phrase() + " around " + stage.text(affected_nodes.nodes);
       break;
     }
     case Links::Kind::one:
       rule.links = LinkSet::one_way(stage.find({links_.from}), stage.find({links_.to}));
-      befallen.links = {rule.links};
+      affected_nodes.links = {rule.links};
       text = phrase() + " on " + links_.from + ">" + links_.to;
   }
   disturb(rule);
   std::vector<LinkRule> rules;
   rules.push_back(std::move(rule));
-  return active_rules(std::move(rules), std::move(befallen));
+  return active_rules(std::move(rules), std::move(affected_nodes));
 }
 
 }  // namespace ordeal::sim

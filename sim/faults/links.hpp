@@ -31,13 +31,13 @@ class LinkDisturbance : public Fault {
   explicit LinkDisturbance(Links links) : links_(std::move(links)) {}
   /// Returns own_words() followed by the link selector: {"links", "all"}, {"touching", "n1"} or
   /// {"link", "n1>n3"}.
-  FaultWords words() const final;
-  std::unique_ptr<ActiveFault> aim(Stage& stage, const std::string& name,
+  FaultFields words() const final;
+  std::unique_ptr<ActiveFault> aim(FaultContext& stage, const std::string& name,
                                    std::string& text) const final;
 
  private:
   /// Returns the subclass's scenario parameters, e.g. {"loss", "20%"}.
-  virtual FaultWords own_words() const = 0;
+  virtual FaultFields own_words() const = 0;
   /// Returns a short description, e.g. "loss 20%".
   virtual std::string phrase() const = 0;
   /// Sets the fault's effect in `rule`, whose name and links are already filled in.

@@ -16,7 +16,7 @@ class Loss final : public LinkDisturbance {
   std::string kind() const override { return "loss"; }
 
  private:
-  FaultWords own_words() const override { return {{"loss", percent_text(share_)}}; }
+  FaultFields own_words() const override { return {{"loss", percent_text(share_)}}; }
   std::string phrase() const override { return "loss " + percent_text(share_); }
   void disturb(LinkRule& rule) const override { rule.loss = share_; }
 

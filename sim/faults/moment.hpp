@@ -15,10 +15,10 @@ struct Moment {
   enum class Kind : std::uint8_t {
     sent,  ///< The node sends a message of type `name`.
     delivered,  ///< A message of type `name` is delivered to the node.
-    mark,  ///< The node reaches the failpoint `name`.
+    failpoint,  ///< The node reaches the failpoint `name`.
     role,  ///< The node takes the role `name`.
   };
-  Kind kind = Kind::mark;
+  Kind kind = Kind::failpoint;
   std::string name;
   std::string node;  ///< The node to watch; empty matches any node but no client.
   std::uint64_t count = 1;  ///< Fires on this occurrence, counted from 1.

@@ -5,11 +5,11 @@
 
 namespace ordeal::sim {
 
-FaultWords OneWay::words() const {
+FaultFields OneWay::words() const {
   return {{"one_way", "{from: " + names_text(from_) + ", to: " + names_text(to_) + "}"}};
 }
 
-std::unique_ptr<ActiveFault> OneWay::aim(Stage& stage, const std::string& name,
+std::unique_ptr<ActiveFault> OneWay::aim(FaultContext& stage, const std::string& name,
                                          std::string& text) const {
   const std::vector<NodeId> from = stage.find(from_);
   const std::vector<NodeId> to = stage.find(to_);

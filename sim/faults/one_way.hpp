@@ -17,8 +17,8 @@ class OneWay final : public Fault {
   OneWay(std::vector<std::string> from, std::vector<std::string> to)
       : from_(std::move(from)), to_(std::move(to)) {}
   std::string kind() const override { return "one_way"; }
-  FaultWords words() const override;
-  std::unique_ptr<ActiveFault> aim(Stage& stage, const std::string& name,
+  FaultFields words() const override;
+  std::unique_ptr<ActiveFault> aim(FaultContext& stage, const std::string& name,
                                    std::string& text) const override;
 
  private:

@@ -5,13 +5,13 @@
 
 namespace ordeal::sim {
 
-FaultWords Partition::words() const {
+FaultFields Partition::words() const {
   std::string groups = "[";
   for (const auto& group : groups_) groups += (groups.size() > 1 ? ", " : "") + names_text(group);
   return {{"partition", groups + "]"}};
 }
 
-std::unique_ptr<ActiveFault> Partition::aim(Stage& stage, const std::string& name,
+std::unique_ptr<ActiveFault> Partition::aim(FaultContext& stage, const std::string& name,
                                             std::string& text) const {
   std::vector<std::vector<NodeId>> groups;
   for (const auto& group : groups_) {

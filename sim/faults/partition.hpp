@@ -20,8 +20,8 @@ class Partition final : public Fault {
   /// REQUIRES: there are 2 to kGroupsMax groups, and they are disjoint.
   explicit Partition(std::vector<std::vector<std::string>> groups) : groups_(std::move(groups)) {}
   std::string kind() const override { return "partition"; }
-  FaultWords words() const override;
-  std::unique_ptr<ActiveFault> aim(Stage& stage, const std::string& name,
+  FaultFields words() const override;
+  std::unique_ptr<ActiveFault> aim(FaultContext& stage, const std::string& name,
                                    std::string& text) const override;
 
  private:

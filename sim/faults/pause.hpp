@@ -16,18 +16,18 @@ namespace ordeal::sim {
 class Pause final : public Fault {
  public:
   explicit Pause(Target target, ClocksInPause clocks = ClocksInPause::run,
-                 Waking waking = Waking::in_order)
+                 ResumeOrder waking = ResumeOrder::in_order)
       : target_(std::move(target)), clocks_(clocks), waking_(waking) {}
   std::string kind() const override { return "pause"; }
-  FaultWords words() const override;
+  FaultFields words() const override;
   /// Returns null if no node matches the target or all targets are already down or paused.
-  std::unique_ptr<ActiveFault> aim(Stage& stage, const std::string& name,
+  std::unique_ptr<ActiveFault> aim(FaultContext& stage, const std::string& name,
                                    std::string& text) const override;
 
  private:
   Target target_;
   ClocksInPause clocks_;
-  Waking waking_;
+  ResumeOrder waking_;
 };
 
 /// Returns the scenario keywords for Waking, in enumerator order: "in-order", "timers-first",

@@ -53,25 +53,25 @@ void FaultDriver::watch() {
            watched_.insert(kind).second;
   };
   World& world = stage_.world();
-  if (is_new(Kind::mark)) {
-    world.watch_marks(
-        [this](std::string_view mark, NodeId node) { on_moment(Kind::mark, mark, node); });
+  if (is_new(Kind::failpoint)) {
+    world.watch_failpoints(
+        [this](std::string_view failpoint, NodeId node) { on_moment(Kind::failpoint, failpoint, node); });
   }
   if (is_new(Kind::role)) {
     world.watch_roles([this](const Node& node) { on_moment(Kind::role, node.role(), node.id()); });
   }
-  const auto watch_messages = [&](Kind kind, MessageMoment wanted) {
+  const auto watch_messages = [&](Kind kind, MessagePhase wanted) {
     world.network().watch_messages(
-        [=, this](MessageMoment moment, std::string_view type, NodeId from, NodeId to) {
+        [=, this](MessagePhase moment, std::string_view type, NodeId from, NodeId to) {
           if (moment != wanted || from == to) return;
           on_moment(kind, type, kind == Kind::sent ? from : to);
         });
   };
   if (is_new(Kind::sent)) {
-    watch_messages(Kind::sent, MessageMoment::sent);
+    watch_messages(Kind::sent, MessagePhase::sent);
     world.network().interrupt_senders();
   }
-  if (is_new(Kind::delivered)) watch_messages(Kind::delivered, MessageMoment::delivered);
+  if (is_new(Kind::delivered)) watch_messages(Kind::delivered, MessagePhase::delivered);
 }
 
 void FaultDriver::schedule(Time when, Act act, std::size_t planned, std::uint64_t cause) {
@@ -98,11 +98,11 @@ void FaultDriver::act_on_due() {
     }
     case Act::await:
       awaiting_.push_back({planned});
-      if (const auto patience = plan_[planned].patience) {
-        schedule(when + *patience, Act::lose_patience, planned, 0);
+      if (const auto trigger_timeout = plan_[planned].trigger_timeout) {
+        schedule(when + *trigger_timeout, Act::trigger_timed_out, planned, 0);
       }
       return;
-    case Act::lose_patience: {
+    case Act::trigger_timed_out: {
       const auto is_it = [planned = planned](const Awaiting& one) {
         return one.planned == planned;
       };
@@ -126,7 +126,7 @@ void FaultDriver::on_moment(Moment::Kind kind, std::string_view name, NodeId nod
     return true;
   });
   for (const std::size_t planned : come) {
-    if (kind == Moment::Kind::mark) {
+    if (kind == Moment::Kind::failpoint) {
       begin(planned, true, 0, node);
     } else {  // These watchers may not modify the world, so defer the fault to its own event.
       whose_[planned] = node;
@@ -137,7 +137,7 @@ void FaultDriver::on_moment(Moment::Kind kind, std::string_view name, NodeId nod
 
 // Records a fault event and makes it the current event, and thus the cause of the fault's effects.
 // Returns its trace index.
-std::uint64_t FaultDriver::tell(const std::string& text, std::uint64_t cause) {
+std::uint64_t FaultDriver::trace_fault(const std::string& text, std::uint64_t cause) {
   Kernel& kernel = stage_.world().kernel();
   Event event;
   event.node = kNoNode.value;
@@ -147,7 +147,7 @@ std::uint64_t FaultDriver::tell(const std::string& text, std::uint64_t cause) {
   return kernel.here();
 }
 
-void FaultDriver::begin(std::size_t index, bool in_a_step, std::uint64_t cause, NodeId whoever) {
+void FaultDriver::begin(std::size_t index, bool in_a_step, std::uint64_t cause, NodeId trigger_node) {
   const PlannedFault& planned = plan_[index];
   const std::string name = planned.name();
   World& world = stage_.world();
@@ -161,17 +161,17 @@ void FaultDriver::begin(std::size_t index, bool in_a_step, std::uint64_t cause, 
   record.id = planned.id;
   record.kind = planned.fault->kind();
   record.began = world.now();
-  const FaultRow* row = find_fault(record.kind);
-  record.mended = row != nullptr ? row->mended : "ended";
-  Stage stage = stage_.at_moment_of(whoever);
+  const FaultSpec* row = find_fault(record.kind);
+  record.heal_verb = row != nullptr ? row->heal_verb : "ended";
+  FaultContext stage = stage_.at_moment_of(trigger_node);
   std::unique_ptr<ActiveFault> active = planned.fault->aim(stage, name, record.text);
-  record.befell_somebody = record.has_acted = active != nullptr;
+  record.affected_any_node = record.has_acted = active != nullptr;
   if (active) record.victims = active->victims();
   // Within a step, do not make the fault the current event: the fiber continues afterwards, and its
   // actions are not caused by the fault.
   record.began_event =
       in_a_step ? world.kernel().record(EventKind::fault, kNoNode, kNoNode, 0, record.text)
-                : tell(record.text, cause);
+                : trace_fault(record.text, cause);
   records_.push_back(record);
   if (!active) return;
   active->begin(stage_);
@@ -195,11 +195,11 @@ void FaultDriver::end(std::size_t planned) {
   FaultRecord& record = records_[lasting.record];
   record.ended = stage_.world().now();
   record.has_acted = lasting.fault->has_acted(stage_);
-  record.ended_event = tell(record.text + ": " + record.mended, record.began_event);
+  record.ended_event = trace_fault(record.text + ": " + record.heal_verb, record.began_event);
   lasting.fault->end(stage_);
 }
 
-void FaultDriver::befall(PlannedFault unplanned, bool in_a_step) {
+void FaultDriver::inject_fault(PlannedFault unplanned, bool in_a_step) {
   for (const PlannedFault& planned : plan_) {
     require(planned.id != unplanned.id, "two planned faults have one id");
   }
@@ -220,7 +220,7 @@ void FaultDriver::redraw(std::vector<PlannedFault> drawn) {
   watch();
 }
 
-void FaultDriver::mend(std::string_view id) {
+void FaultDriver::heal_fault(std::string_view id) {
   for (std::size_t i = 0; i < plan_.size(); ++i) {
     if (plan_[i].id == id) end(i);
   }

@@ -32,7 +32,7 @@ struct PlannedFault {
   std::optional<Time> at;
   std::optional<Moment> moment;
   /// How long to wait for the trigger before starting without it.
-  std::optional<Duration> patience;
+  std::optional<Duration> trigger_timeout;
   /// The duration. If empty, the fault lasts until it is ended explicitly, e.g. by end_all().
   std::optional<Duration> lasts;
   std::shared_ptr<const Fault> fault;
@@ -49,10 +49,10 @@ struct FaultRecord {
   std::string id;
   std::string kind;
   std::string text;  ///< Description with resolved targets, or the reason why no target matched.
-  std::string mended;  ///< How the fault ends, e.g. "healed" or "restarted".
+  std::string heal_verb;  ///< How the fault ends, e.g. "healed" or "restarted".
   Time began{};
   std::optional<Time> ended;
-  bool befell_somebody = true;
+  bool affected_any_node = true;
   bool has_acted = true;  ///< see ActiveFault::has_acted(); false if it had no target
   Victims victims;
   std::uint64_t began_event = 0;  ///< This and `ended_event` are trace indices.
@@ -78,17 +78,17 @@ class FaultDriver {
   /// Injects an unplanned fault now, ignoring its start time and trigger. Set `in_a_step` if a node
   /// is in the middle of handling an event and will continue afterwards.
   /// REQUIRES: the fault's id is not in use.
-  void befall(PlannedFault unplanned, bool in_a_step);
+  void inject_fault(PlannedFault unplanned, bool in_a_step);
   /// Cancels the generated faults that are scheduled for later and schedules `drawn` instead.
   void redraw(std::vector<PlannedFault> drawn);
   /// Heals the fault with the given id now. Does nothing if it is not active.
-  void mend(std::string_view id);
+  void heal_fault(std::string_view id);
   /// In the order they began. `has_acted` is final only for faults that have ended.
   const std::vector<FaultRecord>& records() const { return records_; }
   /// Updates `has_acted` of the faults that are still active or are permanent, such as a bit flip.
   /// Call it at the end of the run. It does not change the trace.
   void update_effects();
-  /// Returns every fault that was planned so far, including those given to befall().
+  /// Returns every fault that was planned so far, including those given to inject_fault().
   const std::vector<PlannedFault>& plan() const { return plan_; }
   /// Returns true if the fault was due, but its decision faults/<id>/happens was false.
   bool was_disabled(const std::string& id) const { return disabled_.contains(id); }
@@ -97,7 +97,7 @@ class FaultDriver {
   void act_on_due();
 
  private:
-  enum class Act : std::uint8_t { end, begin, await, lose_patience };
+  enum class Act : std::uint8_t { end, begin, await, trigger_timed_out };
   using Due = std::tuple<Time, Act, std::size_t>;  // The last element is an index into plan_.
 
   struct Lasting {
@@ -110,11 +110,11 @@ class FaultDriver {
   void watch();
   bool is_moment_of(const Moment& moment, NodeId node) const;
   void on_moment(Moment::Kind kind, std::string_view name, NodeId node);
-  void begin(std::size_t index, bool in_a_step, std::uint64_t cause, NodeId whoever);
+  void begin(std::size_t index, bool in_a_step, std::uint64_t cause, NodeId trigger_node);
   void end(std::size_t planned);
-  std::uint64_t tell(const std::string& text, std::uint64_t cause);
+  std::uint64_t trace_fault(const std::string& text, std::uint64_t cause);
 
-  Stage stage_;
+  FaultContext stage_;
   std::vector<PlannedFault> plan_;
   // A fault that is waiting for its trigger.
   struct Awaiting {

@@ -66,8 +66,8 @@ class Draw {
     PlannedFault planned;
     if (!generator_.moments.empty()) {
       planned.moment = choose_moment();
-      planned.patience = patience_ = generator_.every_greatest;
-      befalls_whoever_ = generator_.among.empty();
+      planned.trigger_timeout = trigger_timeout_ = generator_.every_greatest;
+      targets_trigger_node_ = generator_.among.empty();
     }
     planned.id = id_;
     planned.at = at;
@@ -112,7 +112,7 @@ class Draw {
   }
 
   // Choosing the nodes to make unavailable
-  Time latest_end() const { return begin_ + patience_ + lasts_; }
+  Time latest_end() const { return begin_ + trigger_timeout_ + lasts_; }
   bool is_allowed(std::size_t node, const std::vector<std::size_t>& chosen, bool stops) const {
     std::vector<std::size_t> out = chosen;
     std::size_t unknown = 0;
@@ -152,23 +152,23 @@ class Draw {
     return chosen;
   }
   std::optional<Target> take_out_one(bool stops) {
-    if (befalls_whoever_) return take_out_whoever(stops);
+    if (targets_trigger_node_) return take_out_trigger_node(stops);
     const std::vector<std::size_t> chosen = take_out(1, stops);
     if (chosen.empty()) return std::nullopt;
     return Target::of_node(victim_);
   }
   // The triggering node is not known in advance, so count it as one more unavailable node.
-  std::optional<Target> take_out_whoever(bool stops) {
+  std::optional<Target> take_out_trigger_node(bool stops) {
     for (std::size_t node = 0; node < nodes_.size(); ++node) {
       if (!is_allowed(node, {}, stops)) continue;
       outages_.push_back({"", begin_, latest_end(), stops});
-      return Target{Target::Kind::whoever, ""};
+      return Target{Target::Kind::trigger_node, ""};
     }
     return std::nullopt;
   }
   // Chooses the target of a fault that leaves the node available.
   Target choose_target() {
-    if (befalls_whoever_) return {Target::Kind::whoever, ""};
+    if (targets_trigger_node_) return {Target::Kind::trigger_node, ""};
     victim_ = nodes_[choose_node("target")];
     return Target::of_node(victim_);
   }
@@ -212,14 +212,14 @@ class Draw {
     const std::string name = name_ + "/wakes";
     const std::size_t waking =
         generator_.aims ? decisions_.choice(Name::parse(name), waking_words(), name) : 0;
-    return std::make_shared<Pause>(*target, ClocksInPause::run, static_cast<Waking>(waking));
+    return std::make_shared<Pause>(*target, ClocksInPause::run, static_cast<ResumeOrder>(waking));
   }
 
   std::shared_ptr<const Fault> make_disk_fault(const std::string& kind) {
     const std::optional<Target> target = take_out_one(true);
     if (!target) return nullptr;
-    using enum DiskTrouble::Kind;
-    return std::make_shared<DiskFault>(*target, DiskTrouble{kind == "stall" ? stalls : fails, ""});
+    using enum SyncFaults::Kind;
+    return std::make_shared<DiskFault>(*target, SyncFaults{kind == "stall" ? stalls : fails, ""});
   }
 
   std::shared_ptr<const Fault> make_cut(const std::string& shape) {
@@ -305,8 +305,8 @@ class Draw {
   bool has_too_few_nodes_ = false;
   Time begin_{};
   Duration lasts_{};
-  Duration patience_{};  // Maximum wait for the trigger.
-  bool befalls_whoever_ = false;
+  Duration trigger_timeout_{};  // Maximum wait for the trigger.
+  bool targets_trigger_node_ = false;
   std::string victim_;  // One of the targets, or empty if none is named.
 };
 

@@ -16,19 +16,19 @@ enum class Drawn : std::uint8_t {
 };
 
 /// Describes one kind of fault.
-struct FaultRow {
+struct FaultSpec {
   std::string_view kind;  ///< E.g. "partition".
   std::string_view lasts_key;  ///< The scenario key for its duration, e.g. "heal_after".
-  std::string_view mended;  ///< The word reported when it ends, e.g. "healed".
+  std::string_view heal_verb;  ///< The word reported when it ends, e.g. "healed".
   std::string_view about;  ///< A one-line description.
   std::string_view example;  ///< An example in flow-style YAML, without the start time.
   Drawn drawn = Drawn::yes;
 };
 
 /// Returns all fault kinds, in display order.
-std::span<const FaultRow> fault_table();
+std::span<const FaultSpec> fault_table();
 
 /// Returns the entry for `kind`, or null if there is none.
-const FaultRow* find_fault(std::string_view kind);
+const FaultSpec* find_fault(std::string_view kind);
 
 }  // namespace ordeal::sim

@@ -17,7 +17,7 @@ class Reorder final : public LinkDisturbance {
   std::string kind() const override { return "reorder"; }
 
  private:
-  FaultWords own_words() const override {
+  FaultFields own_words() const override {
     return {{"reorder", percent_text(share_)}, {"by", distribution_text(by_)}};
   }
   std::string phrase() const override {

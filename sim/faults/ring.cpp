@@ -7,9 +7,9 @@
 
 namespace ordeal::sim {
 
-FaultWords Ring::words() const { return {{"ring", names_text(order_)}}; }
+FaultFields Ring::words() const { return {{"ring", names_text(order_)}}; }
 
-std::unique_ptr<ActiveFault> Ring::aim(Stage& stage, const std::string& name,
+std::unique_ptr<ActiveFault> Ring::aim(FaultContext& stage, const std::string& name,
                                        std::string& text) const {
   std::vector<NodeId> ring;
   text = "ring";

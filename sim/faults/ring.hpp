@@ -18,8 +18,8 @@ class Ring final : public Fault {
   /// REQUIRES: at least three nodes.
   explicit Ring(std::vector<std::string> order) : order_(std::move(order)) {}
   std::string kind() const override { return "ring"; }
-  FaultWords words() const override;
-  std::unique_ptr<ActiveFault> aim(Stage& stage, const std::string& name,
+  FaultFields words() const override;
+  std::unique_ptr<ActiveFault> aim(FaultContext& stage, const std::string& name,
                                    std::string& text) const override;
 
  private:

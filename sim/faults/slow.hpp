@@ -17,7 +17,7 @@ class Slow final : public LinkDisturbance {
   std::string kind() const override { return "slow"; }
 
  private:
-  FaultWords own_words() const override { return {{"slow", distribution_text(extra_delay_)}}; }
+  FaultFields own_words() const override { return {{"slow", distribution_text(extra_delay_)}}; }
   std::string phrase() const override { return "slow by " + distribution_text(extra_delay_); }
   void disturb(LinkRule& rule) const override { rule.extra_delay = extra_delay_; }
 

@@ -12,18 +12,18 @@ class ActiveSlowNode final : public ActiveFault {
   ActiveSlowNode(std::vector<NodeId> victims, Distribution each, std::string name)
       : victims_(std::move(victims)), each_(each), name_(std::move(name)) {}
   Victims victims() const override { return {victims_, {}}; }
-  void begin(Stage& stage) override {
+  void begin(FaultContext& stage) override {
     Kernel& kernel = stage.world().kernel();
     for (const NodeId node : victims_) {
       kernel.slow_down(node, each_, name_ + "/" + kernel.name_of(node));
     }
   }
-  bool has_acted(const Stage& stage) const override {
+  bool has_acted(const FaultContext& stage) const override {
     return std::ranges::any_of(victims_, [&](NodeId node) {
       return stage.world().kernel().machine(node).slowness->turns > 0;
     });
   }
-  void end(Stage& stage) override {
+  void end(FaultContext& stage) override {
     for (const NodeId node : victims_) stage.world().kernel().speed_up(node);
   }
 
@@ -35,11 +35,11 @@ class ActiveSlowNode final : public ActiveFault {
 
 }  // namespace
 
-FaultWords SlowNode::words() const {
+FaultFields SlowNode::words() const {
   return {{"slow_node", target_text(target_)}, {"by", distribution_text(each_)}};
 }
 
-std::unique_ptr<ActiveFault> SlowNode::aim(Stage& stage, const std::string& name,
+std::unique_ptr<ActiveFault> SlowNode::aim(FaultContext& stage, const std::string& name,
                                            std::string& text) const {
   std::vector<NodeId> victims = stage.resolve(target_, name);
   text = "slow down " + target_phrase(target_) +

@@ -15,9 +15,9 @@ class SlowNode final : public Fault {
  public:
   SlowNode(Target target, Distribution each) : target_(std::move(target)), each_(each) {}
   std::string kind() const override { return "slow_node"; }
-  FaultWords words() const override;
+  FaultFields words() const override;
   /// Returns null if no node matches the target or all targets are already slow.
-  std::unique_ptr<ActiveFault> aim(Stage& stage, const std::string& name,
+  std::unique_ptr<ActiveFault> aim(FaultContext& stage, const std::string& name,
                                    std::string& text) const override;
 
  private:

@@ -4,14 +4,14 @@
 
 namespace ordeal::sim {
 
-NodeId Stage::choose(const std::vector<NodeId>& from, const std::string& decision) const {
+NodeId FaultContext::choose(const std::vector<NodeId>& from, const std::string& decision) const {
   std::vector<std::string> names;
   names.reserve(from.size());
   for (const NodeId node : from) names.push_back(world_.node(node).name());
   return from[world_.decisions().choice(Name::parse(decision), names, decision)];
 }
 
-std::vector<NodeId> Stage::resolve(const Target& target, const std::string& fault) const {
+std::vector<NodeId> FaultContext::resolve(const Target& target, const std::string& fault) const {
   switch (target.kind) {
     case Target::Kind::node:
       return find({target.name});
@@ -28,8 +28,8 @@ std::vector<NodeId> Stage::resolve(const Target& target, const std::string& faul
       if (holders.size() > 1) return {choose(holders, fault + "/target")};
       return holders;
     }
-    case Target::Kind::whoever:
-      if (whoever_ != kNoNode) return {whoever_};
+    case Target::Kind::trigger_node:
+      if (trigger_node_ != kNoNode) return {trigger_node_};
       [[fallthrough]];
     case Target::Kind::any:
       if (nodes_.empty()) return {};
@@ -52,13 +52,13 @@ std::vector<NodeId> Stage::resolve(const Target& target, const std::string& faul
   return {};
 }
 
-Stage Stage::at_moment_of(NodeId node) const {
-  Stage stage = *this;
-  stage.whoever_ = node;
+FaultContext FaultContext::at_moment_of(NodeId node) const {
+  FaultContext stage = *this;
+  stage.trigger_node_ = node;
   return stage;
 }
 
-std::vector<NodeId> Stage::find(const std::vector<std::string>& names) const {
+std::vector<NodeId> FaultContext::find(const std::vector<std::string>& names) const {
   std::vector<NodeId> found;
   for (const std::string& name : names) {
     if (const Node* node = world_.find(name)) found.push_back(node->id());
@@ -67,7 +67,7 @@ std::vector<NodeId> Stage::find(const std::vector<std::string>& names) const {
   return found;
 }
 
-std::vector<NodeId> Stage::others(const std::vector<NodeId>& nodes) const {
+std::vector<NodeId> FaultContext::others(const std::vector<NodeId>& nodes) const {
   std::vector<NodeId> rest;
   for (const NodeId node : nodes_) {
     if (std::find(nodes.begin(), nodes.end(), node) == nodes.end()) rest.push_back(node);
@@ -75,7 +75,7 @@ std::vector<NodeId> Stage::others(const std::vector<NodeId>& nodes) const {
   return rest;
 }
 
-std::string Stage::text(const std::vector<NodeId>& nodes) const {
+std::string FaultContext::text(const std::vector<NodeId>& nodes) const {
   std::string names;
   for (const NodeId node : nodes) names += (names.empty() ? "" : " ") + world_.node(node).name();
   return nodes.size() == 1 ? names : "{" + names + "}";

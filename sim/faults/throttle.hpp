@@ -25,7 +25,7 @@ class Throttle final : public LinkDisturbance {
     if (bytes_per_second_ % 1024 == 0) return std::to_string(bytes_per_second_ / 1024) + "KiB/s";
     return std::to_string(bytes_per_second_) + "B/s";
   }
-  FaultWords own_words() const override { return {{"throttle", rate()}}; }
+  FaultFields own_words() const override { return {{"throttle", rate()}}; }
   std::string phrase() const override { return "throttle to " + rate(); }
   void disturb(LinkRule& rule) const override { rule.bytes_per_second = bytes_per_second_; }
 

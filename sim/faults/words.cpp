@@ -69,7 +69,7 @@ std::string target_text(const Target& target) {
       return "minority";
     case Target::Kind::all:
       return "all";
-    case Target::Kind::whoever:
+    case Target::Kind::trigger_node:
       return "whoever";
   }
   return "";
@@ -87,7 +87,7 @@ std::string target_phrase(const Target& target) {
       return "a minority";
     case Target::Kind::all:
       return "all nodes";
-    case Target::Kind::whoever:
+    case Target::Kind::trigger_node:
       return "whoever does it";
   }
   return "";

@@ -36,7 +36,7 @@ Gates::~Gates() {
   for (const Held& held : held_) Payload::adopt(held.event.words[0]);
 }
 
-std::uint32_t Gates::close(MessagePattern pattern, GateAct act, std::uint64_t nth) {
+std::uint32_t Gates::close(MessagePattern pattern, GateAction act, std::uint64_t nth) {
   gates_.push_back({++last_handle_, std::move(pattern), act, nth});
   return last_handle_;
 }
@@ -56,22 +56,22 @@ bool Gates::has_acted(std::uint32_t gate) const {
   return found != gates_.end() && found->has_acted;
 }
 
-GateAct Gates::judge(std::string_view type, NodeId from, NodeId to) {
-  GateAct act = GateAct::pass;
-  judged_by_ = 0;
+GateAction Gates::action_for(std::string_view type, NodeId from, NodeId to) {
+  GateAction act = GateAction::pass;
+  matched_gate_ = 0;
   for (Gate& gate : gates_) {
     if (!gate.pattern.matches(type, from, to)) continue;
     ++gate.seen;
     if (gate.nth != 0 && gate.seen != gate.nth) continue;
     gate.has_acted = true;
     act = gate.act;
-    judged_by_ = gate.handle;
+    matched_gate_ = gate.handle;
   }
-  if (act != GateAct::pass || !fifo_) return act;
+  if (act != GateAction::pass || !fifo_) return act;
   const bool is_behind = std::any_of(held_.begin(), held_.end(), [&](const Held& held) {
     return sender_of(held.event) == from && held.event.node == to.value;
   });
-  return is_behind ? GateAct::hold : GateAct::pass;
+  return is_behind ? GateAction::hold : GateAction::pass;
 }
 
 bool Gates::is_foremost(std::size_t index) const {

@@ -30,7 +30,7 @@ struct MessagePattern {
 };
 
 /// The action that a gate applies to an arriving message.
-enum class GateAct : std::uint8_t { pass, hold, lose };
+enum class GateAction : std::uint8_t { pass, hold, lose };
 
 /// Selects all held messages, or only those that could be released now. On a FIFO link, only the
 /// oldest held message can be released.
@@ -49,7 +49,7 @@ class Gates {
   /// Adds a gate that applies `act` to the nth matching message from now on, or to all of them if
   /// `nth` is 0. Returns a handle for open(). Each gate counts its matches independently; if
   /// several gates apply to a message, the newest wins.
-  std::uint32_t close(MessagePattern pattern, GateAct act, std::uint64_t nth);
+  std::uint32_t close(MessagePattern pattern, GateAction act, std::uint64_t nth);
   /// Removes the gate and returns the messages that this releases, in arrival order.
   std::vector<Event> open(std::uint32_t gate);
 
@@ -57,9 +57,9 @@ class Gates {
   bool has_acted(std::uint32_t gate) const;
 
   /// Counts an arriving message at every matching gate and returns the action to apply to it.
-  GateAct judge(std::string_view type, NodeId from, NodeId to);
-  /// Takes ownership of the event for which judge() has just returned GateAct::hold.
-  void hold(const Event& event) { held_.push_back({event, judged_by_}); }
+  GateAction action_for(std::string_view type, NodeId from, NodeId to);
+  /// Takes ownership of the event for which action_for() has just returned GateAction::hold.
+  void hold(const Event& event) { held_.push_back({event, matched_gate_}); }
 
   /// Returns the number of held messages that match.
   std::uint64_t held_count(const MessagePattern& pattern, Waiting which) const;
@@ -74,7 +74,7 @@ class Gates {
   struct Gate {
     std::uint32_t handle;
     MessagePattern pattern;
-    GateAct act;
+    GateAction act;
     std::uint64_t nth;
     std::uint64_t seen = 0;
     bool has_acted = false;
@@ -90,7 +90,7 @@ class Gates {
 
   bool fifo_;
   std::uint32_t last_handle_ = 0;
-  std::uint32_t judged_by_ = 0;
+  std::uint32_t matched_gate_ = 0;
   std::vector<Gate> gates_;
   std::vector<Held> held_;  // In arrival order.
 };

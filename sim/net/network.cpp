@@ -52,7 +52,7 @@ std::uint64_t flippable_bits(const Payload& message, std::string_view field) {
   return wire.bit_count();
 }
 
-void tell(const std::vector<Network::MessageWatch>& watches, MessageMoment moment,
+void notify_watchers(const std::vector<Network::MessageWatch>& watches, MessagePhase moment,
           std::string_view type, NodeId from, NodeId to) {
   for (const Network::MessageWatch& watch : watches) watch(moment, type, from, to);
 }
@@ -83,7 +83,7 @@ void Network::send(NodeId from, NodeId to, Payload&& message, CallTag call) {
   const std::uint64_t k = ++link.sent;
   const Name name = link.name / k;
   const std::uint64_t cause = record_sending(kernel_, from, to, message, name);
-  tell(watches_, MessageMoment::sent, type.name, from, to);
+  notify_watchers(watches_, MessagePhase::sent, type.name, from, to);
   if (from == to) {
     const Time at_once = in_turn(from, to, kernel_.now());
     return deliver_at(at_once, from, to, k, std::move(message), call, cause);
@@ -267,7 +267,7 @@ void Network::arrive(Event& event) {
   const NodeId to{event.node};
   kernel_.begin_step(EventKind::deliver, event, from, message.content_hash() ^ event.number);
   kernel_.trace().attach_last(message);
-  tell(watches_, MessageMoment::delivered, message.type().name, from, to);
+  notify_watchers(watches_, MessagePhase::delivered, message.type().name, from, to);
   kernel_.world->receive(to, from, std::move(message), CallTag{event.words[2]});
 }
 
@@ -290,20 +290,20 @@ bool Network::stays_at_gate(Event& event) {
   if (from == to || event.extra != 0 || let_through_number(event) != 0) return false;
   Payload message = Payload::adopt(event.words[0]);
   const std::string_view type = message.type().name;
-  const GateAct act = gates_->judge(type, from, to);
-  if (act == GateAct::lose) {
+  const GateAction act = gates_->action_for(type, from, to);
+  if (act == GateAction::lose) {
     drop(from, to, message, event.cause, "dropped");
     return true;
   }
-  if (act == GateAct::hold) {
+  if (act == GateAction::hold) {
     kernel_.trace().add(EventKind::hold, kernel_.now(), event.cause, to, from,
                         message.content_hash() ^ event.number);
     kernel_.trace().attach_last(message);
-    tell(watches_, MessageMoment::held, type, from, to);
+    notify_watchers(watches_, MessagePhase::held, type, from, to);
   }
   event.words[0] = message.release();
-  if (act == GateAct::hold) gates_->hold(event);
-  return act == GateAct::hold;
+  if (act == GateAction::hold) gates_->hold(event);
+  return act == GateAction::hold;
 }
 
 void Network::arrive_now(const std::vector<Event>& events) {
@@ -313,7 +313,7 @@ void Network::arrive_now(const std::vector<Event>& events) {
   }
 }
 
-std::uint32_t Network::close_gate(MessagePattern pattern, GateAct act, std::uint64_t nth) {
+std::uint32_t Network::close_gate(MessagePattern pattern, GateAction act, std::uint64_t nth) {
   if (!gates_) gates_ = std::make_unique<Gates>(options_.fifo);
   return gates_->close(std::move(pattern), act, nth);
 }

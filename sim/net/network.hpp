@@ -57,7 +57,7 @@ BOOST_DESCRIBE_STRUCT(ConnectionRefused, (), ())
 
 /// The points at which message watchers are notified: a message is sent, is held at a gate, or is
 /// delivered (before the receiving program sees it).
-enum class MessageMoment : std::uint8_t { sent, held, delivered };
+enum class MessagePhase : std::uint8_t { sent, held, delivered };
 
 /// The network of one World. Protocol code uses it through Node::send() and Node::call().
 class Network {
@@ -83,7 +83,7 @@ class Network {
   /// Adds a gate that holds or drops the nth matching message from now on, or all of them if `nth`
   /// is 0. Returns a handle for open_gate(), which removes the gate and releases the messages it
   /// holds.
-  std::uint32_t close_gate(MessagePattern pattern, GateAct act, std::uint64_t nth);
+  std::uint32_t close_gate(MessagePattern pattern, GateAction act, std::uint64_t nth);
   void open_gate(std::uint32_t gate);
   /// See Gates::has_acted().
   bool gate_has_acted(std::uint32_t gate) const { return gates_ && gates_->has_acted(gate); }
@@ -99,7 +99,7 @@ class Network {
   /// A callback for watch_messages(), invoked during the event that sends, holds or delivers a
   /// message. It must not modify the world.
   using MessageWatch =
-      std::function<void(MessageMoment, std::string_view type, NodeId from, NodeId to)>;
+      std::function<void(MessagePhase, std::string_view type, NodeId from, NodeId to)>;
   void watch_messages(MessageWatch watch) { watches_.push_back(std::move(watch)); }
   /// Declares that a fault will be triggered by a send. External programs, which run concurrently
   /// with the simulator, must then be stopped after each message they send.

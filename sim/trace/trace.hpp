@@ -32,7 +32,7 @@ enum class EventKind : std::uint8_t {
   wake,  ///< A fiber of `node` resumes, or a spawned fiber starts.
   disk,  ///< An operation on the disk of `node`; `label` names it.
   note,  ///< Protocol code emitted an event (Node::note()).
-  mark,  ///< A failpoint was reached (Node::reached()).
+  failpoint,  ///< A failpoint was reached (Node::reached()).
   role,  ///< `node` took the role `label`; `detail` is the term, ballot or view.
   operation,  ///< A client operation began or ended; see `payload`.
   fault,  ///< A fault began or ended; `label` describes it.

@@ -88,7 +88,7 @@ void bench_linearizability(Table& table);
 void bench_readers(Table& table);
 void bench_transactions(Table& table);
 void bench_sessions(Table& table);
-void bench_judge(Table& table);
+void bench_checkers(Table& table);
 void bench_exec(Table& table);
 
 }  // namespace ordeal::bench

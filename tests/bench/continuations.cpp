@@ -19,7 +19,7 @@ namespace {
 
 using namespace std::chrono_literals;
 
-const protocols::Room& raft() { return *protocols::find_room(protocols::registry(), "raft"); }
+const protocols::ProtocolSpec& raft() { return *protocols::find_protocol(protocols::registry(), "raft"); }
 
 double in_place(sim::Duration before) {
   constexpr int kTries = 5'000;
@@ -42,7 +42,7 @@ double forked(sim::Duration before) {
   for (std::uint64_t seed = 1; seed <= kFewTries; ++seed) {
     const pid_t process = ::fork();
     if (process == 0) {
-      run.change_luck(seed);
+      run.change_seed(seed);
       ::_exit(run.finish().verdict == tools::RunVerdict::pass ? 0 : 1);
     }
     int status = 0;
@@ -60,7 +60,7 @@ double run_again(sim::Duration before) {
   for (std::uint64_t seed = 1; seed <= kFewTries; ++seed) {
     tools::OngoingRun run(scenario, raft(), options);
     run.go_to(sim::Time{} + before);
-    run.change_luck(seed);
+    run.change_seed(seed);
     sim::require(run.finish().verdict == tools::RunVerdict::pass, "it passes");
   }
   return kFewTries;

@@ -55,9 +55,9 @@ double bare_trips() {
 }
 
 tools::RunResult run(const std::string& text) {
-  const std::vector<protocols::Room> rooms = {tools::exec_room()};
-  const auto scenario = tools::load_scenario_text("bench.yaml", text, rooms).scenario;
-  return run_scenario(scenario.value(), rooms.front(), {});
+  const std::vector<protocols::ProtocolSpec> specs = {tools::exec_protocol()};
+  const auto scenario = tools::load_scenario_text("bench.yaml", text, specs).scenario;
+  return run_scenario(scenario.value(), specs.front(), {});
 }
 
 double simulated_trips() {

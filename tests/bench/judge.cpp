@@ -29,21 +29,21 @@ using checkers::Verdict;
 using checkers::testing::TransactionGenerator;
 using checkers::testing::TransactionShape;
 
-Report judged(const HistoryFile& file, std::string_view checker, std::string_view model) {
+Report evaluated(const HistoryFile& file, std::string_view checker, std::string_view model) {
   CheckOptions options;
   options.semantics = file.semantics;
   options.model = model;
   return checkers::find_checker(checker)->check(*file.history, options);
 }
 
-std::array<Report, 3> judged_at_three_levels(const HistoryFile& file) {
+std::array<Report, 3> checked_at_three_levels(const HistoryFile& file) {
   CheckOptions options;
   options.semantics = file.semantics;
   options.model = "rw-register";
-  checkers::Judge judge(*file.history, std::move(options));
-  return {judge.ask(*checkers::find_checker("read-committed")),
-          judge.ask(*checkers::find_checker("read-atomic")),
-          judge.ask(*checkers::find_checker("causal"))};
+  checkers::HistoryChecker history_checker(*file.history, std::move(options));
+  return {history_checker.ask(*checkers::find_checker("read-committed")),
+          history_checker.ask(*checkers::find_checker("read-atomic")),
+          history_checker.ask(*checkers::find_checker("causal"))};
 }
 
 void measure_file(Table& table, const std::string& name, const std::string& text,
@@ -53,7 +53,7 @@ void measure_file(Table& table, const std::string& name, const std::string& text
   table.seconds(name, beside, [&] {
     MemoryStream input(text);
     const HistoryFile file = checkers::read_history(input);
-    const Report report = judged(file, "strict-serializable", "list-append");
+    const Report report = evaluated(file, "strict-serializable", "list-append");
     peak = std::max(peak, peak_bytes());
     return report.verdict == (is_valid ? Verdict::kValid : Verdict::kInvalid);
   });
@@ -100,7 +100,7 @@ void measure_component(Table& table) {
     Report report;
     table.seconds("judge/one component of 20,000/" + std::string(level),
                   "Elle: cycle-search timeout; aim 0.2", [&] {
-                    report = judged(file, level, "list-append");
+                    report = evaluated(file, level, "list-append");
                     return report.verdict == Verdict::kInvalid && !report.exhausted;
                   });
   }
@@ -125,7 +125,7 @@ void measure_many(Table& table) {
     for (std::uint64_t i = 0; i < kHistories; ++i) {
       MemoryStream input(texts[i % texts.size()]);
       const HistoryFile file = checkers::read_history(input);
-      for (const Report& report : judged_at_three_levels(file)) {
+      for (const Report& report : checked_at_three_levels(file)) {
         all_right = all_right && report.verdict == Verdict::kValid;
       }
     }
@@ -153,15 +153,15 @@ void measure_recorded(Table& table) {
                     " over and over, 6,729 in all; AWDIT 113 s for as "
                     "many others, a process each; aim 5",
                 [&] {
-                  bool all_judged = true;
+                  bool all_checked = true;
                   for (std::size_t i = 0; i < kHistories; ++i) {
                     MemoryStream input(texts[i % texts.size()]);
                     const HistoryFile file = checkers::read_history(input);
-                    for (const Report& report : judged_at_three_levels(file)) {
-                      all_judged = all_judged && report.refusal.empty();
+                    for (const Report& report : checked_at_three_levels(file)) {
+                      all_checked = all_checked && report.refusal.empty();
                     }
                   }
-                  return all_judged;
+                  return all_checked;
                 });
 }
 
@@ -171,7 +171,7 @@ void measure_recorded_component(Table& table) {
     if (path.find("scc") == std::string::npos) continue;
     table.seconds("judge/recorded component", "Elle: cycle-search timeout; aim 0.2", [&] {
       std::ifstream file(path, std::ios::binary);
-      const Report report = judged(checkers::read_history(file), "strict-serializable", "");
+      const Report report = evaluated(checkers::read_history(file), "strict-serializable", "");
       return report.verdict == Verdict::kInvalid && !report.exhausted;
     });
   }
@@ -179,7 +179,7 @@ void measure_recorded_component(Table& table) {
 
 }  // namespace
 
-void bench_judge(Table& table) {
+void bench_checkers(Table& table) {
   measure_lists(table);
   measure_component(table);
   measure_recorded_component(table);

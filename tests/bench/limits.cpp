@@ -74,9 +74,9 @@ double ring() {
   for (std::size_t node = 0; node < nodes; ++node) {
     loop.start(node, [&](std::size_t self) {
       while (true) {
-        const std::uint64_t luck = sim::mix(++hops);
+        const std::uint64_t random_bits = sim::mix(++hops);
         if (hops >= hops_max) return loop.finish();
-        loop.wake_at(loop.now() + 500'000 + static_cast<std::int64_t>(luck % 1'000'000),
+        loop.wake_at(loop.now() + 500'000 + static_cast<std::int64_t>(random_bits % 1'000'000),
                      (self + 1) % nodes);
         loop.park();
       }
@@ -97,9 +97,9 @@ double ping_pong() {
           loop.park();
           continue;
         }
-        const std::uint64_t luck = sim::mix(++messages);
+        const std::uint64_t random_bits = sim::mix(++messages);
         if (messages >= messages_max) return loop.finish();
-        loop.wake_at(loop.now() + 50'000 + static_cast<std::int64_t>(luck % 100'000), 1 - self);
+        loop.wake_at(loop.now() + 50'000 + static_cast<std::int64_t>(random_bits % 100'000), 1 - self);
         loop.park();
       }
     });

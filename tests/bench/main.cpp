@@ -165,7 +165,7 @@ constexpr Group kGroups[] = {{"kernel", bench_kernel},
                              {"linearizability", bench_linearizability},
                              {"transactions", bench_transactions},
                              {"sessions", bench_sessions},
-                             {"judge", bench_judge}};
+                             {"judge", bench_checkers}};
 
 int run(const std::vector<std::string>& words) {
   std::string json_file;

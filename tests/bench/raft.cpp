@@ -21,16 +21,16 @@ using namespace std::chrono_literals;
 class RaftWorld {
  public:
   explicit RaftWorld(int in_flight, const protocols::Settings& settings = {})
-      : room_(*protocols::find_room(protocols::registry(), "raft")),
+      : spec_(*protocols::find_protocol(protocols::registry(), "raft")),
         cluster_{world_, {}, "", settings} {
     for (std::uint32_t i = 0; i < 5; ++i) cluster_.nodes.push_back({i});
     for (std::uint32_t i = 0; i < 5; ++i) {
-      world_.add_node("n" + std::to_string(i + 1), room_.boot(cluster_, {i}));
+      world_.add_node("n" + std::to_string(i + 1), spec_.boot(cluster_, {i}));
     }
-    properties_ = room_.properties(cluster_);
+    properties_ = spec_.properties(cluster_);
     for (int i = 0; i < in_flight; ++i) {
       sim::Node& machine = world_.add_node("c" + std::to_string(i + 1));
-      clients_.push_back(room_.client(cluster_, machine, i + 1, {1s, true}));
+      clients_.push_back(spec_.client(cluster_, machine, i + 1, {1s, true}));
     }
     for (const sim::NodeId node : cluster_.nodes) world_.start(node);
     world_.run_for(2s);
@@ -63,7 +63,7 @@ class RaftWorld {
     }
   }
 
-  const protocols::Room& room_;
+  const protocols::ProtocolSpec& spec_;
   sim::World world_{{}};
   protocols::Cluster cluster_;
   std::unique_ptr<protocols::Properties> properties_;
@@ -74,7 +74,7 @@ class RaftWorld {
 double simulated_seconds(sim::Duration span) { return std::chrono::duration<double>(span).count(); }
 
 double seeds() {
-  const protocols::Room& room = *protocols::find_room(protocols::registry(), "raft");
+  const protocols::ProtocolSpec& spec = *protocols::find_protocol(protocols::registry(), "raft");
   const tools::Scenario scenario = checked_raft(3, 10s);
   sim::StackPool stacks;
   constexpr std::uint64_t count = 200;
@@ -82,7 +82,7 @@ double seeds() {
     tools::RunOptions options;
     options.seed = seed;
     options.stacks = &stacks;
-    const tools::RunResult result = tools::run_scenario(scenario, room, options);
+    const tools::RunResult result = tools::run_scenario(scenario, spec, options);
     sim::require(result.verdict == tools::RunVerdict::pass, "every seed of Raft passes");
   }
   return static_cast<double>(count);

@@ -35,17 +35,17 @@ std::optional<tools::Scenario> searched(const std::string& file) {
 }
 
 std::optional<Small> shrink_first_failure(tools::Scenario scenario, std::string* what) {
-  const protocols::Room& room = *protocols::find_room(protocols::registry(), scenario.protocol);
+  const protocols::ProtocolSpec& spec = *protocols::find_protocol(protocols::registry(), scenario.protocol);
   for (std::uint64_t seed = scenario.seeds.first; seed <= scenario.seeds.last; ++seed) {
     tools::RunOptions options;
     options.seed = seed;
-    const tools::RunResult result = run_scenario(scenario, room, options);
+    const tools::RunResult result = run_scenario(scenario, spec, options);
     if (result.verdict != tools::RunVerdict::violation) continue;
     scenario.seeds = {seed, seed};
     scenario.expect = {};
     const auto begin = std::chrono::steady_clock::now();
     const auto small =
-        tools::shrink(scenario, room, tools::record_of(scenario, result), {kLimits, {}, {}});
+        tools::shrink(scenario, spec, tools::record_of(scenario, result), {kLimits, {}, {}});
     const std::chrono::duration<double> took = std::chrono::steady_clock::now() - begin;
     if (!small) return std::nullopt;
     *what = tools::size_text(small->scenario) + (small->is_minimal ? "" : ", not minimal");

@@ -179,7 +179,7 @@ class AllHistories {
 
   void run() { add_event(); }
 
-  std::uint64_t judged = 0;
+  std::uint64_t evaluated = 0;
   std::uint64_t valid = 0;
 
  private:
@@ -195,7 +195,7 @@ class AllHistories {
 
   // Tries every possible next event: a new invocation or the completion of an open operation.
   void add_event() {
-    if (chosen_.size() == count_ && open() == 0) judge();
+    if (chosen_.size() == count_ && open() == 0) evaluate();
     for (std::size_t i = 0; i < chosen_.size(); ++i) {
       if (chosen_[i].is_over || chosen_[i].what->outcome == Outcome::kPending) continue;
       chosen_[i].is_over = true;
@@ -257,7 +257,7 @@ class AllHistories {
     return builder.finish();
   }
 
-  void judge() {
+  void evaluate() {
     const History made = history();
     Semantics semantics;
     semantics.values = &made.values();
@@ -271,7 +271,7 @@ class AllHistories {
     compare(made, find_checker("linearizable")->check(made, options), is_linear);
     compare(made, check_sequential_objects(made, options), is_sequential);
     compare(made, find_checker("sequential-consistency")->check(made, options), is_sequential);
-    ++judged;
+    ++evaluated;
     valid += is_linear;
   }
 
@@ -307,7 +307,7 @@ TEST_CASE("all small histories of one object are judged as all orders say") {
       AllHistories all(alphabet, count);
       all.run();
       CHECK(all.valid > 0);
-      CHECK(all.valid < all.judged);
+      CHECK(all.valid < all.evaluated);
     }
   }
 }

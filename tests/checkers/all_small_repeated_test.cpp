@@ -42,7 +42,7 @@ class AllRepeated {
 
   std::uint64_t run() {
     choose(0, 0);
-    return judged_;
+    return evaluated_;
   }
 
  private:
@@ -52,7 +52,7 @@ class AllRepeated {
   };
 
   void choose(std::size_t at, std::int64_t processes) {
-    if (at == asked_.size()) return judge();
+    if (at == asked_.size()) return evaluate();
     for (std::int64_t process = 0; process <= std::min<std::int64_t>(processes, 2); ++process) {
       const bool is_retired = std::any_of(
           asked_.begin(), asked_.begin() + static_cast<std::ptrdiff_t>(at), [&](const Asked& one) {
@@ -87,11 +87,11 @@ class AllRepeated {
     return builder.finish();
   }
 
-  void judge() {
+  void evaluate() {
     const History made = history();
     CheckOptions options;
     options.shrink = false;
-    ++judged_;
+    ++evaluated_;
     for (const char* model :
          {"causal-convergence", "causal-memory", "causal", "pram", "writes-follow-reads",
           "monotonic-writes", "monotonic-reads", "read-your-writes"}) {
@@ -108,7 +108,7 @@ class AllRepeated {
 
   std::vector<Asked> asked_;
   std::span<const Kind> kinds_;
-  std::uint64_t judged_ = 0;
+  std::uint64_t evaluated_ = 0;
 };
 
 bool is_nightly() { return std::getenv("ORDEAL_NIGHTLY") != nullptr; }

@@ -34,7 +34,7 @@ class AllSessions {
 
   void run() { choose_operation(0); }
 
-  std::uint64_t judged = 0;
+  std::uint64_t evaluated = 0;
 
  private:
   void choose_operation(std::size_t at) {
@@ -68,7 +68,7 @@ class AllSessions {
   }
 
   void choose_reads(std::size_t at) {
-    if (at == operations_.size()) return judge();
+    if (at == operations_.size()) return evaluate();
     SmallStep& one = operations_[at];
     if (!one.is_read) return choose_reads(at + 1);
     for (std::size_t value = 0; value <= operations_.size(); ++value) {
@@ -98,11 +98,11 @@ class AllSessions {
     return builder.finish();
   }
 
-  void judge() {
+  void evaluate() {
     const History made = history();
     CheckOptions options;
     options.shrink = false;
-    ++judged;
+    ++evaluated;
     for (const char* model : kModels) {
       const Report report = find_checker(model)->check(made, options);
       if (!report.refusal.empty()) continue;
@@ -133,7 +133,7 @@ TEST_CASE("all small histories of processes are judged as each model's definitio
   for (std::size_t count = 1; count <= steps_max(); ++count) {
     AllSessions all(count);
     all.run();
-    CHECK(all.judged >= 4 * count);
+    CHECK(all.evaluated >= 4 * count);
   }
 }
 

@@ -39,7 +39,7 @@ class AllTransactions {
 
   void run() { choose_steps(0); }
 
-  std::uint64_t judged = 0;
+  std::uint64_t evaluated = 0;
 
  private:
   void choose_steps(std::size_t at) {
@@ -126,29 +126,29 @@ class AllTransactions {
       at_once.push_back(i);
     }
     for (std::size_t i = 0; i < txns_.size(); ++i) at_once.push_back(i);
-    judge(one_by_one, {0, 1, 2});
-    judge(at_once, {0, 1, 2});
-    if (txns_[0].completion != Completion::kInfo) judge(one_by_one, {0, 0, 1});
+    evaluate(one_by_one, {0, 1, 2});
+    evaluate(at_once, {0, 1, 2});
+    if (txns_[0].completion != Completion::kInfo) evaluate(one_by_one, {0, 0, 1});
   }
 
-  void judge(const Order& order, const std::vector<std::int64_t>& processes) {
+  void evaluate(const Order& order, const std::vector<std::int64_t>& processes) {
     const History made = history(order, processes);
-    ++judged;
+    ++evaluated;
     CheckOptions options;
     options.shrink = false;
-    Judge judge(made, options);
+    HistoryChecker evaluate(made, options);
     for (const char* level :
          {"strict-serializable", "strong-session-serializable", "strong-snapshot-isolation",
           "strong-session-snapshot-isolation", "repeatable-read"}) {
-      compare(judge, level, &oracle_accepts);
+      compare(evaluate, level, &oracle_accepts);
     }
-    if (registers_ || !reads_own_writes()) compare(judge, "prefix-consistency", &oracle_accepts);
+    if (registers_ || !reads_own_writes()) compare(evaluate, "prefix-consistency", &oracle_accepts);
     for (const char* level : {"read-committed", "read-atomic", "transactional-causal"}) {
-      compare(judge, level, registers_ ? &oracle_accepts : &weak_list_oracle_accepts);
+      compare(evaluate, level, registers_ ? &oracle_accepts : &weak_list_oracle_accepts);
     }
-    if (!registers_) compare(judge, "monotonic-atomic-view", &weak_list_oracle_accepts);
+    if (!registers_) compare(evaluate, "monotonic-atomic-view", &weak_list_oracle_accepts);
     // These two levels differ only in predicate reads.
-    const auto says = [&](const char* level) { return judge.ask(*find_checker(level)).verdict; };
+    const auto says = [&](const char* level) { return evaluate.ask(*find_checker(level)).verdict; };
     REQUIRE(says("consistent-view") == says("parallel-snapshot-isolation"));
   }
 
@@ -167,16 +167,16 @@ class AllTransactions {
     return false;
   }
 
-  void compare(Judge& judge, const char* level, bool (*by)(const History&, const std::string&)) {
-    const Report report = judge.ask(*find_checker(level));
-    const bool accepts = by(judge.history(), level);
+  void compare(HistoryChecker& evaluate, const char* level, bool (*by)(const History&, const std::string&)) {
+    const Report report = evaluate.ask(*find_checker(level));
+    const bool accepts = by(evaluate.history(), level);
     if (report.verdict == (accepts ? Verdict::kValid : Verdict::kInvalid)) return;
     // No transaction succeeded, so there is nothing to check.
     if (accepts && report.verdict == Verdict::kUnknown && !report.exhausted) return;
     // No transaction succeeded, so there is nothing to check.
     if (accepts && report.verdict == Verdict::kUnknown && !report.exhausted) return;
     const std::string name = level;
-    const std::string text = text_of(judge.history());
+    const std::string text = text_of(evaluate.history());
     CAPTURE(name);
     CAPTURE(text);
     REQUIRE(accepts == (report.verdict == Verdict::kValid));
@@ -245,10 +245,10 @@ TEST_CASE("all small histories of transactions are judged as each level's defini
     AllTransactions two(registers, 2, 2);
     AllTransactions three(registers, 3, steps_of_three());
     three.run();
-    CHECK(three.judged > 1000);
+    CHECK(three.evaluated > 1000);
 #endif
     two.run();
-    CHECK(two.judged > 100);
+    CHECK(two.evaluated > 100);
   }
 }
 

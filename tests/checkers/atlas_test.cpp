@@ -41,7 +41,7 @@ enum class Of : std::uint8_t { kOperations, kTransactions, kBoth };
 class Enumeration {
  public:
   Enumeration(Of of, std::size_t size_max) : size_max_(size_max) {
-    for (const LatticeRow& row : lattice()) {
+    for (const LatticeSpec& row : lattice()) {
       const bool is_wanted = of == Of::kBoth || is_level(row.name) == (of == Of::kTransactions);
       if (!is_wanted || is_about_time(row.name)) continue;
       models_.push_back(row.name);
@@ -88,10 +88,10 @@ class Enumeration {
       CheckOptions options;
       options.semantics = file.semantics;
       options.shrink = false;
-      Judge judge(*file.history, options);
+      HistoryChecker history_checker(*file.history, options);
       for (std::size_t i = 0; i < models_.size(); ++i) {
         if (is_level(models_[i]) != is_level(like)) continue;
-        const Verdict verdict = judge.ask(*checkers_[i]).verdict;
+        const Verdict verdict = history_checker.ask(*checkers_[i]).verdict;
         if (verdict == Verdict::kUnknown) FAIL(std::string(models_[i]), " of ", lanes);
         if (verdict == Verdict::kValid) allowed |= std::uint64_t{1} << i;
       }
@@ -101,7 +101,7 @@ class Enumeration {
 
   std::size_t size_max_;
   Names models_;
-  std::vector<const CheckerRow*> checkers_;  // parallel to `models_`
+  std::vector<const CheckerSpec*> checkers_;  // parallel to `models_`
   std::map<std::uint64_t, std::size_t> sizes_;
 };
 
@@ -128,7 +128,7 @@ void check_pairs(const Enumeration& all, Of of) {
 }
 
 void check_surprises(const Enumeration& all) {
-  for (const AtlasSurprise& surprise : atlas_surprises()) {
+  for (const AtlasNonImplication& surprise : atlas_surprises()) {
     if (std::ranges::find(all.models(), surprise.missed) == all.models().end()) continue;
     CAPTURE(surprise.missed);
     CHECK(all.agrees(&surprise.history, all.size_between(surprise.together, surprise.missed)));
@@ -163,8 +163,8 @@ TEST_CASE("the lattice claims what no history of the atlas refutes, but for what
       {"consistent-view", {"parallel-snapshot-isolation", "update-atomic", "read-atomic"}},
       {"update-atomic", {"cursor-stability"}},
   };
-  for (const LatticeRow& row : lattice()) {
-    for (const LatticeRow& column : lattice()) {
+  for (const LatticeSpec& row : lattice()) {
+    for (const LatticeSpec& column : lattice()) {
       if (row.subject != column.subject) continue;
       const auto names = not_claimed.find(row.name);
       const bool is_open = names != not_claimed.end() && names->second.contains(column.name);
@@ -177,13 +177,13 @@ TEST_CASE("the lattice claims what no history of the atlas refutes, but for what
 }
 
 TEST_CASE("what surprised is so") {
-  for (const AtlasSurprise& surprise : atlas_surprises()) {
+  for (const AtlasNonImplication& surprise : atlas_surprises()) {
     CAPTURE(surprise.history.lanes);
     for (const std::string_view model : surprise.together) {
       CAPTURE(model);
-      CHECK(judged_by(model, surprise.history.lanes).verdict == Verdict::kValid);
+      CHECK(checked_by(model, surprise.history.lanes).verdict == Verdict::kValid);
     }
-    CHECK(judged_by(surprise.missed, surprise.history.lanes).verdict == Verdict::kInvalid);
+    CHECK(checked_by(surprise.missed, surprise.history.lanes).verdict == Verdict::kInvalid);
   }
 }
 
@@ -193,7 +193,7 @@ TEST_CASE("causal means another model of transactions, and is understood of both
   const HistoryFile file = history_of(written_for("transactional-causal", history->lanes));
   CheckOptions options;
   options.semantics = file.semantics;
-  const Report report = Judge(*file.history, options).ask(*find_checker("causal"));
+  const Report report = HistoryChecker(*file.history, options).ask(*find_checker("causal"));
   CHECK(report.checker == "transactional-causal");
   CHECK(report.verdict == Verdict::kInvalid);
 }

@@ -35,16 +35,16 @@ struct BlindShape {
 class BlindTransactions {
  public:
   BlindTransactions(const BlindShape& shape, std::uint64_t seed)
-      : shape_(shape), luck_(seed), past_(1, State(shape.keys)), open_(shape.processes) {}
+      : shape_(shape), rng_(seed), past_(1, State(shape.keys)), open_(shape.processes) {}
 
   History history() {
     read_ = builder_.values().string("r");
     write_ = builder_.values().string("w");
     for (std::uint32_t i = 0; i < shape_.transactions; ++i) {
-      const auto process = luck_.below(shape_.processes);
+      const auto process = rng_.below(shape_.processes);
       complete(process);
       begin(process);
-      if (shape_.is_timed && luck_.chance(60)) complete(luck_.below(shape_.processes));
+      if (shape_.is_timed && rng_.chance(60)) complete(rng_.below(shape_.processes));
     }
     for (std::uint64_t process = 0; process < shape_.processes; ++process) complete(process);
     return builder_.finish();
@@ -54,18 +54,18 @@ class BlindTransactions {
   using State = std::vector<std::int64_t>;  // indexed by key; 0 if not yet written
 
   void begin(std::uint64_t process) {
-    const bool is_old = luck_.chance(shape_.old_percent);
-    const std::uint64_t snapshot = is_old ? luck_.below(shape_.snapshot_age_max + 1) : 0;
+    const bool is_old = rng_.chance(shape_.old_percent);
+    const std::uint64_t snapshot = is_old ? rng_.below(shape_.snapshot_age_max + 1) : 0;
     State now = past_.back();
     std::vector<Value> asked;
     std::vector<std::int64_t> keys;
-    const std::uint64_t length = 1 + luck_.below(shape_.length_max);
+    const std::uint64_t length = 1 + rng_.below(shape_.length_max);
     for (std::uint64_t i = 0; i < length; ++i) {
-      const auto key = luck_.below(shape_.keys);
+      const auto key = rng_.below(shape_.keys);
       if (std::ranges::find(keys, static_cast<std::int64_t>(key)) != keys.end()) continue;
       keys.push_back(static_cast<std::int64_t>(key));
-      const bool reads = (is_old && shape_.old_only_read) || luck_.chance(shape_.reads_percent);
-      const std::uint64_t age = snapshot + (is_old ? luck_.below(shape_.key_age_max + 1) : 0);
+      const bool reads = (is_old && shape_.old_only_read) || rng_.chance(shape_.reads_percent);
+      const std::uint64_t age = snapshot + (is_old ? rng_.below(shape_.key_age_max + 1) : 0);
       const State& seen = past_[past_.size() - 1 - std::min<std::size_t>(age, past_.size() - 1)];
       if (!reads) now[key] = ++last_value_;
       const std::int64_t value = reads ? seen[key] : now[key];
@@ -95,7 +95,7 @@ class BlindTransactions {
   }
 
   BlindShape shape_;
-  Splitmix luck_;
+  Splitmix rng_;
   HistoryBuilder builder_;
   Value read_;
   Value write_;
@@ -118,7 +118,7 @@ struct ChoiceShape {
 
 // Returns a random history of the given shape.
 inline History any_reads_of_any_writes(const ChoiceShape& shape, std::uint64_t seed) {
-  Splitmix luck(seed);
+  Splitmix rng(seed);
   HistoryBuilder builder;
   std::vector<std::vector<std::int64_t>> written(shape.keys);  // indexed by key
   std::vector<Value> answers;
@@ -128,10 +128,10 @@ inline History any_reads_of_any_writes(const ChoiceShape& shape, std::uint64_t s
     std::vector<Value> answered;
     std::set<std::uint64_t> keys;
     for (std::uint32_t j = 0; j < (writes ? shape.written : shape.read); ++j) {
-      const std::uint64_t key = luck.below(shape.keys);
+      const std::uint64_t key = rng.below(shape.keys);
       if (!keys.insert(key).second || (!writes && written[key].empty())) continue;
       if (writes) written[key].push_back(i + 1);
-      const std::int64_t value = writes ? i + 1 : written[key][luck.below(written[key].size())];
+      const std::int64_t value = writes ? i + 1 : written[key][rng.below(written[key].size())];
       const Value name = builder.values().string(writes ? "w" : "r");
       const Value of_key = Value::integer(static_cast<std::int64_t>(key));
       const Value answer[] = {name, of_key, Value::integer(value)};
@@ -153,30 +153,30 @@ inline History any_reads_of_any_writes(const ChoiceShape& shape, std::uint64_t s
 }
 
 // Returns a random `BlindShape`.
-inline BlindShape any_blind_shape(Splitmix& luck) {
+inline BlindShape any_blind_shape(Splitmix& rng) {
   BlindShape shape;
-  shape.transactions = static_cast<std::uint32_t>(20 + luck.below(181));
-  shape.processes = static_cast<std::uint32_t>(2 + luck.below(luck.chance(50) ? 6 : 24));
-  shape.keys = static_cast<std::uint32_t>(1 + luck.below(luck.chance(50) ? 3 : 8));
-  shape.length_max = static_cast<std::uint32_t>(1 + luck.below(4));
-  shape.reads_percent = static_cast<std::uint32_t>(30 + 10 * luck.below(5));
-  const auto is_of = luck.below(3);
-  if (is_of != 0) shape.snapshot_age_max = static_cast<std::uint32_t>(1 + luck.below(8));
-  if (is_of != 1) shape.key_age_max = static_cast<std::uint32_t>(1 + luck.below(6));
+  shape.transactions = static_cast<std::uint32_t>(20 + rng.below(181));
+  shape.processes = static_cast<std::uint32_t>(2 + rng.below(rng.chance(50) ? 6 : 24));
+  shape.keys = static_cast<std::uint32_t>(1 + rng.below(rng.chance(50) ? 3 : 8));
+  shape.length_max = static_cast<std::uint32_t>(1 + rng.below(4));
+  shape.reads_percent = static_cast<std::uint32_t>(30 + 10 * rng.below(5));
+  const auto is_of = rng.below(3);
+  if (is_of != 0) shape.snapshot_age_max = static_cast<std::uint32_t>(1 + rng.below(8));
+  if (is_of != 1) shape.key_age_max = static_cast<std::uint32_t>(1 + rng.below(6));
   constexpr std::uint32_t kOld[] = {2, 5, 10, 30, 100};
-  shape.old_percent = kOld[luck.below(5)];
-  shape.is_timed = luck.chance(60);
+  shape.old_percent = kOld[rng.below(5)];
+  shape.is_timed = rng.chance(60);
   return shape;
 }
 
 // Returns a random `ChoiceShape`.
-inline ChoiceShape any_choice_shape(Splitmix& luck) {
+inline ChoiceShape any_choice_shape(Splitmix& rng) {
   ChoiceShape shape;
-  shape.writers = static_cast<std::uint32_t>(6 + luck.below(20));
-  shape.readers = static_cast<std::uint32_t>(2 + shape.writers * (30 + luck.below(120)) / 100);
-  shape.keys = static_cast<std::uint32_t>(2 + shape.writers * (50 + luck.below(150)) / 100);
-  shape.written = static_cast<std::uint32_t>(2 + luck.below(2));
-  shape.read = static_cast<std::uint32_t>(2 + luck.below(2));
+  shape.writers = static_cast<std::uint32_t>(6 + rng.below(20));
+  shape.readers = static_cast<std::uint32_t>(2 + shape.writers * (30 + rng.below(120)) / 100);
+  shape.keys = static_cast<std::uint32_t>(2 + shape.writers * (50 + rng.below(150)) / 100);
+  shape.written = static_cast<std::uint32_t>(2 + rng.below(2));
+  shape.read = static_cast<std::uint32_t>(2 + rng.below(2));
   return shape;
 }
 

@@ -27,17 +27,17 @@ History hard_history() {
     std::optional<Invocation> open;
     std::optional<Value> seen;
   };
-  Splitmix luck(7);
+  Splitmix rng(7);
   HistoryBuilder builder;
   std::vector<Client> clients(50);
   Value held;
   for (std::size_t begun = 0; begun < 20'000;) {
-    const std::size_t who = luck.below(clients.size());
+    const std::size_t who = rng.below(clients.size());
     const Value process = Value::integer(static_cast<std::int64_t>(who));
     Client& client = clients[who];
     if (!client.open) {
-      const Value value = Value::integer(static_cast<std::int64_t>(luck.below(100)));
-      const bool reads = luck.below(2) == 0;
+      const Value value = Value::integer(static_cast<std::int64_t>(rng.below(100)));
+      const bool reads = rng.below(2) == 0;
       client.open = Invocation{.process = process,
                                .function = reads ? Function::kRead : Function::kWrite,
                                .input = reads ? Value() : value};
@@ -55,7 +55,7 @@ History hard_history() {
   return builder.finish();
 }
 
-Report judged(const History& history, std::string_view checker, const CheckOptions& options = {}) {
+Report evaluated(const History& history, std::string_view checker, const CheckOptions& options = {}) {
   return find_checker(checker)->check(history, options);
 }
 
@@ -83,7 +83,7 @@ TEST_CASE("a hard key does not hold up the violation of an easy one") {
   CheckOptions options;
   options.model = "kv";
   options.steps_max = 1'000'000;
-  const Report report = judged(builder.finish(), "linearizable", options);
+  const Report report = evaluated(builder.finish(), "linearizable", options);
   CHECK(report.verdict == Verdict::kInvalid);
   CHECK(report.key == "easy");
   CHECK(report.keys.front().steps < 100'000);
@@ -94,7 +94,7 @@ TEST_CASE("whoever says stop gets an unknown that is about time") {
   CheckOptions options;
   options.steps_max = 20'000;
   const History history = hard_history();
-  const Report patient = judged(history, "linearizable", options);
+  const Report patient = evaluated(history, "linearizable", options);
   CHECK(patient.verdict == Verdict::kUnknown);
   REQUIRE(patient.exhausted);
   CHECK(patient.exhausted->setting == "budget");
@@ -102,7 +102,7 @@ TEST_CASE("whoever says stop gets an unknown that is about time") {
   std::uint64_t asked = 0;
   {
     const StopWhen stop([&] { return ++asked > asked_max; });
-    const Report report = judged(history, "linearizable");
+    const Report report = evaluated(history, "linearizable");
     CHECK(report.verdict == Verdict::kUnknown);
     REQUIRE(report.exhausted);
     CHECK(report.exhausted->setting == "time");
@@ -112,23 +112,23 @@ TEST_CASE("whoever says stop gets an unknown that is about time") {
   }
   CHECK(asked == asked_max + 1);
   CHECK_FALSE(is_stopped());
-  CHECK(judged(history, "linearizable", options).exhausted->setting == "budget");
+  CHECK(evaluated(history, "linearizable", options).exhausted->setting == "budget");
 }
 
 TEST_CASE("what is stopped is never wrong: nothing, a verdict, or a witness that is larger") {
   const History stale = history_of("1 write 1 0 1\n2 write 2 2 3\n3 write 3 0 3\n1 read 1 4 5\n");
-  for (std::uint64_t patience = 0; patience < 20; ++patience) {
-    CAPTURE(patience);
+  for (std::uint64_t poll_budget = 0; poll_budget < 20; ++poll_budget) {
+    CAPTURE(poll_budget);
     std::uint64_t asked = 0;
-    const StopWhen stop([&] { return asked++ >= patience; });
-    for (const CheckerRow& checker : checkers()) {
+    const StopWhen stop([&] { return asked++ >= poll_budget; });
+    for (const CheckerSpec& checker : checkers()) {
       CAPTURE(checker.name);
       if (!checker.fits(stale)) continue;
-      Judge judge(stale, {});
-      Report report = judge.ask(checker);
+      HistoryChecker history_checker(stale, {});
+      Report report = history_checker.ask(checker);
       const Verdict truth = checker.name == "linearizable" ? Verdict::kInvalid : Verdict::kValid;
       CHECK((report.verdict == truth || report.verdict == Verdict::kUnknown));
-      complete_border(judge, {}, report);
+      complete_border(history_checker, {}, report);
     }
   }
 }
@@ -136,7 +136,7 @@ TEST_CASE("what is stopped is never wrong: nothing, a verdict, or a witness that
 TEST_CASE("memory that runs out is told as that, not as steps") {
   CheckOptions options;
   options.memory_max = 20'000;
-  const Report report = judged(hard_history(), "linearizable", options);
+  const Report report = evaluated(hard_history(), "linearizable", options);
   CHECK(report.verdict == Verdict::kUnknown);
   REQUIRE(report.exhausted);
   CHECK(report.exhausted->setting == "memory");
@@ -160,10 +160,10 @@ TEST_CASE("a cache never wants more than it may have, not even while its index m
 TEST_CASE("a checker is found by what the field calls it") {
   for (const CheckerAlias& alias : checker_aliases()) {
     CAPTURE(alias.name);
-    const CheckerRow* row = find_checker(alias.name);
+    const CheckerSpec* row = find_checker(alias.name);
     REQUIRE(row != nullptr);
     CHECK(row->name == alias.checker);
-    for (const CheckerRow& other : checkers()) CHECK(other.name != alias.name);
+    for (const CheckerSpec& other : checkers()) CHECK(other.name != alias.name);
   }
   CHECK(find_checker("pl-3")->name == "serializable");
   CHECK(find_checker("Strict-1SR")->name == "strict-serializable");

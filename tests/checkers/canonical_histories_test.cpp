@@ -49,7 +49,7 @@ TEST_CASE("each code of a violation has a canonical history") {
   for (const CanonicalRegisters& one : canonical_registers()) {
     add_found(one.violated, "rw-register", transactions_of(one.history), codes);
   }
-  for (const CodeRow& row : violation_codes()) {
+  for (const CodeSpec& row : violation_codes()) {
     CAPTURE(row.code);
     if (row.code != kTooLittleEvidence) CHECK(codes.contains(row.code));
   }
@@ -59,7 +59,7 @@ TEST_CASE("a switch that a checker does not declare changes none of its verdicts
   for (const auto all : {canonical_objects(), canonical_workloads()}) {
     for (const Canonical& one : all) {
       const History history = one_by_one(one.history);
-      const CheckerRow& checker = *find_checker(one.checker);
+      const CheckerSpec& checker = *find_checker(one.checker);
       CheckOptions usual;
       usual.model = one.model;
       const Report report = checker.check(history, usual);

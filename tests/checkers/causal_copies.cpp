@@ -77,7 +77,7 @@ constexpr std::int64_t kFirstPlanted = 1'000'000'000;
 class Copies {
  public:
   Copies(std::uint64_t seed, const CopiesPlan& plan)
-      : luck_(seed), plan_(plan), copies_(plan.copies), is_busy_(plan.processes) {
+      : rng_(seed), plan_(plan), copies_(plan.copies), is_busy_(plan.processes) {
     for (Copy& copy : copies_) {
       copy.heard.resize(plan.copies);
       copy.held.resize(plan.keys);
@@ -89,10 +89,10 @@ class Copies {
     while (asked_ < plan_.operations) {
       ++now_;
       deliver();
-      const std::size_t process = luck_.below(plan_.processes);
+      const std::size_t process = rng_.below(plan_.processes);
       if (is_busy_[process]) {
         end(process);
-      } else if (next_ < steps_.size() && asked_ > plan_.operations / 2 && luck_.chance(20)) {
+      } else if (next_ < steps_.size() && asked_ > plan_.operations / 2 && rng_.chance(20)) {
         plant(steps_[next_++]);
       } else {
         ask(process);
@@ -151,10 +151,10 @@ class Copies {
   }
 
   void ask(std::size_t process) {
-    const std::size_t key = luck_.below(plan_.keys);
+    const std::size_t key = rng_.below(plan_.keys);
     Copy& copy = copies_[process % plan_.copies];
-    if (luck_.chance(50)) return begin(process, false, key, copy.held[key].second);
-    const std::uint64_t number = plan_.values == 0 ? asked_ : luck_.below(plan_.values);
+    if (rng_.chance(50)) return begin(process, false, key, copy.held[key].second);
+    const std::uint64_t number = plan_.values == 0 ? asked_ : rng_.below(plan_.values);
     const Value value = Value::integer(static_cast<std::int64_t>(number));
     const std::size_t self = process % plan_.copies;
     ++copy.heard[self];
@@ -162,7 +162,7 @@ class Copies {
     copy.held[key] = {write.stamp, value};
     for (std::size_t to = 0; to < plan_.copies; ++to) {
       if (to != self)
-        on_the_way_.emplace(now_ + luck_.below(plan_.delay + 1), std::pair(to, write));
+        on_the_way_.emplace(now_ + rng_.below(plan_.delay + 1), std::pair(to, write));
     }
     begin(process, true, key, value);
   }
@@ -173,7 +173,7 @@ class Copies {
     end(step.process);
   }
 
-  Splitmix luck_;
+  Splitmix rng_;
   const CopiesPlan& plan_;
   HistoryBuilder builder_;
   std::vector<Copy> copies_;

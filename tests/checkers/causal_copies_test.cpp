@@ -22,7 +22,7 @@ constexpr std::size_t kMany = 1500;
 constexpr std::size_t kMany = 10'000;
 #endif
 
-Report judged(const std::string& model, const History& history, std::uint64_t steps_max) {
+Report evaluated(const std::string& model, const History& history, std::uint64_t steps_max) {
   CheckOptions options;
   options.steps_max = steps_max;
   return find_checker(model)->check(history, options);
@@ -52,7 +52,7 @@ TEST_CASE("causal copies: what is planted among them is found, and told by a few
     for (const std::string& model : models) {
       CAPTURE(planted);
       CAPTURE(model);
-      const Report report = judged(model, history, 10'000'000);
+      const Report report = evaluated(model, history, 10'000'000);
       CHECK(report.verdict == Verdict::kInvalid);
       CHECK(report.witness.size() <= 8);
       CHECK(problem_with(history, {}, report) == "");
@@ -69,7 +69,7 @@ TEST_CASE("causal copies: the sources of reads are found where five values come 
   for (std::uint64_t seed = 0; seed < 8; ++seed) {
     CAPTURE(seed);
     const History history = causal_copies(seed, plan);
-    const Report report = judged("causal-convergence", history, 20'000'000);
+    const Report report = evaluated("causal-convergence", history, 20'000'000);
     REQUIRE(report.verdict == Verdict::kValid);
     CHECK(problem_with(history, {}, report) == "");
   }

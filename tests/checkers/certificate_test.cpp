@@ -24,16 +24,16 @@ using Outcome = Verification::Outcome;
 
 constexpr std::uint64_t kHistories = 1'000;
 
-CheckOptions draw_options(std::string_view model, const History& history, Splitmix& luck) {
+CheckOptions draw_options(std::string_view model, const History& history, Splitmix& rng) {
   CheckOptions options;
   options.model = model;
   options.keep_order = true;
   options.semantics.values = &history.values();
-  if (luck.chance(20)) options.semantics.fail = FailMeaning::kInDoubt;
+  if (rng.chance(20)) options.semantics.fail = FailMeaning::kInDoubt;
   if (!model.ends_with("register")) return options;
-  if (luck.chance(20)) options.semantics.initial = Value::integer(0);
-  if (luck.chance(20)) options.semantics.failed_cas = FailedCas::kValueDiffered;
-  if (luck.chance(20)) options.semantics.nil_read = NilRead::kMatchesAnything;
+  if (rng.chance(20)) options.semantics.initial = Value::integer(0);
+  if (rng.chance(20)) options.semantics.failed_cas = FailedCas::kValueDiffered;
+  if (rng.chance(20)) options.semantics.nil_read = NilRead::kMatchesAnything;
   return options;
 }
 
@@ -87,26 +87,26 @@ class Tampering {
            Verdict::kInvalid;
   }
 
-  void tamper_with_orders(const Certificate& good, Splitmix& luck) const {
+  void tamper_with_orders(const Certificate& good, Splitmix& rng) const {
     for (std::uint64_t turn = 0; turn < 20; ++turn) {
       Certificate bad = good;
-      const std::size_t which = luck.below(bad.orders.size());
+      const std::size_t which = rng.below(bad.orders.size());
       auto& order = bad.orders[which];
       if (order.empty()) continue;
-      const std::size_t place = luck.below(order.size());
+      const std::size_t place = rng.below(order.size());
       const OperationId moved = order[place];
-      switch (luck.below(6)) {
+      switch (rng.below(6)) {
         case 0:
-          std::swap(order[place], order[luck.below(order.size())]);
+          std::swap(order[place], order[rng.below(order.size())]);
           break;
         case 1:
           std::erase(order, moved);
           break;
         case 2:
-          order[place] = static_cast<OperationId>(luck.below(history_.operations().size() + 1));
+          order[place] = static_cast<OperationId>(rng.below(history_.operations().size() + 1));
           break;
         case 3:
-          bad.orders[luck.below(bad.orders.size())].push_back(moved);
+          bad.orders[rng.below(bad.orders.size())].push_back(moved);
           break;
         case 4:
           std::rotate(order.begin(), order.begin() + 1, order.end());
@@ -122,10 +122,10 @@ class Tampering {
 
   // Removes or adds an operation, or changes the end of the sub-history. Any variant that the
   // verifier still accepts must be invalid on its own.
-  void tamper_with_part(const Certificate& good, Splitmix& luck) const {
+  void tamper_with_part(const Certificate& good, Splitmix& rng) const {
     for (OperationId id = 0; id < history_.operations().size(); ++id) {
       Certificate bad = good;
-      bad.until = luck.chance(80) ? good.until : history_.operation(id).complete_event;
+      bad.until = rng.chance(80) ? good.until : history_.operation(id).complete_event;
       const auto at = std::ranges::lower_bound(bad.part, id);
       const bool is_member = at != bad.part.end() && *at == id;
       is_member ? bad.part.erase(at) : bad.part.insert(at, id);
@@ -139,23 +139,23 @@ class Tampering {
   }
 
   // Checks that no sub-history of a linearizable history is accepted as proof of a violation.
-  void claim_parts(Splitmix& luck) {
+  void claim_parts(Splitmix& rng) {
     claim_.verdict = Verdict::kInvalid;
     for (std::uint64_t turn = 0; turn < 40; ++turn) {
       Certificate certificate;
-      const std::uint64_t percent = 20 + luck.below(80);
+      const std::uint64_t percent = 20 + rng.below(80);
       for (OperationId id = 0; id < history_.operations().size(); ++id) {
-        if (luck.chance(percent)) certificate.part.push_back(id);
+        if (rng.chance(percent)) certificate.part.push_back(id);
       }
-      const OperationId last = static_cast<OperationId>(luck.below(history_.operations().size()));
-      if (luck.chance(50)) certificate.until = history_.operation(last).complete_event;
+      const OperationId last = static_cast<OperationId>(rng.below(history_.operations().size()));
+      if (rng.chance(50)) certificate.until = history_.operation(last).complete_event;
       if (certificate.part.empty()) continue;
       const KeyId key = history_.operation(certificate.part.front()).key;
-      if (luck.chance(90)) {
+      if (rng.chance(90)) {
         std::erase_if(certificate.part,
                       [&](OperationId id) { return history_.operation(id).key != key; });
       }
-      if (luck.chance(50)) {
+      if (rng.chance(50)) {
         const auto missing = missing_from_part(history_, claim_, certificate);
         certificate.part.insert(certificate.part.end(), missing.begin(), missing.end());
         std::ranges::sort(certificate.part);
@@ -176,35 +176,35 @@ class Tampering {
 
   const History& history_;
   const CheckOptions& options_;
-  const ModelRow& model_;
+  const ModelSpec& model_;
   Claim claim_;
 };
 
 }  // namespace
 
 TEST_CASE("single objects: every verdict is certified, and no tampered certificate is accepted") {
-  for (const ModelRow& model : linearizability_models()) {
+  for (const ModelSpec& model : linearizability_models()) {
     CAPTURE(model.name);
     std::uint64_t valid = 0;
     std::uint64_t invalid = 0;
     for (std::uint64_t seed = 0; seed < histories_wanted(kHistories); ++seed) {
       CAPTURE(seed);
-      Splitmix luck(seed);
+      Splitmix rng(seed);
       const History history =
-          RandomObjects(seed, model.name).history(3 + luck.below(20), luck.below(2) * 15);
-      const CheckOptions options = draw_options(model.name, history, luck);
+          RandomObjects(seed, model.name).history(3 + rng.below(20), rng.below(2) * 15);
+      const CheckOptions options = draw_options(model.name, history, rng);
       const Report report = check_linearizable(history, options);
       const Certification made = certify(history, options, report);
       REQUIRE_MESSAGE(made.verification.outcome == Outcome::kVerified, made.verification.why);
       Tampering tampering(history, options, report.verdict);
       if (report.verdict == Verdict::kValid) {
         ++valid;
-        tampering.tamper_with_orders(made.certificate, luck);
-        tampering.claim_parts(luck);
+        tampering.tamper_with_orders(made.certificate, rng);
+        tampering.claim_parts(rng);
       } else {
         ++invalid;
         CHECK(tampering.fails_alone(made.certificate));
-        tampering.tamper_with_part(made.certificate, luck);
+        tampering.tamper_with_part(made.certificate, rng);
       }
       const Verdict other = report.verdict == Verdict::kValid ? Verdict::kInvalid : Verdict::kValid;
       CHECK_FALSE(Tampering(history, options, other).accepts(made.certificate));

@@ -181,7 +181,7 @@ void check_witness(const History& history, const Report& report, std::string_vie
 }
 
 void compare(std::string_view kind) {
-  const ModelRow& model = *find_model(kind);
+  const ModelSpec& model = *find_model(kind);
   const std::uint64_t rounds = round_count();
   std::uint64_t invalid = 0;
   std::uint64_t decided = 0;

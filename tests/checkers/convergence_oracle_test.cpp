@@ -19,41 +19,41 @@ enum class Kind : std::uint8_t { kRegister, kSet, kCounter };
 // differ.
 class RandomReplicas {
  public:
-  RandomReplicas(std::uint64_t seed, Kind kind) : luck_(seed), kind_(kind) {}
+  RandomReplicas(std::uint64_t seed, Kind kind) : rng_(seed), kind_(kind) {}
 
   History history() {
     return interleave(
-        luck_, 3, 3 + luck_.below(7), [&](HistoryBuilder&) { return ask(); },
+        rng_, 3, 3 + rng_.below(7), [&](HistoryBuilder&) { return ask(); },
         [&](HistoryBuilder& builder, const Invocation& asked) { return answer(builder, asked); });
   }
 
  private:
   Invocation ask() {
     Invocation invocation;
-    invocation.key = Value::integer(static_cast<std::int64_t>(luck_.below(2)));
-    if (luck_.chance(65)) return invocation;
+    invocation.key = Value::integer(static_cast<std::int64_t>(rng_.below(2)));
+    if (rng_.chance(65)) return invocation;
     invocation.function = kind_ == Kind::kRegister ? Function::kWrite : Function::kAdd;
-    invocation.input = Value::integer(static_cast<std::int64_t>(1 + luck_.below(3)));
+    invocation.input = Value::integer(static_cast<std::int64_t>(1 + rng_.below(3)));
     return invocation;
   }
 
   Conclusion answer(HistoryBuilder& builder, const Invocation& asked) {
     Conclusion end;
-    const std::uint64_t fate = luck_.below(12);
+    const std::uint64_t fate = rng_.below(12);
     if (fate == 0) end.completion = Completion::kInfo;
     if (fate == 1) end.completion = Completion::kFail;
     if (end.completion != Completion::kOk || asked.function != Function::kRead) return end;
-    const auto number = Value::integer(static_cast<std::int64_t>(luck_.chance(80) ? 1 : 2));
-    end.output = luck_.chance(5) ? Value::nil() : number;
+    const auto number = Value::integer(static_cast<std::int64_t>(rng_.chance(80) ? 1 : 2));
+    end.output = rng_.chance(5) ? Value::nil() : number;
     if (kind_ != Kind::kSet) return end;
     std::vector<Value> elements = {number, Value::integer(3)};
-    if (luck_.chance(50)) std::swap(elements[0], elements[1]);
-    if (luck_.chance(10)) elements.push_back(Value::integer(1));
+    if (rng_.chance(50)) std::swap(elements[0], elements[1]);
+    if (rng_.chance(10)) elements.push_back(Value::integer(1));
     end.output = builder.values().list(elements);
     return end;
   }
 
-  Splitmix luck_;
+  Splitmix rng_;
   Kind kind_;
 };
 

@@ -36,7 +36,7 @@ struct TransactionShape {
 class TransactionGenerator {
  public:
   TransactionGenerator(const TransactionShape& shape, std::uint64_t seed)
-      : shape_(shape), luck_(seed), clients_(shape.clients) {
+      : shape_(shape), rng_(seed), clients_(shape.clients) {
     for (std::uint32_t i = 0; i < shape.clients; ++i) clients_[i].process = i;
     for (std::uint32_t i = 0; i < shape.hot_keys; ++i) hot_.push_back(fresh_key());
     read_ = builder_.values().string("r");
@@ -52,7 +52,7 @@ class TransactionGenerator {
         plant();
         is_planted = true;
       }
-      Client& client = clients_[luck_.below(clients_.size())];
+      Client& client = clients_[rng_.below(clients_.size())];
       if (client.is_busy) {
         complete(client);
       } else if (invoked < shape_.transactions) {
@@ -93,12 +93,12 @@ class TransactionGenerator {
   void invoke(Client& client) {
     client.is_busy = true;
     client.is_applied = false;
-    client.fails = luck_.chance(shape_.fail_percent);
+    client.fails = rng_.chance(shape_.fail_percent);
     client.steps.clear();
-    const std::uint64_t length = 1 + luck_.below(shape_.length_max);
+    const std::uint64_t length = 1 + rng_.below(shape_.length_max);
     for (std::uint64_t i = 0; i < length; ++i) {
-      const std::size_t slot = luck_.below(hot_.size());
-      Step step{luck_.chance(50), hot_[slot], 0};
+      const std::size_t slot = rng_.below(hot_.size());
+      Step step{rng_.chance(50), hot_[slot], 0};
       if (!step.is_read) {
         step.value = ++keys_[step.key].writes;
         if (step.value == shape_.writes_per_key) hot_[slot] = fresh_key();
@@ -109,7 +109,7 @@ class TransactionGenerator {
                      .process = Value::integer(client.process),
                      .function = Function::kTxn,
                      .input = list_of(client, false)});
-    if (luck_.chance(50)) apply(client);
+    if (rng_.chance(50)) apply(client);
   }
 
   void apply(Client& client) {
@@ -131,8 +131,8 @@ class TransactionGenerator {
   // Returns all elements or, for a stale read, a non-empty prefix of them.
   Value list_read(const Client& client, std::span<const Value> elements) {
     const bool is_alone = shape_.stale_percent > 0 && client.steps.size() == 1;
-    if (is_alone && luck_.chance(shape_.stale_percent)) {
-      elements = elements.first(1 + luck_.below(elements.size()));
+    if (is_alone && rng_.chance(shape_.stale_percent)) {
+      elements = elements.first(1 + rng_.below(elements.size()));
     }
     return builder_.values().list(elements);
   }
@@ -142,8 +142,8 @@ class TransactionGenerator {
     Conclusion conclusion{.time_ns = ++now_, .process = Value::integer(client.process)};
     if (client.fails) {
       conclusion.completion = Completion::kFail;
-    } else if (luck_.chance(shape_.info_percent)) {
-      if (!client.is_applied && luck_.chance(50)) apply(client);
+    } else if (rng_.chance(shape_.info_percent)) {
+      if (!client.is_applied && rng_.chance(50)) apply(client);
       conclusion.completion = Completion::kInfo;
       client.process = next_process_++;
     } else {
@@ -169,7 +169,7 @@ class TransactionGenerator {
   void plant();
 
   TransactionShape shape_;
-  Splitmix luck_;
+  Splitmix rng_;
   HistoryBuilder builder_;
   std::vector<Client> clients_;
   std::vector<Key> keys_;

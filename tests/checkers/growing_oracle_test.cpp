@@ -268,7 +268,7 @@ struct Agreed {
 };
 
 Agreed compare_one(Kind kind, std::uint64_t seed) {
-  const ModelRow& model = *find_model(model_of(kind));
+  const ModelSpec& model = *find_model(model_of(kind));
   Splitmix random(seed);
   HistoryDraw draw(draw_settings(kind, random), random);
   const History history = draw.run();

@@ -11,7 +11,7 @@
 namespace ordeal::checkers::testing {
 
 TEST_CASE("who is nobody is said by a search and by the verifiers, each in a word of its own") {
-  CHECK(kNobody == kNoOne);
+  CHECK(kNoOperationId == kNoOne);
 }
 
 }  // namespace ordeal::checkers::testing

@@ -12,7 +12,7 @@
 
 namespace ordeal::checkers::testing {
 
-History interleave(Splitmix& luck, std::size_t clients, std::size_t operations, const Ask& ask,
+History interleave(Splitmix& rng, std::size_t clients, std::size_t operations, const Ask& ask,
                    const Answer& answer) {
   struct Client {
     std::int64_t process = 0;
@@ -26,7 +26,7 @@ History interleave(Splitmix& luck, std::size_t clients, std::size_t operations, 
   std::size_t open = 0;
   std::int64_t now = 0;
   while (invoked < operations || open > 0) {
-    Client& client = all[luck.below(clients)];
+    Client& client = all[rng.below(clients)];
     if (client.open) {
       Conclusion conclusion = answer(builder, *client.open);
       conclusion.time_ns = ++now;

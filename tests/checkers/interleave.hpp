@@ -21,7 +21,7 @@ using Answer = std::function<Conclusion(HistoryBuilder&, const Invocation&)>;
 // Returns a history in which clients invoke and complete operations in random order until
 // `operations` have been invoked. A client with an indeterminate operation is replaced by a new
 // process. `answer` is called when an operation completes.
-History interleave(Splitmix& luck, std::size_t clients, std::size_t operations, const Ask& ask,
+History interleave(Splitmix& rng, std::size_t clients, std::size_t operations, const Ask& ask,
                    const Answer& answer);
 
 // Parses a sequential history with one operation per line: PROCESS F KEY INPUT OUTPUT OUTCOME.

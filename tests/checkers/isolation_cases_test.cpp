@@ -40,12 +40,12 @@ CheckOptions with_budget(std::uint64_t steps) {
 void certify_all_levels(const History& history, Counts& counts, bool shrink = true) {
   CheckOptions options = with_budget(200'000);
   options.shrink = shrink;
-  Judge judge(history, options);
-  for (const LevelRow& row : levels()) {
+  HistoryChecker history_checker(history, options);
+  for (const LevelSpec& row : levels()) {
     CAPTURE(row.name);
-    const Report report = check_level(judge.transactions(TxnModel::kRegister), options, row.level);
+    const Report report = check_level(history_checker.transactions(TxnModel::kRegister), options, row.level);
     if (report.verdict == Verdict::kUnknown) continue;
-    const Certification made = certify(judge, report);
+    const Certification made = certify(history_checker, report);
     CAPTURE(report.code);
     CAPTURE(made.verification.why);
     REQUIRE(made.verification.outcome == Outcome::kVerified);
@@ -114,8 +114,8 @@ History planted(const std::vector<std::string>& lines, std::uint64_t seed) {
 // large history yields the same violation and nothing else.
 bool is_found_in_large(std::uint64_t seed, const std::vector<Level>& levels) {
   CAPTURE(seed);
-  Splitmix luck(seed);
-  const History small = any_reads_of_any_writes(any_choice_shape(luck), seed);
+  Splitmix rng(seed);
+  const History small = any_reads_of_any_writes(any_choice_shape(rng), seed);
   const CheckOptions options = with_budget(2'000'000);
   const Report of_small = check_level(small, options, Level::kSerializable);
   if (of_small.verdict != Verdict::kInvalid || of_small.witness.size() < 6) return false;
@@ -139,15 +139,15 @@ TEST_CASE("random histories whose order hardly shows: each verdict has its certi
   Counts counts;
   for (std::uint64_t seed = 0; seed < histories_wanted(300); ++seed) {
     CAPTURE(seed);
-    Splitmix luck(seed);
-    certify_all_levels(BlindTransactions(any_blind_shape(luck), seed).history(), counts);
-    certify_all_levels(any_reads_of_any_writes(any_choice_shape(luck), seed), counts);
+    Splitmix rng(seed);
+    certify_all_levels(BlindTransactions(any_blind_shape(rng), seed).history(), counts);
+    certify_all_levels(any_reads_of_any_writes(any_choice_shape(rng), seed), counts);
   }
   for (std::uint64_t seed = 0; seed < histories_wanted(50); ++seed) {
     CAPTURE(seed);
-    Splitmix luck(seed);
+    Splitmix rng(seed);
     Counts of_these;
-    certify_all_levels(any_reads_of_any_writes(any_choice_shape(luck), seed), of_these, false);
+    certify_all_levels(any_reads_of_any_writes(any_choice_shape(rng), seed), of_these, false);
   }
   MESSAGE("invalid " << counts.invalid << ", by cases " << counts.by_cases << ", largest witness "
                      << counts.largest_witness << ", most cases " << counts.most_cases);

@@ -81,7 +81,7 @@ std::vector<std::string> levels_of(const ElleCase& row) {
 }
 
 // Checks `history` at each level of the case and returns the report with the worst verdict.
-Report judged(const History& history, const ElleCase& row) {
+Report evaluated(const History& history, const ElleCase& row) {
   CheckOptions options;
   options.model = row.file.starts_with("la-") ? "list-append" : "rw-register";
   for (const std::string name : {"wfr-keys", "sequential-keys", "linearizable-keys"}) {
@@ -117,7 +117,7 @@ bool shows(const Report& report, const std::string& anomaly) {
 TEST_CASE("Elle's cases: the anomalies it found are found, and where we differ is said") {
   for (const ElleCase& row : elle_cases()) {
     CAPTURE(row.file);
-    const Report report = judged(known_history(shared_data("elle") / row.file), row);
+    const Report report = evaluated(known_history(shared_data("elle") / row.file), row);
     if (kDisagreements.contains(row.file)) {
       CHECK(report.verdict == Verdict::kInvalid);
       continue;

@@ -24,12 +24,12 @@ namespace {
 using Names = std::vector<std::string>;
 
 // Returns the report of every model in the lattice that applies to `history`.
-std::map<std::string_view, Report> ask_everybody(const History& history) {
+std::map<std::string_view, Report> run_all_checkers(const History& history) {
   std::map<std::string_view, Report> reports;
   CheckOptions options;
   options.shrink = false;
-  for (const LatticeRow& row : lattice()) {
-    const CheckerRow* checker = find_checker(row.name);
+  for (const LatticeSpec& row : lattice()) {
+    const CheckerSpec* checker = find_checker(row.name);
     if (checker == nullptr || !checker->fits(history)) continue;
     reports.emplace(row.name, checker->check(history, options));
   }
@@ -80,8 +80,8 @@ void check_border(const History& history, const std::map<std::string_view, Repor
     const std::string_view name = model;
     CAPTURE(name);
     Report completed = report;
-    Judge judge(history, {});
-    complete_border(judge, {}, completed);
+    HistoryChecker history_checker(history, {});
+    complete_border(history_checker, {}, completed);
     CHECK(sorted(completed.models_satisfied) == strongest);
     CHECK(sorted(completed.models_violated) == weakest);
     CHECK(completed.models_undecided.empty());
@@ -131,16 +131,16 @@ History as_transactions(const History& history) {
 }  // namespace
 
 TEST_CASE("the table is an order, and knows every checker of a model") {
-  for (const LatticeRow& a : lattice()) {
+  for (const LatticeSpec& a : lattice()) {
     CHECK(find_in_lattice(a.name) == &a);
-    for (const LatticeRow& b : lattice()) {
+    for (const LatticeSpec& b : lattice()) {
       for (const bool sessions : {false, true}) {
         const bool both =
             model_implies(a.name, b.name, sessions) && model_implies(b.name, a.name, sessions);
         CHECK(both == (a.name == b.name));
         if (!model_implies(a.name, b.name, sessions)) continue;
         CHECK(&a <= &b);  // sorted strongest first
-        for (const LatticeRow& c : lattice()) {
+        for (const LatticeSpec& c : lattice()) {
           if (model_implies(b.name, c.name, sessions)) {
             CHECK(model_implies(a.name, c.name, sessions));
           }
@@ -159,8 +159,8 @@ TEST_CASE("the table is an order, and knows every checker of a model") {
 }
 
 TEST_CASE("the next weaker models of the table say all that is implied") {
-  for (const LatticeRow& a : lattice()) {
-    for (const LatticeRow& b : lattice()) {
+  for (const LatticeSpec& a : lattice()) {
+    for (const LatticeSpec& b : lattice()) {
       if (a.name == b.name) continue;
       const bool through_next = std::ranges::any_of(
           a.implies, [&](std::string_view next) { return model_implies(next, b.name, false); });
@@ -180,7 +180,7 @@ TEST_CASE("transactions: what a stronger model accepts, a weaker one accepts") {
     for (std::uint64_t seed = 0; seed < histories_wanted(3'000); ++seed) {
       CAPTURE(seed);
       const History history = SmallTransactions(seed, registers).history();
-      const auto reports = ask_everybody(history);
+      const auto reports = run_all_checkers(history);
       pairs += obeys_the_lattice(reports);
       if (seed % 4 == 0) check_border(history, reports);
     }
@@ -201,7 +201,7 @@ TEST_CASE("single objects: what a stronger model accepts, a weaker one accepts")
     // If no operation succeeded, there are no strongest or weakest models and no transactions to
     // check.
     if (std::ranges::none_of(history.operations(), &Operation::is_ok)) continue;
-    const auto reports = ask_everybody(history);
+    const auto reports = run_all_checkers(history);
     obeys_the_lattice(reports);
     check_border(history, reports);
     // For single-operation transactions, strict serializability is equivalent to linearizability.
@@ -218,15 +218,15 @@ TEST_CASE("a long history is not judged again unless that is asked for") {
   const Report report = find_checker("causal")->check(history, {});
   CHECK(report.verdict == Verdict::kValid);
   Report near = report;
-  Judge judge(history, {});
-  complete_border(judge, {.operations_max = 1}, near);
+  HistoryChecker history_checker(history, {});
+  complete_border(history_checker, {.operations_max = 1}, near);
   CHECK(near.models_satisfied ==
         Names{"transactional-causal", "update-atomic", "cursor-stability"});
   CHECK(near.models_violated == Names{"repeatable-read"});
   CHECK(std::ranges::count(near.models_undecided, "snapshot-isolation") == 1);
   CHECK(std::ranges::count(near.models_undecided, "read-committed") == 0);
   Report far = report;
-  complete_border(judge, {}, far);
+  complete_border(history_checker, {}, far);
   CHECK(far.models_satisfied == Names{"strong-snapshot-isolation"});
   CHECK(far.models_violated == Names{"repeatable-read"});
   CHECK(far.models_undecided.empty());
@@ -235,12 +235,12 @@ TEST_CASE("a long history is not judged again unless that is asked for") {
 TEST_CASE("where nothing is known, nothing is said") {
   const History failed = transactions_of("1 0 1 fail: w x 1\n");
   Report report = find_checker("serializable")->check(failed, {});
-  Judge judge(failed, {});
-  complete_border(judge, {}, report);
+  HistoryChecker history_checker(failed, {});
+  complete_border(history_checker, {}, report);
   CHECK(report.models_undecided.empty());
   const History history = history_of("1 write 3 0 1\n1 read 3 2 3\n");
   Report refused = find_checker("serializable")->check(history, {});
-  Judge another(history, {});
+  HistoryChecker another(history, {});
   complete_border(another, {}, refused);
   CHECK(refused.models_satisfied.empty());
 }
@@ -248,9 +248,9 @@ TEST_CASE("where nothing is known, nothing is said") {
 TEST_CASE("the border of a workload is that of the models its history fits") {
   const auto border_of = [](const std::string& text, const char* checker) {
     const History history = one_by_one(text);
-    Judge judge(history, {});
-    Report report = judge.ask(*find_checker(checker));
-    complete_border(judge, {}, report);
+    HistoryChecker history_checker(history, {});
+    Report report = history_checker.ask(*find_checker(checker));
+    complete_border(history_checker, {}, report);
     return report;
   };
   const Report good = border_of("0 add nil 1 nil ok\n1 read nil nil [1] ok\n", "set-full");

@@ -198,7 +198,7 @@ void check_witness(const History& history, const Report& report, const CheckOpti
 
 TEST_CASE("verdicts, orders and witnesses agree with brute force on random small histories") {
   const std::uint64_t rounds = round_count();
-  const ModelRow& model = *find_model("cas-register");
+  const ModelSpec& model = *find_model("cas-register");
   std::uint64_t invalid = 0;
   std::uint64_t refuted = 0;
   // Regression seeds, run first: their witnesses once kept a failed write next to a failed CAS.

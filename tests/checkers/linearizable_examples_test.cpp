@@ -349,13 +349,13 @@ TEST_CASE("who asks for something in doubt matters where the model looks at it")
 
 TEST_CASE("a model of the user's own is ten lines") {
   static constexpr std::array functions = {Function::kIncrement, Function::kRead};
-  constexpr ModelRow counter = model_row<Counter>("counter", "counts", functions);
-  const auto judge = [&](const std::string& text) {
+  constexpr ModelSpec counter = model_row<Counter>("counter", "counts", functions);
+  const auto evaluate = [&](const std::string& text) {
     return check_linearizable(history_of(text), {}, counter);
   };
-  CHECK(judge("1 increment nil  0 3\n 2 increment nil  1 4\n 3 read 1  2 5\n").verdict ==
+  CHECK(evaluate("1 increment nil  0 3\n 2 increment nil  1 4\n 3 read 1  2 5\n").verdict ==
         Verdict::kValid);
-  const Report report = judge("1 increment nil  0 3\n 2 read 1  4 5\n 3 read 0  6 7\n");
+  const Report report = evaluate("1 increment nil  0 3\n 2 read 1  4 5\n 3 read 0  6 7\n");
   // The witness is not reduced, because the model does not declare which operations are read-only.
   CHECK(report.verdict == Verdict::kInvalid);
   CHECK(report.code == kNotLinearizable);

@@ -15,7 +15,7 @@
 namespace ordeal::checkers::testing {
 namespace {
 
-Report judge(const History& history, const std::string& level) {
+Report evaluate(const History& history, const std::string& level) {
   return find_checker(level)->check(history, {});
 }
 
@@ -30,7 +30,7 @@ TEST_CASE("every anomaly is found by name in its canonical history") {
   for (const CanonicalLists& canonical : canonical_lists()) {
     CAPTURE(canonical.anomaly);
     const History history = transactions_of(canonical.history);
-    const Report report = judge(history, "strict-serializable");
+    const Report report = evaluate(history, "strict-serializable");
     CHECK(report.refusal == "");
     CHECK(report.verdict == Verdict::kInvalid);
     CHECK(shows(report, canonical.anomaly));
@@ -59,7 +59,7 @@ TEST_CASE("of long lists the beginning and the end are told, and where two of th
             number + "\n";
   }
   text += "2 3000 3001: r x " + list(500) + "\n2 3002 3003: r x " + list(1002) + "\n";
-  const Report report = judge(transactions_of(text), "read-committed");
+  const Report report = evaluate(transactions_of(text), "read-committed");
   CHECK(report.code == "TXN016");
   const std::string& first = report.reasons.front();
   CHECK(first.find("[1 2 3 4 ... 986 ") != std::string::npos);
@@ -81,12 +81,12 @@ TEST_CASE("without a real-time order, strict levels are violated by what weaker 
       "{:type :ok, :process 0, :value [[:append :x 1]]}\n"
       "{:type :ok, :process 1, :value [[:r :x nil]]}\n";
   const std::string bad = good + "{:type :ok, :process 0, :value [[:r :x nil]]}\n";
-  CHECK(judge(history_read(good), "strong-session-serializable").verdict == Verdict::kValid);
-  const Report open = judge(history_read(good), "strict-serializable");
+  CHECK(evaluate(history_read(good), "strong-session-serializable").verdict == Verdict::kValid);
+  const Report open = evaluate(history_read(good), "strict-serializable");
   CHECK(open.verdict == Verdict::kUnknown);
   REQUIRE(open.warnings.size() == 1);
   CHECK(open.warnings[0].text.starts_with("the history has no real-time order"));
-  CHECK(judge(history_read(bad), "strict-serializable").verdict == Verdict::kInvalid);
+  CHECK(evaluate(history_read(bad), "strict-serializable").verdict == Verdict::kInvalid);
 }
 
 TEST_CASE("what cannot be judged is refused in words, or unknown") {
@@ -111,7 +111,7 @@ TEST_CASE("what cannot be judged is refused in words, or unknown") {
 }
 
 TEST_CASE("a cycle is explained step by step, and closes with the contradiction") {
-  const Report report = judge(
+  const Report report = evaluate(
       transactions_of("1 0 2: append x 1, r y []\n2 1 3: append y 1, r x []\n"), "serializable");
   const std::vector<std::string> expected = {
       "T1 is operation 0, by c1: append 1 to key x, read key y -> []",

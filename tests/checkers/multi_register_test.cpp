@@ -83,11 +83,11 @@ TEST_CASE("transactions that write values again are strict serializable if some 
   std::uint64_t invalid = 0;
   for (std::uint64_t seed = 0; seed < kHistories; ++seed) {
     CAPTURE(seed);
-    Splitmix luck(seed);
+    Splitmix rng(seed);
     const History history =
-        RandomObjects(seed, "multi-register").history(2 + luck.below(7), luck.below(2) * 10);
+        RandomObjects(seed, "multi-register").history(2 + rng.below(7), rng.below(2) * 10);
     CheckOptions options;
-    if (luck.chance(30)) options.semantics.initial = Value::integer(1);
+    if (rng.chance(30)) options.semantics.initial = Value::integer(1);
     const Report report = find_checker("strict-serializable")->check(history, options);
     const bool is_explained = AllOrders(history, options.semantics).explain();
     // No transaction succeeded, so there is nothing to check.

@@ -16,9 +16,9 @@ namespace ordeal::checkers::testing {
 TEST_CASE("nothing is judged where nothing was done, and no checker refuses that as another's") {
   const History nothing = history_of("");
   REQUIRE(nothing.operations().empty());
-  for (const CheckerRow& checker : checkers()) {
+  for (const CheckerSpec& checker : checkers()) {
     CAPTURE(checker.name);
-    const Report report = Judge(nothing, {}).ask(checker);
+    const Report report = HistoryChecker(nothing, {}).ask(checker);
     CHECK(report.refusal == "");
     CHECK(report.verdict == Verdict::kUnknown);
     CHECK(std::ranges::count(report.warnings, std::string(kTooLittleEvidence), &Warning::code) > 0);
@@ -33,11 +33,11 @@ TEST_CASE("nothing is judged where nothing succeeded, whichever checker is asked
                                     "1 add 1 0 1 ENDED\n2 read nil 2 3 ENDED\n",
                                     "1 acquire nil 0 1 ENDED\n2 release nil 2 3 ENDED\n",
                                     "1 generate nil 0 1 ENDED\n"};
-  const auto judge_all = [](const History& history) {
-    for (const CheckerRow& checker : checkers()) {
+  const auto run_all_checks = [](const History& history) {
+    for (const CheckerSpec& checker : checkers()) {
       if (!checker.fits(history)) continue;
       CAPTURE(checker.name);
-      const Report report = Judge(history, {}).ask(checker);
+      const Report report = HistoryChecker(history, {}).ask(checker);
       CHECK(report.verdict == Verdict::kUnknown);
       if (!report.refusal.empty()) continue;
       CHECK(std::ranges::count(report.warnings, std::string(kTooLittleEvidence), &Warning::code) >
@@ -50,10 +50,10 @@ TEST_CASE("nothing is judged where nothing succeeded, whichever checker is asked
         text.replace(at, 5, ended);
       }
       CAPTURE(text);
-      judge_all(history_of(text));
+      run_all_checks(history_of(text));
     }
-    judge_all(transactions_of("1 0 1 " + ended + ": w x 1, r y nil\n"));
-    judge_all(transactions_of("1 0 1 " + ended + ": append x 1, r y []\n"));
+    run_all_checks(transactions_of("1 0 1 " + ended + ": w x 1, r y nil\n"));
+    run_all_checks(transactions_of("1 0 1 " + ended + ": append x 1, r y []\n"));
   }
 }
 

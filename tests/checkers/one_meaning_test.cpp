@@ -58,11 +58,11 @@ std::string written(const std::string& events, Notation notation) {
 
 // Checks `text` and returns "CHECKER MODEL: VERDICT CODE". If `checker` is empty, selects one that
 // fits.
-std::string judged(const std::string& text, const std::string& checker = {},
+std::string evaluated(const std::string& text, const std::string& checker = {},
                    const std::string& model = {}) {
   const HistoryFile file = read_text(text);
   REQUIRE_MESSAGE(file.history, file.error.text());
-  const CheckerRow* row =
+  const CheckerSpec* row =
       checker.empty() ? checker_that_fits(*file.history) : find_checker(checker);
   if (row == nullptr) return "no checker";
   CheckOptions options;
@@ -75,13 +75,13 @@ std::string judged(const std::string& text, const std::string& checker = {},
   return said + report.refusal;
 }
 
-// Like judged(), but also checks that every notation gives the same result.
-std::string judged_everywhere(const std::string& events, const std::string& checker = {},
+// Like evaluated(), but also checks that every notation gives the same result.
+std::string checked_everywhere(const std::string& events, const std::string& checker = {},
                               const std::string& model = {}) {
-  const std::string said = judged(written(events, Notation::kJson), checker, model);
+  const std::string said = evaluated(written(events, Notation::kJson), checker, model);
   for (const Notation other : {Notation::kEdn, Notation::kNumberedEdn, Notation::kText}) {
     CAPTURE(written(events, other));
-    CHECK(judged(written(events, other), checker, model) == said);
+    CHECK(evaluated(written(events, other), checker, model) == said);
   }
   return said;
 }
@@ -98,32 +98,32 @@ std::string did(const std::string& function, const std::string& input, const std
 
 TEST_CASE("a read of nothing says that there was nothing") {
   const std::string lost = did("write", "3", "3") + did("read", "nil", "nil");
-  CHECK(judged_everywhere(lost) == "linearizable register: invalid LIN001");
-  CHECK(judged_everywhere(did("read", "nil", "nil") + did("write", "3", "3")) ==
+  CHECK(checked_everywhere(lost) == "linearizable register: invalid LIN001");
+  CHECK(checked_everywhere(did("read", "nil", "nil") + did("write", "3", "3")) ==
         "linearizable register: valid");
-  CHECK(judged_everywhere(did("add", "3", "3") + did("read", "nil", "[3]") +
+  CHECK(checked_everywhere(did("add", "3", "3") + did("read", "nil", "[3]") +
                           did("read", "nil", "nil")) == "set-full eventual: invalid SET001");
-  CHECK(judged_everywhere(did("add", "3", "3") + did("read", "nil", "3") +
+  CHECK(checked_everywhere(did("add", "3", "3") + did("read", "nil", "3") +
                           did("read", "nil", "nil")) == "counter: invalid CNT003");
 }
 
 TEST_CASE("what keys held at first is what their first reads show, where nobody had written it") {
   const std::string zero = did("read", "nil", "0");
-  CHECK(judged_everywhere(zero) == "linearizable register: valid");
-  CHECK(judged_everywhere(zero + did("write", "0", "0") + did("cas", "[0 4]", "[0 4]") +
+  CHECK(checked_everywhere(zero) == "linearizable register: valid");
+  CHECK(checked_everywhere(zero + did("write", "0", "0") + did("cas", "[0 4]", "[0 4]") +
                           did("read", "nil", "4")) == "linearizable cas-register: valid");
-  CHECK(judged_everywhere(did("cas", "[0 4]", "[0 4]")) == "linearizable cas-register: valid");
+  CHECK(checked_everywhere(did("cas", "[0 4]", "[0 4]")) == "linearizable cas-register: valid");
   // A key has one initial value: the first value read, provided that nothing else was written.
-  CHECK(judged_everywhere(zero + did("read", "nil", "1")) ==
+  CHECK(checked_everywhere(zero + did("read", "nil", "1")) ==
         "linearizable register: invalid LIN002");
-  CHECK(judged_everywhere(did("read", "nil", "nil") + zero) ==
+  CHECK(checked_everywhere(did("read", "nil", "nil") + zero) ==
         "linearizable register: invalid LIN002");
-  CHECK(judged_everywhere(did("write", "5", "5") + zero) ==
+  CHECK(checked_everywhere(did("write", "5", "5") + zero) ==
         "linearizable register: invalid LIN002");
-  CHECK(judged_everywhere(zero + did("write", "5", "5") + zero) ==
+  CHECK(checked_everywhere(zero + did("write", "5", "5") + zero) ==
         "linearizable register: invalid LIN001");
   // The value of an attempted write is not taken as the initial value.
-  CHECK(judged_everywhere("0 invoke read nil\n1 invoke write 3\n1 fail write 3\n0 ok read 3\n") ==
+  CHECK(checked_everywhere("0 invoke read nil\n1 invoke write 3\n1 fail write 3\n0 ok read 3\n") ==
         "linearizable register: invalid LIN002");
 }
 
@@ -135,14 +135,14 @@ TEST_CASE("each key has its own beginning, in transactions too") {
   };
   const std::string both = read("a", "17", 0) + read("b", "40", 1);
   for (const char* checker : {"linearizable", "sequential-consistency", "causal", "pram"}) {
-    CHECK(judged(both + read("a", "17", 1), checker).ends_with(": valid"));
-    CHECK(judged(both + read("a", "40", 1), checker).find("invalid") != std::string::npos);
+    CHECK(evaluated(both + read("a", "17", 1), checker).ends_with(": valid"));
+    CHECK(evaluated(both + read("a", "40", 1), checker).find("invalid") != std::string::npos);
   }
   const HistoryFile file = read_text(both);
   CHECK(initial_text(file.semantics, *file.history) == "nil, a=17, b=40");
   const std::string reads = did("txn", "[[:r :x nil] [:w :y 1]]", "[[:r :x 17] [:w :y 1]]");
   const auto txn = [&](const std::string& events, const char* checker) {
-    return judged(written(events, Notation::kNumberedEdn), checker);
+    return evaluated(written(events, Notation::kNumberedEdn), checker);
   };
   CHECK(txn(reads, "serializable") == "serializable rw-register: valid");
   CHECK(txn(reads + did("txn", "[[:r :x nil]]", "[[:r :x 18]]"), "serializable") ==
@@ -150,20 +150,20 @@ TEST_CASE("each key has its own beginning, in transactions too") {
 }
 
 TEST_CASE("a counter may begin anywhere") {
-  CHECK(judged_everywhere(did("increment", "nil", "8") + did("increment", "nil", "9") +
+  CHECK(checked_everywhere(did("increment", "nil", "8") + did("increment", "nil", "9") +
                           did("read", "nil", "9")) == "linearizable counter: valid");
-  CHECK(judged_everywhere(did("increment", "nil", "8") + did("increment", "nil", "8"))
+  CHECK(checked_everywhere(did("increment", "nil", "8") + did("increment", "nil", "8"))
             .starts_with("linearizable counter: invalid"));
   const std::string hundred = did("read", "nil", "100");
-  CHECK(judged_everywhere(hundred + did("add", "5", "5") + did("read", "nil", "105")) ==
+  CHECK(checked_everywhere(hundred + did("add", "5", "5") + did("read", "nil", "105")) ==
         "counter: valid");
-  CHECK(judged_everywhere(hundred + did("add", "5", "5") + did("read", "nil", "5")) ==
+  CHECK(checked_everywhere(hundred + did("add", "5", "5") + did("read", "nil", "5")) ==
         "counter: invalid CNT001");
-  CHECK(judged_everywhere(hundred + did("increment", "nil", "101")) ==
+  CHECK(checked_everywhere(hundred + did("increment", "nil", "101")) ==
         "linearizable counter: valid");
-  CHECK(judged_everywhere(hundred + did("increment", "nil", "1"))
+  CHECK(checked_everywhere(hundred + did("increment", "nil", "1"))
             .starts_with("linearizable counter: invalid"));
-  CHECK(judged_everywhere(did("add", "5", "5") + did("read", "nil", "105")) ==
+  CHECK(checked_everywhere(did("add", "5", "5") + did("read", "nil", "105")) ==
         "counter: invalid CNT002");
 }
 
@@ -173,28 +173,28 @@ TEST_CASE("a queue is one whatever its operations are called") {
       CAPTURE(put);
       CAPTURE(take);
       const std::string one = did(put, "1", "1");
-      CHECK(judged_everywhere(one + did(take, "nil", "1")) == "linearizable queue: valid");
-      CHECK(judged_everywhere(one + did(take, "nil", "99")) ==
+      CHECK(checked_everywhere(one + did(take, "nil", "1")) == "linearizable queue: valid");
+      CHECK(checked_everywhere(one + did(take, "nil", "99")) ==
             "linearizable queue: invalid LIN010");
     }
   }
   // A rejected element is not in the container.
-  CHECK(judged_everywhere(did("offer", "1", "false") + did("poll", "nil", "nil")) ==
+  CHECK(checked_everywhere(did("offer", "1", "false") + did("poll", "nil", "nil")) ==
         "linearizable queue: valid");
-  CHECK(judged_everywhere(did("push", "1", "true") + did("pop", "nil", "1")) ==
+  CHECK(checked_everywhere(did("push", "1", "true") + did("pop", "nil", "1")) ==
         "linearizable stack: valid");
 }
 
 TEST_CASE("logs with offsets stay logs") {
   const std::string log = did("send", "[[:send 0 1]]", "[[:send 0 [5 1]]]") +
                           did("poll", "[[:poll]]", "[[:poll {0 [[5 1]]}]]");
-  CHECK(judged(written(log, Notation::kNumberedEdn)) == "kafka: valid");
+  CHECK(evaluated(written(log, Notation::kNumberedEdn)) == "kafka: valid");
 }
 
 TEST_CASE("true and false are answers, not texts") {
   const std::string add = did("add", "1", "true");
   const auto set = [](const std::string& events) {
-    return judged_everywhere(events, "linearizable", "set");
+    return checked_everywhere(events, "linearizable", "set");
   };
   CHECK(set(add) == "linearizable set: valid");
   CHECK(set(add + add) == "linearizable set: invalid LIN000");
@@ -205,28 +205,28 @@ TEST_CASE("true and false are answers, not texts") {
   CHECK(set(add + did("contains", "1", "false")) == "linearizable set: invalid LIN014");
   CHECK(set(did("add", "5", "5") + did("contains", "5", "0")) ==
         "linearizable set: invalid LIN014");
-  CHECK(judged_everywhere(did("insert", "1", "true") + did("delete", "1", "true") +
+  CHECK(checked_everywhere(did("insert", "1", "true") + did("delete", "1", "true") +
                           did("contains", "1", "true")) == "linearizable set: invalid LIN000");
-  CHECK(judged_everywhere(did("add", "5", "ok") + did("add", "5", "true") +
+  CHECK(checked_everywhere(did("add", "5", "ok") + did("add", "5", "true") +
                           did("read", "nil", "10")) == "counter: valid");
-  CHECK(judged_everywhere(did("lock", "nil", "true") + did("lock", "nil", "false", 1)) ==
+  CHECK(checked_everywhere(did("lock", "nil", "true") + did("lock", "nil", "false", 1)) ==
         "linearizable mutex: valid");
-  CHECK(judged_everywhere(did("write", "1", "true") + did("cas", "[1 2]", "true") +
+  CHECK(checked_everywhere(did("write", "1", "true") + did("cas", "[1 2]", "true") +
                           did("cas", "[1 3]", "false") + did("read", "nil", "2")) ==
         "linearizable cas-register: valid");
   const std::string absent = did("put-if-absent", "1", "true");
-  CHECK(judged_everywhere(absent + did("put-if-absent", "2", "false") + did("read", "nil", "1")) ==
+  CHECK(checked_everywhere(absent + did("put-if-absent", "2", "false") + did("read", "nil", "1")) ==
         "linearizable cas-register: valid");
-  CHECK(judged_everywhere(absent + did("put-if-absent", "2", "true")) ==
+  CHECK(checked_everywhere(absent + did("put-if-absent", "2", "true")) ==
         "linearizable cas-register: invalid LIN004");
-  CHECK(judged_everywhere(absent + did("putIfAbsent", "2", "1")) ==
+  CHECK(checked_everywhere(absent + did("putIfAbsent", "2", "1")) ==
         "linearizable cas-register: valid");
 }
 
 TEST_CASE("who reads after a delete reads nothing") {
   const std::string deleted = did("write", "1", "1") + did("delete", "nil", "true");
-  CHECK(judged_everywhere(deleted + did("read", "nil", "nil")) == "linearizable register: valid");
-  CHECK(judged_everywhere(deleted + did("read", "nil", "1")) ==
+  CHECK(checked_everywhere(deleted + did("read", "nil", "nil")) == "linearizable register: valid");
+  CHECK(checked_everywhere(deleted + did("read", "nil", "1")) ==
         "linearizable register: invalid LIN001");
 }
 
@@ -236,56 +236,56 @@ TEST_CASE("an operation on a counter that returns a number is held to it") {
            a + "\n1 ok " + function + ' ' + b + '\n';
   };
   for (const char* function : {"increment", "incr", "incrementAndGet"}) {
-    CHECK(judged_everywhere(both(function, "2", "1")) == "linearizable counter: valid");
-    CHECK(judged_everywhere(both(function, "1", "1")).starts_with("linearizable counter: invalid"));
+    CHECK(checked_everywhere(both(function, "2", "1")) == "linearizable counter: valid");
+    CHECK(checked_everywhere(both(function, "1", "1")).starts_with("linearizable counter: invalid"));
   }
-  CHECK(judged_everywhere(both("decrement", "-1", "-2")) == "linearizable counter: valid");
-  CHECK(judged_everywhere(both("decrement", "-1", "-1"))
+  CHECK(checked_everywhere(both("decrement", "-1", "-2")) == "linearizable counter: valid");
+  CHECK(checked_everywhere(both("decrement", "-1", "-1"))
             .starts_with("linearizable counter: invalid"));
-  CHECK(judged_everywhere(both("fetch-and-increment", "0", "1")) == "linearizable counter: valid");
-  CHECK(judged_everywhere(both("getAndIncrement", "0", "0"))
+  CHECK(checked_everywhere(both("fetch-and-increment", "0", "1")) == "linearizable counter: valid");
+  CHECK(checked_everywhere(both("getAndIncrement", "0", "0"))
             .starts_with("linearizable counter: invalid"));
-  CHECK(judged_everywhere(did("add-and-get", "5", "5") + did("add-and-get", "5", "10")) ==
+  CHECK(checked_everywhere(did("add-and-get", "5", "5") + did("add-and-get", "5", "10")) ==
         "linearizable counter: valid");
-  CHECK(judged_everywhere(did("fetch-and-add", "5", "0") + did("fetch-and-add", "2", "5") +
+  CHECK(checked_everywhere(did("fetch-and-add", "5", "0") + did("fetch-and-add", "2", "5") +
                           did("read", "nil", "7")) == "linearizable counter: valid");
-  CHECK(judged_everywhere(did("fetch-and-add", "5", "0") + did("fetch-and-add", "2", "0"))
+  CHECK(checked_everywhere(did("fetch-and-add", "5", "0") + did("fetch-and-add", "2", "0"))
             .starts_with("linearizable counter: invalid"));
   // Jepsen's clients echo the argument of an add, regardless of what other operations return.
-  CHECK(judged_everywhere(did("add", "5", "5") + did("add", "5", "5") + did("read", "nil", "10")) ==
+  CHECK(checked_everywhere(did("add", "5", "5") + did("add", "5", "5") + did("read", "nil", "10")) ==
         "counter: valid");
-  CHECK(judged_everywhere(did("increment", "nil", "1") + did("add", "5", "5") +
+  CHECK(checked_everywhere(did("increment", "nil", "1") + did("add", "5", "5") +
                           did("read", "nil", "6")) == "linearizable counter: valid");
-  CHECK(judged_everywhere(did("add", "2", "true") + did("fetch-and-add", "3", "2")) ==
+  CHECK(checked_everywhere(did("add", "2", "true") + did("fetch-and-add", "3", "2")) ==
         "linearizable counter: valid");
   // The output is not an echo if the function name says that it returns the sum, or if the output
   // is a separate field.
   for (const char* function : {"incrementAndGet", "addAndGet"}) {
-    CHECK(judged_everywhere(did(function, "1", "1") + did(function, "1", "1"))
+    CHECK(checked_everywhere(did(function, "1", "1") + did(function, "1", "1"))
               .starts_with("linearizable counter: invalid"));
   }
-  CHECK(judged("{\"op\":\"increment\",\"input\":1,\"output\":1,\"call\":1,\"return\":2}\n"
+  CHECK(evaluated("{\"op\":\"increment\",\"input\":1,\"output\":1,\"call\":1,\"return\":2}\n"
                "{\"op\":\"increment\",\"input\":1,\"output\":1,\"call\":3,\"return\":4}\n")
             .starts_with("linearizable counter: invalid"));
 }
 
 TEST_CASE("a cas that was answered with false has met another value") {
   const std::string write = did("write", "1", "1");
-  CHECK(judged_everywhere(write + did("cas", "[1 2]", "false"))
+  CHECK(checked_everywhere(write + did("cas", "[1 2]", "false"))
             .starts_with("linearizable cas-register: invalid"));
-  CHECK(judged_everywhere(write + did("cas", "[2 3]", "false")) ==
+  CHECK(checked_everywhere(write + did("cas", "[2 3]", "false")) ==
         "linearizable cas-register: valid");
   // For other failures, the reason is unknown.
   const std::string failed = "0 invoke cas [1 2]\n0 fail cas [1 2]\n";
-  CHECK(judged_everywhere(write + failed) == "linearizable cas-register: valid");
-  CHECK(judged_everywhere(write + failed + did("cas", "[1 2]", "false")) ==
+  CHECK(checked_everywhere(write + failed) == "linearizable cas-register: valid");
+  CHECK(checked_everywhere(write + failed + did("cas", "[1 2]", "false")) ==
         "linearizable cas-register: valid");
 }
 
 TEST_CASE("what is put in may be a word that answers elsewhere") {
-  CHECK(judged_everywhere(did("enqueue", "false", "false") + did("dequeue", "nil", "false")) ==
+  CHECK(checked_everywhere(did("enqueue", "false", "false") + did("dequeue", "nil", "false")) ==
         "linearizable queue: valid");
-  CHECK(judged_everywhere(did("setnx", "7", "1") + did("setnx", "8", "0") +
+  CHECK(checked_everywhere(did("setnx", "7", "1") + did("setnx", "8", "0") +
                           did("read", "nil", "7")) == "linearizable cas-register: valid");
 }
 
@@ -298,7 +298,7 @@ TEST_CASE("a time is one whatever it is called") {
   const std::string read = R"("f":"read","value":null,"type":)";
   for (const char* name : {"time", "timestamp", "ts", "time_ms"}) {
     CAPTURE(name);
-    CHECK(judged(line(name, 0, write + "\"invoke\"", 1000) + line(name, 0, write + "\"ok\"", 1100) +
+    CHECK(evaluated(line(name, 0, write + "\"invoke\"", 1000) + line(name, 0, write + "\"ok\"", 1100) +
                  line(name, 1, read + "\"invoke\"", 900) + line(name, 1, read + "\"ok\"", 1050)) ==
           "linearizable register: valid");
   }
@@ -318,40 +318,40 @@ TEST_CASE("where only final reads must know everything, others may be behind") {
     adds += event(0, std::string(":type :invoke, :f :add, :value ") + delta) +
             event(0, std::string(":type :ok, :f :add, :value ") + delta);
   }
-  CHECK(judged(adds + read(0, "3", false) + read(0, "-2", true)) == "counter eventual: valid");
-  CHECK(judged(adds + read(0, "3", true)) == "counter eventual: invalid CNT002");
-  CHECK(judged(adds + read(0, "4", false) + read(0, "-2", true)) ==
+  CHECK(evaluated(adds + read(0, "3", false) + read(0, "-2", true)) == "counter eventual: valid");
+  CHECK(evaluated(adds + read(0, "3", true)) == "counter eventual: invalid CNT002");
+  CHECK(evaluated(adds + read(0, "4", false) + read(0, "-2", true)) ==
         "counter eventual: invalid CNT002");
-  CHECK(judged(adds + read(0, "3", false) + read(0, "-2", false)) == "counter: invalid CNT002");
+  CHECK(evaluated(adds + read(0, "3", false) + read(0, "-2", false)) == "counter: invalid CNT002");
   // An indeterminate add is applied entirely or not at all.
   const std::string in_doubt =
       event(1, ":type :invoke, :f :add, :value 100") + event(1, ":type :info, :f :add, :value 100");
   for (const char* sum : {"-2", "98"}) {
-    CHECK(judged(adds + in_doubt + read(0, sum, true)) == "counter eventual: valid");
+    CHECK(evaluated(adds + in_doubt + read(0, sum, true)) == "counter eventual: valid");
   }
-  CHECK(judged(adds + in_doubt + read(0, "55", true)) == "counter eventual: invalid CNT004");
+  CHECK(evaluated(adds + in_doubt + read(0, "55", true)) == "counter eventual: invalid CNT004");
   // Maelstrom's history.txt does not mark final reads, so each process's last read counts as final.
   const std::string unmarked = adds + read(0, "3", false) + read(0, "-2", false);
-  CHECK(judged(unmarked, "counter", "eventual") == "counter eventual: valid");
-  CHECK(judged(unmarked + read(1, "3", false), "counter", "eventual") ==
+  CHECK(evaluated(unmarked, "counter", "eventual") == "counter eventual: valid");
+  CHECK(evaluated(unmarked + read(1, "3", false), "counter", "eventual") ==
         "counter eventual: invalid CNT002");
   // Process 1 reads and its next add times out, so the faults had not yet ended.
   const std::string cut_off = adds + read(1, "3", false) + in_doubt + read(0, "-2", false);
-  CHECK(judged(cut_off, "counter", "eventual") == "counter eventual: valid");
+  CHECK(evaluated(cut_off, "counter", "eventual") == "counter eventual: valid");
   // Non-final reads may miss every add, so without a final read nothing shows that the adds were
   // kept.
   const std::string timed_out = event(2, ":type :invoke, :f :read, :value nil", true) +
                                 event(2, ":type :info, :f :read, :value nil", true);
-  CHECK(judged(adds + read(0, "0", false) + timed_out) == "counter eventual: unknown");
+  CHECK(evaluated(adds + read(0, "0", false) + timed_out) == "counter eventual: unknown");
   // Replicas must agree only in the reads marked as final.
   const std::string behind = adds + read(1, "3", false) + read(0, "-2", true);
-  CHECK(judged(behind + read(2, "-2", true), "convergence") == "convergence: valid");
-  CHECK(judged(behind + read(2, "3", true), "convergence") == "convergence: invalid CVG001");
+  CHECK(evaluated(behind + read(2, "-2", true), "convergence") == "convergence: valid");
+  CHECK(evaluated(behind + read(2, "3", true), "convergence") == "convergence: invalid CVG001");
   // Our JSON Lines format preserves the final-read flags.
   std::ostringstream lines;
   write_jsonl(*read_text(behind).history, lines);
-  CHECK(judged(lines.str()) == "counter eventual: valid");
-  CHECK(judged(replaced(lines.str(), "true", "false")) == "counter: invalid CNT002");
+  CHECK(evaluated(lines.str()) == "counter eventual: valid");
+  CHECK(evaluated(replaced(lines.str(), "true", "false")) == "counter: invalid CNT002");
 }
 
 }  // namespace ordeal::checkers::testing

@@ -18,8 +18,8 @@ namespace ordeal::checkers::testing {
 namespace {
 
 // One history with its checker report and the model applied to it.
-struct Judged {
-  Judged(const History& of, const ModelRow& by, bool sequential, FailMeaning fail)
+struct Evaluated {
+  Evaluated(const History& of, const ModelSpec& by, bool sequential, FailMeaning fail)
       : history(of), model(by) {
     options.semantics.fail = fail;
     options.keep_order = true;
@@ -48,75 +48,75 @@ struct Judged {
   }
 
   const History& history;
-  const ModelRow& model;
+  const ModelSpec& model;
   CheckOptions options;
   Report report;
   Claim claim;
-  OwnModel own;
+  CustomModel own;
 };
 
 // Returns true if `orders` satisfies the definition, preserving real-time order per key or, for
 // sequential consistency, process order.
-bool is_right(const Judged& judged, const std::vector<std::vector<OperationId>>& orders) {
+bool is_right(const Evaluated& evaluated, const std::vector<std::vector<OperationId>>& orders) {
   std::vector<OperationId> all;
   for (const auto& order : orders) all.insert(all.end(), order.begin(), order.end());
-  const bool is_sequential = judged.report.checker == "sequential-consistency";
+  const bool is_sequential = evaluated.report.checker == "sequential-consistency";
   for (std::size_t late = 0; late < all.size(); ++late) {
-    if (!judged.own.may_happen(all[late])) return false;
+    if (!evaluated.own.may_happen(all[late])) return false;
     for (std::size_t early = 0; early < late; ++early) {
-      const Operation& a = judged.history.operation(all[early]);
-      const Operation& b = judged.history.operation(all[late]);
+      const Operation& a = evaluated.history.operation(all[early]);
+      const Operation& b = evaluated.history.operation(all[late]);
       if (all[early] == all[late]) return false;
       const bool breaks_time =
-          judged.own.must_happen(all[late]) && a.key == b.key && b.complete_event < a.invoke_event;
+          evaluated.own.must_happen(all[late]) && a.key == b.key && b.complete_event < a.invoke_event;
       const bool breaks_process = a.process == b.process && all[late] < all[early];
       if (is_sequential ? breaks_process : breaks_time) return false;
     }
   }
-  for (OperationId id = 0; id < judged.history.operations().size(); ++id) {
-    if (judged.own.must_happen(id) && std::ranges::find(all, id) == all.end()) return false;
+  for (OperationId id = 0; id < evaluated.history.operations().size(); ++id) {
+    if (evaluated.own.must_happen(id) && std::ranges::find(all, id) == all.end()) return false;
   }
-  for (const auto& ids : judged.history.by_key()) {
+  for (const auto& ids : evaluated.history.by_key()) {
     std::vector<OperationId> of_key;
     std::ranges::copy_if(all, std::back_inserter(of_key),
                          [&](OperationId id) { return std::ranges::count(ids, id) > 0; });
-    if (!judged.own.can_do(of_key)) return false;
+    if (!evaluated.own.can_do(of_key)) return false;
   }
   return true;
 }
 
-void tamper_with_orders(const Judged& judged, const Certificate& good, Splitmix& luck) {
+void tamper_with_orders(const Evaluated& evaluated, const Certificate& good, Splitmix& rng) {
   for (std::size_t at = 0; at < good.orders.size(); ++at) {
     for (std::size_t i = 0; i + 1 < good.orders[at].size(); ++i) {
       Certificate bad = good;
       std::swap(bad.orders[at][i], bad.orders[at][i + 1]);
-      REQUIRE(judged.accepts(bad, Verdict::kValid) == is_right(judged, bad.orders));
+      REQUIRE(evaluated.accepts(bad, Verdict::kValid) == is_right(evaluated, bad.orders));
       bad.orders[at].erase(bad.orders[at].begin() + static_cast<std::ptrdiff_t>(i));
-      REQUIRE(judged.accepts(bad, Verdict::kValid) == is_right(judged, bad.orders));
+      REQUIRE(evaluated.accepts(bad, Verdict::kValid) == is_right(evaluated, bad.orders));
       bad.orders[at].push_back(good.orders[at][i + 1]);
-      REQUIRE(judged.accepts(bad, Verdict::kValid) == is_right(judged, bad.orders));
+      REQUIRE(evaluated.accepts(bad, Verdict::kValid) == is_right(evaluated, bad.orders));
       bad = good;
-      const std::uint64_t other = luck.below(judged.history.operations().size());
+      const std::uint64_t other = rng.below(evaluated.history.operations().size());
       bad.orders[at].insert(bad.orders[at].begin() + static_cast<std::ptrdiff_t>(i),
                             static_cast<OperationId>(other));
-      REQUIRE(judged.accepts(bad, Verdict::kValid) == is_right(judged, bad.orders));
+      REQUIRE(evaluated.accepts(bad, Verdict::kValid) == is_right(evaluated, bad.orders));
     }
   }
 }
 
 // Checks that no sub-history of a valid history is accepted as proof of a violation.
-void offer_parts(const Judged& judged, Splitmix& luck) {
+void offer_parts(const Evaluated& evaluated, Splitmix& rng) {
   for (int i = 0; i < 8; ++i) {
     Certificate part;
     if (i % 2 == 0) {
-      part.until = static_cast<EventNumber>(luck.below(judged.history.event_end() + 1));
+      part.until = static_cast<EventNumber>(rng.below(evaluated.history.event_end() + 1));
     }
-    const std::uint64_t percent = 20 * luck.below(6);
-    for (OperationId id = 0; id < judged.history.operations().size(); ++id) {
-      if (luck.chance(percent) || (i > 3 && judged.own.changes(id))) part.part.push_back(id);
+    const std::uint64_t percent = 20 * rng.below(6);
+    for (OperationId id = 0; id < evaluated.history.operations().size(); ++id) {
+      if (rng.chance(percent) || (i > 3 && evaluated.own.changes(id))) part.part.push_back(id);
     }
-    const bool is_accepted = judged.accepts(part, Verdict::kInvalid);
-    if (is_accepted) REQUIRE(judged.report.verdict == Verdict::kInvalid);
+    const bool is_accepted = evaluated.accepts(part, Verdict::kInvalid);
+    if (is_accepted) REQUIRE(evaluated.report.verdict == Verdict::kInvalid);
   }
 }
 
@@ -125,27 +125,27 @@ void offer_parts(const Judged& judged, Splitmix& luck) {
 TEST_CASE("a model of the caller's own certifies what it judged, and accepts nothing else") {
   std::uint64_t valid = 0;
   std::uint64_t invalid = 0;
-  for (const ModelRow& model : linearizability_models()) {
+  for (const ModelSpec& model : linearizability_models()) {
     CAPTURE(model.name);
     if (model.functions[0] == Function::kTxn) continue;  // not generated by RandomObjects
-    ModelRow own = model;
+    ModelSpec own = model;
     own.name = "own";  // a name unknown to the verifier
     for (std::uint64_t seed = 0; seed < histories_wanted(400); ++seed) {
       CAPTURE(seed);
-      Splitmix luck(seed);
+      Splitmix rng(seed);
       const History history = RandomObjects(seed, model.name).history(8, seed % 3 == 0 ? 0 : 40);
       const std::string text = text_of(history);
       CAPTURE(text);
       const FailMeaning fail = seed % 5 == 0 ? FailMeaning::kInDoubt : FailMeaning::kNeverHappened;
-      const Judged judged(history, own, seed % 4 < 2, fail);
-      if (!judged.report.refusal.empty()) continue;
-      REQUIRE(judged.report.proof);
-      const Verification answer = verify_by_model(history, judged.claim, *judged.report.proof, own);
+      const Evaluated evaluated(history, own, seed % 4 < 2, fail);
+      if (!evaluated.report.refusal.empty()) continue;
+      REQUIRE(evaluated.report.proof);
+      const Verification answer = verify_by_model(history, evaluated.claim, *evaluated.report.proof, own);
       CAPTURE(answer.why);
       REQUIRE(answer.outcome == Verification::Outcome::kVerified);
-      ++(judged.report.verdict == Verdict::kValid ? valid : invalid);
-      tamper_with_orders(judged, *judged.report.proof, luck);
-      offer_parts(judged, luck);
+      ++(evaluated.report.verdict == Verdict::kValid ? valid : invalid);
+      tamper_with_orders(evaluated, *evaluated.report.proof, rng);
+      offer_parts(evaluated, rng);
     }
   }
   CAPTURE(valid);

@@ -86,7 +86,7 @@ TEST_CASE("what is planted in a large good history is found by name, and shown b
     shape.fail_percent = 2;
     shape.info_percent = 1;
     shape.registers = planted.registers;
-    const CheckerRow* strict = find_checker("strict-serializable");
+    const CheckerSpec* strict = find_checker("strict-serializable");
     const History good = TransactionGenerator(shape, 11).run();
     CHECK(problem_with(good, {}, strict->check(good, {})) == "");
     CHECK(strict->check(good, {}).verdict == Verdict::kValid);

@@ -18,7 +18,7 @@ namespace ordeal::checkers::testing {
 // indeterminate.
 class RandomObjects {
  public:
-  RandomObjects(std::uint64_t seed, std::string_view model) : luck_(seed), model_(model) {}
+  RandomObjects(std::uint64_t seed, std::string_view model) : rng_(seed), model_(model) {}
 
   // Returns a history with `operations` invocations. Each operation misbehaves, for example by
   // returning a wrong result, with probability `wrong_percent`.
@@ -30,7 +30,7 @@ class RandomObjects {
     std::uint64_t invoked = 0;
     std::vector<bool> holds(names.size());
     for (std::int64_t now = 0;; ++now) {
-      const std::size_t client = luck_.below(names.size());
+      const std::size_t client = rng_.below(names.size());
       const Value process = Value::integer(names[client]);
       const Operation* open = builder.open_operation(process);
       if (open == nullptr) {
@@ -39,11 +39,11 @@ class RandomObjects {
         continue;
       }
       Conclusion conclusion{.time_ns = now, .process = process};
-      const std::uint64_t fate = luck_.below(100);
+      const std::uint64_t fate = rng_.below(100);
       if (fate < 5) conclusion.completion = Completion::kInfo;
       if (fate >= 5 && fate < 10) conclusion.completion = Completion::kFail;
       Contents& contents = objects[builder.key_of(*open)];
-      const bool wrong = luck_.chance(wrong_percent);
+      const bool wrong = rng_.chance(wrong_percent);
       if (conclusion.completion == Completion::kOk &&
           !take_effect(builder, *open, contents, wrong, conclusion.output)) {
         conclusion.completion = Completion::kFail;
@@ -69,15 +69,15 @@ class RandomObjects {
 
   Invocation invocation(HistoryBuilder& builder, Value process, std::int64_t now, bool holds) {
     Invocation made{.time_ns = now, .process = process};
-    made.key = Value::integer(static_cast<std::int64_t>(luck_.below(2)));
-    const bool first = luck_.chance(50);
+    made.key = Value::integer(static_cast<std::int64_t>(rng_.below(2)));
+    const bool first = rng_.chance(50);
     const Value fresh = Value::integer(++last_value_ % 1000);
     if (model_ == "register" || model_ == "cas-register") {
       made.function = first ? Function::kRead : Function::kWrite;
-      if (!first) made.input = luck_.chance(70) ? fresh : small();
-      if (!first && model_ == "cas-register" && luck_.chance(50)) {
+      if (!first) made.input = rng_.chance(70) ? fresh : small();
+      if (!first && model_ == "cas-register" && rng_.chance(50)) {
         made.function = Function::kCas;
-        made.expected = Value::integer(last_value_ - 1 - static_cast<std::int64_t>(luck_.below(3)));
+        made.expected = Value::integer(last_value_ - 1 - static_cast<std::int64_t>(rng_.below(3)));
       }
     } else if (model_ == "multi-register") {
       made.key = Value::nil();
@@ -89,11 +89,11 @@ class RandomObjects {
     } else if (model_.ends_with("queue") || model_ == "stack") {
       made.function = model_ == "stack" ? (first ? Function::kPush : Function::kPop)
                                         : (first ? Function::kEnqueue : Function::kDequeue);
-      if (first) made.input = luck_.chance(90) ? fresh : small();
+      if (first) made.input = rng_.chance(90) ? fresh : small();
     } else if (first) {
       made.function = Function::kRead;
     } else if (model_ == "set") {
-      made.function = luck_.chance(70) ? Function::kAdd : Function::kRemove;
+      made.function = rng_.chance(70) ? Function::kAdd : Function::kRemove;
       made.input = small();
     } else if (model_ == "counter") {
       made.function = Function::kAdd;
@@ -102,8 +102,8 @@ class RandomObjects {
       made.function = Function::kAppend;
       made.input = fresh;
       if (model_ == "kv") {
-        const std::int64_t named = luck_.chance(97) ? last_value_ : last_value_ % 3;
-        made.function = luck_.chance(80) ? Function::kAppend : Function::kWrite;
+        const std::int64_t named = rng_.chance(97) ? last_value_ : last_value_ % 3;
+        made.function = rng_.chance(80) ? Function::kAppend : Function::kWrite;
         made.input = builder.values().string("a" + std::to_string(named) + ";");
       }
     }
@@ -113,9 +113,9 @@ class RandomObjects {
   // Returns the micro-operations of a random transaction over a few registers and values.
   Value parts(ValuePool& pool) {
     std::vector<Value> all;
-    for (std::uint64_t i = 0; i < 1 + luck_.below(3); ++i) {
-      const bool reads = luck_.chance(50);
-      const Value key = Value::integer(static_cast<std::int64_t>(luck_.below(3)));
+    for (std::uint64_t i = 0; i < 1 + rng_.below(3); ++i) {
+      const bool reads = rng_.chance(50);
+      const Value key = Value::integer(static_cast<std::int64_t>(rng_.below(3)));
       const Value value = reads ? Value::nil() : small();
       all.push_back(pool.list(std::vector<Value>{pool.string(reads ? "r" : "w"), key, value}));
     }
@@ -139,7 +139,7 @@ class RandomObjects {
     return pool.list(all);
   }
 
-  Value small() { return Value::integer(1 + static_cast<std::int64_t>(luck_.below(4))); }
+  Value small() { return Value::integer(1 + static_cast<std::int64_t>(rng_.below(4))); }
 
   // Applies `operation` to `contents` and sets `output`. Returns false if the object rejects it.
   bool take_effect(HistoryBuilder& builder, const Operation& operation, Contents& contents,
@@ -169,8 +169,8 @@ class RandomObjects {
         return true;
       case Function::kDequeue:
       case Function::kPop: {
-        if (values.empty() || (wrong && luck_.chance(30))) return true;
-        const std::size_t next = wrong               ? luck_.below(values.size())
+        if (values.empty() || (wrong && rng_.chance(30))) return true;
+        const std::size_t next = wrong               ? rng_.below(values.size())
                                  : model_ == "stack" ? values.size() - 1
                                                      : 0;
         output = values[next];
@@ -199,7 +199,7 @@ class RandomObjects {
     if (model_ == "counter") return Value::integer(contents.number + (wrong ? 1 : 0));
     if (model_ == "kv") return builder.values().string(contents.text + (wrong ? "b" : ""));
     if (model_.ends_with("register")) {
-      if (wrong) return Value::integer(last_value_ - static_cast<std::int64_t>(luck_.below(6)));
+      if (wrong) return Value::integer(last_value_ - static_cast<std::int64_t>(rng_.below(6)));
       return contents.values.empty() ? Value::nil() : contents.values.front();
     }
     std::vector<Value> all(contents.values.begin(), contents.values.end());
@@ -207,7 +207,7 @@ class RandomObjects {
     return builder.values().list(all);
   }
 
-  Splitmix luck_;
+  Splitmix rng_;
   std::string_view model_;
   std::int64_t last_value_ = 0;
 };

@@ -9,19 +9,19 @@ namespace ordeal::checkers::testing {
 
 // Returns a small random history of up to three processes and two registers with unique values. A
 // read returns nil or the value of any write to its key, including a later write.
-inline History random_sessions(Splitmix& luck) {
+inline History random_sessions(Splitmix& rng) {
   HistoryBuilder builder;
-  const std::size_t count = 4 + luck.below(5);
-  const std::size_t keys = 1 + luck.below(2);
+  const std::size_t count = 4 + rng.below(5);
+  const std::size_t keys = 1 + rng.below(2);
   std::vector<std::vector<std::int64_t>> written(keys);
   std::vector<Invocation> asked;
   for (std::size_t i = 0; i < count; ++i) {
     Invocation one;
-    const std::size_t key = luck.below(keys);
+    const std::size_t key = rng.below(keys);
     one.key = builder.values().string(key == 0 ? "x" : "y");
-    one.process = Value::integer(static_cast<std::int64_t>(luck.below(3)));
-    if (luck.chance(45)) {
-      one.function = luck.chance(15) ? Function::kCas : Function::kWrite;
+    one.process = Value::integer(static_cast<std::int64_t>(rng.below(3)));
+    if (rng.chance(45)) {
+      one.function = rng.chance(15) ? Function::kCas : Function::kWrite;
       one.input = Value::integer(static_cast<std::int64_t>(i) + 1);
       written[key].push_back(static_cast<std::int64_t>(i) + 1);
     }
@@ -29,8 +29,8 @@ inline History random_sessions(Splitmix& luck) {
   }
   const auto any_of = [&](Value key) {
     const auto& values = written[key == builder.values().string("x") ? 0 : 1];
-    const std::uint64_t at = luck.below(values.size() + 1);
-    if (luck.chance(1)) return Value::integer(77);
+    const std::uint64_t at = rng.below(values.size() + 1);
+    if (rng.chance(1)) return Value::integer(77);
     return at == values.size() ? Value::nil() : Value::integer(values[at]);
   };
   std::vector<bool> retired(3);
@@ -42,8 +42,8 @@ inline History random_sessions(Splitmix& luck) {
     Conclusion end;
     end.process = one.process;
     if (one.function == Function::kRead) end.output = any_of(one.key);
-    if (one.function == Function::kWrite && luck.chance(7)) {
-      end.completion = luck.chance(50) ? Completion::kInfo : Completion::kFail;
+    if (one.function == Function::kWrite && rng.chance(7)) {
+      end.completion = rng.chance(50) ? Completion::kInfo : Completion::kFail;
       retired[process] = end.completion == Completion::kInfo;
     }
     builder.complete(end);

@@ -20,7 +20,7 @@ bool is_no_verdict(const EventFile& file) {
   if (!read.history) return read.error.line > 0 && !read.error.message.empty();
   CheckOptions options;
   options.semantics = read.semantics;
-  return std::ranges::all_of(checkers(), [&](const CheckerRow& checker) {
+  return std::ranges::all_of(checkers(), [&](const CheckerSpec& checker) {
     return !checker.fits(*read.history) ||
            checker.check(*read.history, options).verdict == Verdict::kUnknown;
   });
@@ -60,32 +60,32 @@ void damage_each_event(const History& history, const EventFile& good) {
   }
 }
 
-void damage_at_random(EventFile& file, Splitmix& luck) {
-  for (std::uint64_t times = 1 + luck.below(3); times > 0; --times) {
+void damage_at_random(EventFile& file, Splitmix& rng) {
+  for (std::uint64_t times = 1 + rng.below(3); times > 0; --times) {
     if (file.lines.empty()) return;
-    const std::size_t at = luck.below(file.lines.size());
+    const std::size_t at = rng.below(file.lines.size());
     std::string& text = file.lines[at].text;
-    switch (luck.below(6)) {
+    switch (rng.below(6)) {
       case 0:
         file.lines.erase(file.lines.begin() + signed_of(at));
         break;
       case 1:
         file.lines.insert(file.lines.begin() + signed_of(at),
-                          file.lines[luck.below(file.lines.size())]);
+                          file.lines[rng.below(file.lines.size())]);
         break;
       case 2:
-        std::swap(file.lines[at], file.lines[luck.below(file.lines.size())]);
+        std::swap(file.lines[at], file.lines[rng.below(file.lines.size())]);
         break;
       case 3:
-        text[luck.below(text.size())] = static_cast<char>(luck.below(256));
+        text[rng.below(text.size())] = static_cast<char>(rng.below(256));
         break;
       case 4:
-        text.erase(luck.below(text.size()), 1 + luck.below(3));
+        text.erase(rng.below(text.size()), 1 + rng.below(3));
         break;
       default: {
         // Copy a fragment of the text to another position.
-        const std::size_t from = luck.below(text.size());
-        text.insert(luck.below(text.size()), text.substr(from, 1 + luck.below(6)));
+        const std::size_t from = rng.below(text.size());
+        text.insert(rng.below(text.size()), text.substr(from, 1 + rng.below(6)));
       }
     }
   }
@@ -96,7 +96,7 @@ void damage_at_random(EventFile& file, Splitmix& luck) {
 TEST_CASE("a lost invocation, a doubled event or a swapped pair is never judged") {
   for (const WorkloadSample& sample : workload_samples()) {
     CAPTURE(sample.checker);
-    const CheckerRow& checker = *find_checker(sample.checker);
+    const CheckerSpec& checker = *find_checker(sample.checker);
     REQUIRE(checker.fits(sample.history));
     for (const EventFile& file : files_of(sample.history)) {
       CAPTURE(file.format);
@@ -117,11 +117,11 @@ TEST_CASE("what is left of a damaged file crashes no checker, made for it or not
   std::uint64_t asked = 0;
   for (std::uint64_t seed = 0; seed < histories_wanted(6'000); ++seed) {
     CAPTURE(seed);
-    Splitmix luck(seed);
-    const History& history = samples[luck.below(samples.size())].history;
+    Splitmix rng(seed);
+    const History& history = samples[rng.below(samples.size())].history;
     std::vector<EventFile> files = files_of(history);
-    EventFile file = files[luck.below(files.size())];
-    damage_at_random(file, luck);
+    EventFile file = files[rng.below(files.size())];
+    damage_at_random(file, rng);
     const std::string text = file.text();
     CAPTURE(text);
     const HistoryFile read = read_text(text, file.format);
@@ -129,7 +129,7 @@ TEST_CASE("what is left of a damaged file crashes no checker, made for it or not
     CheckOptions options;
     options.semantics = read.semantics;
     options.steps_max = 100'000;
-    for (const CheckerRow& checker : checkers()) {
+    for (const CheckerSpec& checker : checkers()) {
       CAPTURE(checker.name);
       const Report report = checker.check(*read.history, options);
       ++asked;

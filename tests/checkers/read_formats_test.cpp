@@ -26,7 +26,7 @@ TEST_CASE("Knossos: a vector of maps without an index; nobody says what keys hel
       " {:process 6, :type :info, :f :read, :value nil, :error :timed-out}]\n";
   const HistoryFile file = read_text(text);
   CHECK(file.format == "knossos-edn");
-  CHECK_FALSE(file.semantics.is_initial_told);
+  CHECK_FALSE(file.semantics.is_initial_specified);
   CHECK(file.semantics.nil_read == NilRead::kNothingThere);
   CHECK(file.semantics.failed_cas == FailedCas::kNoInformation);
   CHECK(operations_read(text) ==
@@ -210,7 +210,7 @@ TEST_CASE("integers fall across a window's end: a long file of lists reads as a 
 }
 
 TEST_CASE("what transactions saw is read as it was written, lists that disagree as well") {
-  Splitmix luck(3);
+  Splitmix rng(3);
   for (std::uint64_t seed = 1; seed <= 20; ++seed) {
     TransactionShape shape;
     shape.transactions = 60;
@@ -220,11 +220,11 @@ TEST_CASE("what transactions saw is read as it was written, lists that disagree 
     std::string text = edn_text(history);
     for (int wrongs = 0; wrongs < 40;
          ++wrongs) {  // corrupt random elements of the lists read
-      const std::size_t at = std::min(text.find(":r ", luck.below(text.size())), text.size());
+      const std::size_t at = std::min(text.find(":r ", rng.below(text.size())), text.size());
       const std::size_t end = std::min(text.find(']', at), text.size());
       const std::size_t list = text.find(" [", at);
-      const std::size_t digit = list < end ? list + 2 + 2 * luck.below(4) : end;
-      if (digit < end && text[digit] != ' ') text[digit] = static_cast<char>('1' + luck.below(9));
+      const std::size_t digit = list < end ? list + 2 + 2 * rng.below(4) : end;
+      if (digit < end && text[digit] != ' ') text[digit] = static_cast<char>('1' + rng.below(9));
     }
     // Replace spaces with commas, which bypasses the parser's fast path.
     std::string with_commas = text;

@@ -20,11 +20,11 @@ std::string error_of(const HistoryFile& file) {
   return file.error.text();
 }
 
-void judge_if_read(const HistoryFile& file) {
+void check_if_read(const HistoryFile& file) {
   if (!file.history) return;
   CheckOptions options;
   options.semantics = file.semantics;
-  if (const CheckerRow* checker = checker_that_fits(*file.history)) {
+  if (const CheckerSpec* checker = checker_that_fits(*file.history)) {
     REQUIRE(verdict_name(checker->check(*file.history, options).verdict).size() > 0);
   }
 }
@@ -44,7 +44,7 @@ std::uint64_t percent_refused(const std::string& good, Read read) {
       CAPTURE(byte);
       const HistoryFile file = read(text);
       REQUIRE(problem_with_reading(text, file) == "");
-      judge_if_read(file);
+      check_if_read(file);
       ++tried;
       if (!file.history) ++refused;
     }

@@ -23,7 +23,7 @@ std::map<std::string, std::string> verdicts_of(HistoryFile file) {
   options.semantics = file.semantics;
   options.steps_max = 100'000;
   std::map<std::string, std::string> verdicts;
-  for (const CheckerRow& checker : checkers()) {
+  for (const CheckerSpec& checker : checkers()) {
     if (!checker.fits(*file.history)) continue;
     verdicts[std::string(checker.name)] =
         verdict_name(checker.check(*file.history, options).verdict);
@@ -32,16 +32,16 @@ std::map<std::string, std::string> verdicts_of(HistoryFile file) {
 }
 
 // Returns a random recording, small enough that about half are valid.
-Recorded recorded_at_random(Splitmix& luck) {
-  Recorded recorded(2 + luck.below(2));
+Recorded recorded_at_random(Splitmix& rng) {
+  Recorded recorded(2 + rng.below(2));
   std::uint64_t written = 0;
   for (RecordedSession& session : recorded) {
-    session.resize(1 + luck.below(3));
+    session.resize(1 + rng.below(3));
     for (RecordedTransaction& transaction : session) {
-      transaction.events.resize(1 + luck.below(3));
+      transaction.events.resize(1 + rng.below(3));
       for (RecordedEvent& event : transaction.events) {
-        event.is_write = luck.chance(50);
-        event.key = luck.below(2);
+        event.is_write = rng.chance(50);
+        event.key = rng.below(2);
         if (event.is_write) event.value = ++written;
       }
     }
@@ -58,7 +58,7 @@ Recorded recorded_at_random(Splitmix& luck) {
     for (RecordedTransaction& transaction : session) {
       for (RecordedEvent& event : transaction.events) {
         const auto& of_key = values[event.key];
-        if (!event.is_write) event.value = of_key[luck.below(of_key.size())];
+        if (!event.is_write) event.value = of_key[rng.below(of_key.size())];
       }
     }
   }
@@ -142,8 +142,8 @@ TEST_CASE("one history is judged the same in every format it is written in") {
   std::map<std::string, std::uint64_t> counts;
   for (std::uint64_t seed = 0; seed < histories_wanted(400); ++seed) {
     CAPTURE(seed);
-    Splitmix luck(seed);
-    Recorded recorded = recorded_at_random(luck);
+    Splitmix rng(seed);
+    Recorded recorded = recorded_at_random(rng);
     const std::string polysi = polysi_text(recorded);
     CAPTURE(polysi);
     const auto expected = verdicts_of(read_text(polysi));

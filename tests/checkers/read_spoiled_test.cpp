@@ -111,7 +111,7 @@ TEST_CASE("spoiled files of every format are read, or refused at a place") {
       REQUIRE(problem_with_reading(text, file) == "");
       if (!file.history) continue;
       ++read;
-      if (const CheckerRow* checker = checker_that_fits(*file.history)) {
+      if (const CheckerSpec* checker = checker_that_fits(*file.history)) {
         CheckOptions options;
         options.semantics = file.semantics;
         REQUIRE(verdict_name(checker->check(*file.history, options).verdict).size() > 0);

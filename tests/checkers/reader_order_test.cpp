@@ -29,10 +29,10 @@ constexpr std::size_t kMany = 100'000;
 // Returns a small valid history of replicated registers with delayed messages, in which some reads
 // are then changed.
 History almost_copies(std::uint64_t seed, std::size_t operations, std::uint64_t percent_changed) {
-  Splitmix luck(seed);
+  Splitmix rng(seed);
   CopiesPlan plan;
-  plan.delivery = luck.chance(50) ? Delivery::kLastComes : Delivery::kInOrder;
-  plan.operations = operations + luck.below(5);
+  plan.delivery = rng.chance(50) ? Delivery::kLastComes : Delivery::kInOrder;
+  plan.operations = operations + rng.below(5);
   plan.copies = 3;
   plan.processes = 3;
   plan.keys = 2;
@@ -52,8 +52,8 @@ History almost_copies(std::uint64_t seed, std::size_t operations, std::uint64_t 
     end.output = operation.output;
     if (operation.function == Function::kWrite) written[key].push_back(operation.input);
     const bool is_changed = operation.function == Function::kRead && !written[key].empty() &&
-                            luck.chance(percent_changed);
-    if (is_changed) end.output = written[key][luck.below(written[key].size())];
+                            rng.chance(percent_changed);
+    if (is_changed) end.output = written[key][rng.below(written[key].size())];
     builder.complete(end);
   }
   return builder.finish();
@@ -68,8 +68,8 @@ TEST_CASE("reader order: agrees with the definitions of pram and causal memory")
   options.shrink = false;  // the unshrunk witness must be invalid on its own
   options.keep_order = true;
   for (std::uint64_t seed = 0; seed < wanted; ++seed) {
-    Splitmix luck(seed);
-    const History history = seed % 2 == 0 ? random_sessions(luck) : almost_copies(seed, 8, 12);
+    Splitmix rng(seed);
+    const History history = seed % 2 == 0 ? random_sessions(rng) : almost_copies(seed, 8, 12);
     for (const char* model : {"causal-memory", "pram"}) {
       CAPTURE(seed);
       CAPTURE(model);

@@ -51,12 +51,12 @@ HistoryFile read_file(const fs::path& path) {
   return read_history(input);
 }
 
-Report judged(const HistoryFile& file, std::string_view checker, const std::string& model = {}) {
+Report evaluated(const HistoryFile& file, std::string_view checker, const std::string& model = {}) {
   REQUIRE_MESSAGE(file.history, file.error.text());
   CheckOptions options;
   options.semantics = file.semantics;
   options.model = model;
-  return Judge(*file.history, options).ask(*find_checker(checker));
+  return HistoryChecker(*file.history, options).ask(*find_checker(checker));
 }
 
 bool nothing_succeeded(const History& history) {
@@ -85,27 +85,27 @@ TEST_CASE("etcd logs of 2014 get the verdicts they are known for") {
   const auto expected = expected_in("etcd");
   for (const fs::path& path : histories_in("etcd")) {
     CAPTURE(path.filename().string());
-    const Report report = judged(read_file(path), "linearizable", "cas-register");
+    const Report report = evaluated(read_file(path), "linearizable", "cas-register");
     CHECK(verdict_name(report.verdict) == expected.at(path.filename()).at(0));
   }
 }
 
 TEST_CASE("Knossos' own histories: those of cas-registers get their folder's verdict") {
   for (const bool good : {true, false}) {
-    std::uint64_t judged_ones = 0;
+    std::uint64_t checked_count = 0;
     for (const fs::path& path : histories_in(good ? "knossos/good" : "knossos/bad")) {
       CAPTURE(path.filename().string());
       const HistoryFile file = read_file(path);
-      const Report report = judged(file, "linearizable");
+      const Report report = evaluated(file, "linearizable");
       if (report.verdict == Verdict::kUnknown && !report.refusal.empty()) continue;
       if (nothing_succeeded(*file.history)) {
         CHECK(report.verdict == Verdict::kUnknown);
         continue;
       }
       CHECK(report.verdict == (good ? Verdict::kValid : Verdict::kInvalid));
-      ++judged_ones;
+      ++checked_count;
     }
-    MESSAGE(judged_ones << " histories of Knossos judged");
+    MESSAGE(checked_count << " histories of Knossos judged");
   }
 }
 
@@ -113,7 +113,7 @@ TEST_CASE("Porcupine's key-value logs get the verdict in their name") {
   for (const fs::path& path : histories_in("kv")) {
     CAPTURE(path.filename().string());
     const bool good = path.stem().string().ends_with("-ok");
-    const Report report = judged(read_file(path), "linearizable", "kv");
+    const Report report = evaluated(read_file(path), "linearizable", "kv");
     CHECK(report.verdict == (good ? Verdict::kValid : Verdict::kInvalid));
   }
 }
@@ -123,7 +123,7 @@ TEST_CASE("queues and stacks get the verdicts two monitors agree on") {
   for (const fs::path& path : histories_in("queue_stack")) {
     CAPTURE(path.filename().string());
     const auto& row = expected.at(path.filename());
-    CHECK(verdict_name(judged(read_file(path), "linearizable", row.at(0)).verdict) == row.at(1));
+    CHECK(verdict_name(evaluated(read_file(path), "linearizable", row.at(0)).verdict) == row.at(1));
   }
 }
 
@@ -147,13 +147,13 @@ TEST_CASE("Jepsen's own histories get the verdict of their workload, which is re
   for (const Known& row : known) {
     CAPTURE(row.file);
     const HistoryFile file = read_file(shared_data("jepsen") / row.file);
-    const Report report = judged(file, row.checker);
+    const Report report = evaluated(file, row.checker);
     CHECK(report.verdict == row.verdict);
     CHECK(report.code == row.code);
-    const CheckerRow* chosen = checker_that_fits(*file.history);
+    const CheckerSpec* chosen = checker_that_fits(*file.history);
     REQUIRE(chosen != nullptr);
     if (row.is_recognised) CHECK(chosen->name == row.checker);
-    CHECK(judged(file, chosen->name).verdict == row.verdict);
+    CHECK(evaluated(file, chosen->name).verdict == row.verdict);
   }
   const HistoryFile file = read_file(shared_data("jepsen") / "bank-neg.edn");
   CheckOptions options;
@@ -173,13 +173,13 @@ TEST_CASE("no certificate of a recorded history is refused, and no report contra
       CheckOptions options;
       options.semantics = file.semantics;
       options.keep_order = true;
-      Judge judge(*file.history, options);
-      for (const CheckerRow& checker : checkers()) {
+      HistoryChecker history_checker(*file.history, options);
+      for (const CheckerSpec& checker : checkers()) {
         if (!checker.fits(*file.history)) continue;
         CAPTURE(checker.name);
-        const Report report = judge.ask(checker);
+        const Report report = history_checker.ask(checker);
         CHECK(contradiction_in(report) == "");
-        CHECK(certify(judge, report).verification.outcome != Verification::Outcome::kRefused);
+        CHECK(certify(history_checker, report).verification.outcome != Verification::Outcome::kRefused);
       }
     }
   }

@@ -102,8 +102,8 @@ TEST_CASE("sessions: the history has what each step says, and a circle closes") 
   std::uint64_t circles = 0;
   for (std::uint64_t seed = 0; seed < histories_wanted(3'000); ++seed) {
     CAPTURE(seed);
-    Splitmix luck(seed);
-    const History history = random_sessions(luck);
+    Splitmix rng(seed);
+    const History history = random_sessions(rng);
     for (const std::string& name : names) {
       CAPTURE(name);
       const Report report = find_checker(name)->check(history, {});

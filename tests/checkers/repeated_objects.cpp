@@ -10,10 +10,10 @@ namespace {
 
 class Objects {
  public:
-  Objects(const RepeatedWorkload& workload, Splitmix& luck)
+  Objects(const RepeatedWorkload& workload, Splitmix& rng)
       : workload_(workload),
         model_(workload.model),
-        luck_(luck),
+        rng_(rng),
         stale_by_(std::clamp<std::size_t>(workload.operations / 6, 2, 60)) {}
 
   History run() {
@@ -21,7 +21,7 @@ class Objects {
     std::int64_t next_name = 0;
     for (Client& client : clients) client.name = next_name++;
     while (true) {
-      Client& client = clients[luck_.below(clients.size())];
+      Client& client = clients[rng_.below(clients.size())];
       const Value process = Value::integer(client.name);
       const Operation* open = builder_.open_operation(process);
       if (open == nullptr) {
@@ -30,14 +30,14 @@ class Objects {
         asked.process = process;
         builder_.invoke(asked);
         client.is_done = false;
-        client.is_doubtful = luck_.chance(workload_.doubt_percent);
+        client.is_doubtful = rng_.chance(workload_.doubt_percent);
         continue;
       }
       if (!client.is_done) {
-        const bool happens = !client.is_doubtful || luck_.chance(50);
+        const bool happens = !client.is_doubtful || rng_.chance(50);
         client.answer = happens ? perform(*open, client) : Conclusion{};
         client.is_done = true;
-        if (luck_.chance(70)) continue;
+        if (rng_.chance(70)) continue;
       }
       Conclusion end = client.answer;
       end.process = process;
@@ -59,11 +59,11 @@ class Objects {
     Conclusion answer = {};
   };
 
-  Value any() { return Value::integer(static_cast<std::int64_t>(luck_.below(workload_.values))); }
+  Value any() { return Value::integer(static_cast<std::int64_t>(rng_.below(workload_.values))); }
 
   Invocation ask(const Client& client) {
     Invocation asked;
-    const bool first = luck_.chance(50);
+    const bool first = rng_.chance(50);
     if (model_ == "queue" || model_ == "priority-queue") {
       asked.function = first ? Function::kEnqueue : Function::kDequeue;
     } else if (model_ == "stack") {
@@ -73,14 +73,14 @@ class Objects {
     } else if (!first) {
       asked.function = Function::kRead;
     } else if (model_ == "kv") {
-      asked.function = luck_.chance(90) ? Function::kAppend : Function::kWrite;
-      asked.input = builder_.values().string('x' + std::to_string(luck_.below(workload_.values)));
+      asked.function = rng_.chance(90) ? Function::kAppend : Function::kWrite;
+      asked.input = builder_.values().string('x' + std::to_string(rng_.below(workload_.values)));
       return asked;
     } else if (model_ == "set") {
-      asked.function = luck_.chance(60) ? Function::kAdd : Function::kRemove;
-    } else if (model_ == "cas-register" && luck_.chance(50)) {
+      asked.function = rng_.chance(60) ? Function::kAdd : Function::kRemove;
+    } else if (model_ == "cas-register" && rng_.chance(50)) {
       asked.function = Function::kCas;
-      asked.expected = luck_.chance(70) && !inside_.empty() ? inside_.back() : any();
+      asked.expected = rng_.chance(70) && !inside_.empty() ? inside_.back() : any();
     } else {
       asked.function = model_ == "counter"       ? Function::kAdd
                        : model_ == "append-list" ? Function::kAppend
@@ -167,7 +167,7 @@ class Objects {
 
   const RepeatedWorkload& workload_;
   std::string_view model_;
-  Splitmix& luck_;
+  Splitmix& rng_;
   std::size_t stale_by_;  // staleness, in updates
   HistoryBuilder builder_;
   std::uint64_t invoked_ = 0;
@@ -181,8 +181,8 @@ class Objects {
 
 }  // namespace
 
-History repeated_objects(const RepeatedWorkload& workload, Splitmix& luck) {
-  return Objects(workload, luck).run();
+History repeated_objects(const RepeatedWorkload& workload, Splitmix& rng) {
+  return Objects(workload, rng).run();
 }
 
 }  // namespace ordeal::checkers::testing

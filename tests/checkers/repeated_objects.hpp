@@ -30,6 +30,6 @@ struct RepeatedWorkload {
 };
 
 // Returns a random history of `workload`.
-History repeated_objects(const RepeatedWorkload& workload, Splitmix& luck);
+History repeated_objects(const RepeatedWorkload& workload, Splitmix& rng);
 
 }  // namespace ordeal::checkers::testing

@@ -53,14 +53,14 @@ Verdict searched(const History& history, std::string_view model, const Semantics
   return find_model(model)->search(history.operations(), ids, semantics, {}).verdict;
 }
 
-RepeatedWorkload small_workload(std::string_view model, Splitmix& luck) {
+RepeatedWorkload small_workload(std::string_view model, Splitmix& rng) {
   RepeatedWorkload workload{.model = model};
-  const bool has_few = luck.chance(40);
-  workload.operations = has_few ? 4 + luck.below(11) : 8 + luck.below(9);
-  workload.clients = 2 + luck.below(4);
-  workload.values = has_few ? 1 + luck.below(3) : 2 + luck.below(12);
-  workload.doubt_percent = luck.chance(50) ? 0 : 15;
-  workload.slip = kSlips[luck.below(5)];
+  const bool has_few = rng.chance(40);
+  workload.operations = has_few ? 4 + rng.below(11) : 8 + rng.below(9);
+  workload.clients = 2 + rng.below(4);
+  workload.values = has_few ? 1 + rng.below(3) : 2 + rng.below(12);
+  workload.doubt_percent = rng.chance(50) ? 0 : 15;
+  workload.slip = kSlips[rng.below(5)];
   return workload;
 }
 
@@ -70,8 +70,8 @@ void compare_small(std::string_view model) {
   const std::uint64_t wanted = histories_wanted(20'000);
   for (std::uint64_t seed = 0; seed < wanted; ++seed) {
     CAPTURE(seed);
-    Splitmix luck(seed);
-    const History history = repeated_objects(small_workload(model, luck), luck);
+    Splitmix rng(seed);
+    const History history = repeated_objects(small_workload(model, rng), rng);
     CheckOptions options;
     options.model = model;
     options.keep_order = true;
@@ -110,14 +110,14 @@ void decide_large(std::string_view model, Size size, std::uint64_t steps_each) {
       CAPTURE(seed);
       CAPTURE(size.clients);
       CAPTURE(static_cast<int>(slip));
-      Splitmix luck(seed);
+      Splitmix rng(seed);
       const History history = repeated_objects({.model = model,
                                                 .operations = size.operations,
                                                 .clients = size.clients,
                                                 .values = 100,
                                                 .doubt_percent = size.doubt_percent,
                                                 .slip = slip},
-                                               luck);
+                                               rng);
       CheckOptions options;
       options.model = model;
       options.steps_max = steps_each * size.operations;

@@ -30,22 +30,22 @@ const std::vector<std::string> kExact = {
 
 // Returns a history of a read-committed database. A read may miss the last few commits, but never
 // sees fewer than the previous read. Ten processes write 20 values to 50 keys.
-History read_committed_history(std::size_t transactions, Splitmix& luck) {
+History read_committed_history(std::size_t transactions, Splitmix& rng) {
   constexpr std::size_t kKeys = 50;
   std::vector<std::vector<std::string>> states = {std::vector<std::string>(kKeys, "nil")};
   std::string text;
   for (std::size_t txn = 0; txn < transactions; ++txn) {
     text += std::to_string(txn % 10) + ' ' + std::to_string(2 * txn) + ' ' +
             std::to_string(2 * txn + 1) + ':';
-    std::size_t behind = luck.below(std::min<std::size_t>(states.size(), 9));
-    for (int read = 0; read < 4; ++read, behind = luck.below(behind + 1)) {
-      const std::size_t key = luck.below(kKeys);
+    std::size_t behind = rng.below(std::min<std::size_t>(states.size(), 9));
+    for (int read = 0; read < 4; ++read, behind = rng.below(behind + 1)) {
+      const std::size_t key = rng.below(kKeys);
       text += " r k" + std::to_string(key) + ' ' + states[txn - behind][key] + ',';
     }
     states.push_back(states.back());
     for (const char* end : {",", "\n"}) {
-      const std::size_t key = luck.below(kKeys);
-      states.back()[key] = std::to_string(1 + luck.below(20));
+      const std::size_t key = rng.below(kKeys);
+      states.back()[key] = std::to_string(1 + rng.below(20));
       text += " w k" + std::to_string(key) + ' ' + states.back()[key] + end;
     }
   }
@@ -145,8 +145,8 @@ TEST_CASE("repeated values: a stale read may have seen an older write of its val
 }
 
 TEST_CASE("repeated values: thousands of transactions at read committed are decided") {
-  Splitmix luck(1);
-  const History history = read_committed_history(3'000, luck);
+  Splitmix rng(1);
+  const History history = read_committed_history(3'000, rng);
   CheckOptions options;
   options.steps_max = 5'000'000;
   CHECK(find_checker("read-atomic")->check(history, options).verdict == Verdict::kInvalid);

@@ -79,24 +79,24 @@ bool oracle_of_repeated(const History& history, const std::string& model, Value 
   return Choices(history, initial).any(model);
 }
 
-History random_repeated(Splitmix& luck) {
+History random_repeated(Splitmix& rng) {
   HistoryBuilder builder;
-  const std::size_t count = 4 + luck.below(6);
-  const std::size_t keys = 1 + luck.below(2);
-  const std::uint64_t values = 2 + luck.below(2);
-  const std::uint64_t processes = 2 + luck.below(2);
+  const std::size_t count = 4 + rng.below(6);
+  const std::size_t keys = 1 + rng.below(2);
+  const std::uint64_t values = 2 + rng.below(2);
+  const std::uint64_t processes = 2 + rng.below(2);
   std::vector<bool> retired(processes);
   const auto any_value = [&] {
-    return luck.chance(8) ? Value::nil()
-                          : Value::integer(1 + static_cast<std::int64_t>(luck.below(values)));
+    return rng.chance(8) ? Value::nil()
+                          : Value::integer(1 + static_cast<std::int64_t>(rng.below(values)));
   };
   for (std::size_t i = 0; i < count; ++i) {
-    const std::uint64_t process = luck.below(processes);
+    const std::uint64_t process = rng.below(processes);
     if (retired[process]) continue;
     Invocation asked{.process = Value::integer(static_cast<std::int64_t>(process))};
-    asked.key = builder.values().string(luck.below(keys) == 0 ? "x" : "y");
-    if (luck.chance(45)) {
-      asked.function = luck.chance(15) ? Function::kCas : Function::kWrite;
+    asked.key = builder.values().string(rng.below(keys) == 0 ? "x" : "y");
+    if (rng.chance(45)) {
+      asked.function = rng.chance(15) ? Function::kCas : Function::kWrite;
       asked.input = any_value();
       if (asked.function == Function::kCas) asked.expected = any_value();
     }
@@ -104,8 +104,8 @@ History random_repeated(Splitmix& luck) {
     Conclusion end;
     end.process = asked.process;
     if (asked.function == Function::kRead) end.output = any_value();
-    if (i > 1 && asked.function != Function::kRead && luck.chance(10)) {
-      end.completion = luck.chance(60) ? Completion::kInfo : Completion::kFail;
+    if (i > 1 && asked.function != Function::kRead && rng.chance(10)) {
+      end.completion = rng.chance(60) ? Completion::kInfo : Completion::kFail;
       retired[process] = end.completion == Completion::kInfo;
     }
     builder.complete(end);
@@ -113,7 +113,7 @@ History random_repeated(Splitmix& luck) {
   return builder.finish();
 }
 
-History late_news(Splitmix& luck, std::size_t operations) {
+History late_news(Splitmix& rng, std::size_t operations) {
   constexpr std::size_t kProcesses = 4;
   struct News {
     std::size_t key;
@@ -124,21 +124,21 @@ History late_news(Splitmix& luck, std::size_t operations) {
   std::vector<std::vector<News>> written(kProcesses);
   std::vector<std::vector<std::size_t>> heard(kProcesses, std::vector<std::size_t>(kProcesses));
   for (std::size_t i = 0; i < operations; ++i) {
-    const std::size_t self = luck.below(kProcesses);
+    const std::size_t self = rng.below(kProcesses);
     for (std::size_t other = 0; other < kProcesses; ++other) {
-      while (other != self && heard[self][other] < written[other].size() && luck.chance(50)) {
+      while (other != self && heard[self][other] < written[other].size() && rng.chance(50)) {
         const News& news = written[other][heard[self][other]++];
         copies[self][news.key] = news.value;
       }
     }
-    const std::size_t key = luck.below(2);
+    const std::size_t key = rng.below(2);
     Invocation asked{.process = Value::integer(static_cast<std::int64_t>(self))};
     asked.key = builder.values().string(key == 0 ? "x" : "y");
     Conclusion end;
     end.process = asked.process;
-    if (luck.chance(50)) {
+    if (rng.chance(50)) {
       asked.function = Function::kWrite;
-      asked.input = Value::integer(static_cast<std::int64_t>(luck.below(4)));
+      asked.input = Value::integer(static_cast<std::int64_t>(rng.below(4)));
       copies[self][key] = asked.input;
       written[self].push_back({key, asked.input});
     } else {

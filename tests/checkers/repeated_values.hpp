@@ -10,12 +10,12 @@ namespace ordeal::checkers::testing {
 // Returns a random sequential register history in which values, including the initial one, are
 // written repeatedly. It has up to three processes, one or two keys, two or three values and an
 // occasional indeterminate CAS.
-History random_repeated(Splitmix& luck);
+History random_repeated(Splitmix& rng);
 
 // Returns a PRAM-consistent history of `operations` operations. Four processes each write one of
 // four values to their own replicas of two registers, and apply each other process's writes in
 // order after some delay.
-History late_news(Splitmix& luck, std::size_t operations);
+History late_news(Splitmix& rng, std::size_t operations);
 
 // Returns true if `history` satisfies `model` for some assignment of reads to writes. Tries every
 // assignment, makes the values unique accordingly and calls oracle_of_sessions(). A read is

@@ -42,8 +42,8 @@ TEST_CASE("repeated values: every model agrees with its definition on random his
   std::vector<std::uint64_t> invalid(kModels.size());
   std::uint64_t certified = 0;
   for (std::uint64_t seed = 0; seed < histories_wanted(12'000); ++seed) {
-    Splitmix luck(seed);
-    const History history = random_repeated(luck);
+    Splitmix rng(seed);
+    const History history = random_repeated(rng);
     CheckOptions options;
     options.shrink = seed % 8 == 0;
     if (seed % 5 == 0) options.semantics.initial = Value::integer(1);
@@ -76,8 +76,8 @@ TEST_CASE("repeated values: what a model accepts, those it implies accept") {
   std::uint64_t pairs = 0;
   for (std::uint64_t seed = 0; seed < histories_wanted(3000); ++seed) {
     CAPTURE(seed);
-    Splitmix luck(seed);
-    const History history = random_repeated(luck);
+    Splitmix rng(seed);
+    const History history = random_repeated(rng);
     std::vector<Verdict> verdicts;
     for (const std::string& model : models) {
       verdicts.push_back(find_checker(model)->check(history, options).verdict);
@@ -97,15 +97,15 @@ TEST_CASE("repeated values: what a model accepts, those it implies accept") {
 }
 
 TEST_CASE("repeated values: a later write of the reader's own explains nothing, if others can") {
-  const auto judged = [](const std::string& text, const char* model) {
+  const auto evaluated = [](const std::string& text, const char* model) {
     return find_checker(model)->check(history_of(text), {}).verdict;
   };
   const std::string stale = "1 write 1 0 1\n1 write 2 2 3\n1 read 1 4 5\n";
-  CHECK(judged(stale, "read-your-writes") == Verdict::kInvalid);
-  CHECK(judged(stale + "1 write 1 6 7\n", "read-your-writes") == Verdict::kInvalid);
+  CHECK(evaluated(stale, "read-your-writes") == Verdict::kInvalid);
+  CHECK(evaluated(stale + "1 write 1 6 7\n", "read-your-writes") == Verdict::kInvalid);
   // Session models ignore real time, so the read may have seen another process's later write.
-  CHECK(judged(stale + "2 write 1 6 7\n", "read-your-writes") == Verdict::kValid);
-  CHECK(judged(stale + "2 write 1 6 7\n", "causal-memory") == Verdict::kValid);
+  CHECK(evaluated(stale + "2 write 1 6 7\n", "read-your-writes") == Verdict::kValid);
+  CHECK(evaluated(stale + "2 write 1 6 7\n", "causal-memory") == Verdict::kValid);
 }
 
 TEST_CASE("repeated values: what failed and may have happened is refused where it was seen") {
@@ -159,8 +159,8 @@ TEST_CASE("repeated values: processes that go their own ways are judged among a 
   // Each process has its own replica and receives the others' writes late but in order.
   for (std::uint64_t seed = 0; seed < histories_wanted(20); ++seed) {
     CAPTURE(seed);
-    Splitmix luck(seed);
-    const History history = late_news(luck, 120);
+    Splitmix rng(seed);
+    const History history = late_news(rng, 120);
     for (const char* model : {"pram", "monotonic-reads", "monotonic-writes", "read-your-writes"}) {
       CAPTURE(model);
       const Report report = find_checker(model)->check(history, {});

@@ -14,7 +14,7 @@
 namespace ordeal::checkers::testing {
 namespace {
 
-Report judge(const History& history, const std::string& level) {
+Report evaluate(const History& history, const std::string& level) {
   return find_checker(level)->check(history, {});
 }
 
@@ -36,7 +36,7 @@ TEST_CASE("every anomaly of registers is found, and the levels around it are tol
   for (const CanonicalRegisters& canonical : canonical_registers()) {
     CAPTURE(canonical.history);
     const History history = transactions_of(canonical.history);
-    const Report violated = judge(history, canonical.violated);
+    const Report violated = evaluate(history, canonical.violated);
     const std::string words = words_of(violated);
     CAPTURE(words);
     CHECK(violated.refusal == "");
@@ -44,7 +44,7 @@ TEST_CASE("every anomaly of registers is found, and the levels around it are tol
     CHECK(shows(violated, canonical.anomaly));
     CHECK(violated.witness_is_minimal);
     if (canonical.satisfied == nullptr) continue;
-    const Report satisfied = judge(history, canonical.satisfied);
+    const Report satisfied = evaluate(history, canonical.satisfied);
     const std::string allowed = words_of(satisfied);
     CAPTURE(allowed);
     CHECK(satisfied.verdict == Verdict::kValid);
@@ -53,7 +53,7 @@ TEST_CASE("every anomaly of registers is found, and the levels around it are tol
 
 TEST_CASE("who reads one failed write twice does not contradict itself") {
   const History history = transactions_of("1 0 1 fail: w x 7\n2 2 3: r x 7, r x 7\n");
-  const Report report = judge(history, "read-atomic");
+  const Report report = evaluate(history, "read-atomic");
   CHECK(report.code == "TXN006");
   CHECK_FALSE(shows(report, "internal"));
 }
@@ -67,7 +67,7 @@ TEST_CASE("a budget that runs out is an honest unknown, and names what would hel
   CHECK(report.verdict == Verdict::kUnknown);
   REQUIRE(report.exhausted);
   CHECK(report.exhausted->setting == "budget");
-  CHECK(judge(history, "snapshot-isolation").verdict == Verdict::kValid);
+  CHECK(evaluate(history, "snapshot-isolation").verdict == Verdict::kValid);
 }
 
 TEST_CASE("parallel snapshots may fork, and miss nobody they know of by what they overwrite") {
@@ -81,11 +81,11 @@ TEST_CASE("parallel snapshots may fork, and miss nobody they know of by what the
   const History blind = transactions_of(
       "1 0 5: r x nil, w x 1\n2 1 2: w x 2, w y 1\n"
       "2 3 4: r x 1, r y 1\n");
-  CHECK(judge(forked, "snapshot-isolation").verdict == Verdict::kInvalid);
+  CHECK(evaluate(forked, "snapshot-isolation").verdict == Verdict::kInvalid);
   for (const char* level : {"parallel-snapshot-isolation", "consistent-view"}) {
     CAPTURE(level);
-    CHECK(judge(forked, level).verdict == Verdict::kValid);
-    const Report report = judge(blind, level);
+    CHECK(evaluate(forked, level).verdict == Verdict::kValid);
+    const Report report = evaluate(blind, level);
     CHECK(report.verdict == Verdict::kInvalid);
     CHECK(report.witness.size() == 3);
   }
@@ -93,7 +93,7 @@ TEST_CASE("parallel snapshots may fork, and miss nobody they know of by what the
 
 TEST_CASE("a value that keys begin with is the initial version") {
   const History history = transactions_of("1 0 1: r x 0, w x 1\n2 2 3: r x 1\n");
-  CHECK(judge(history, "strict-serializable").verdict == Verdict::kInvalid);
+  CHECK(evaluate(history, "strict-serializable").verdict == Verdict::kInvalid);
   CheckOptions options;
   options.semantics.initial = Value::integer(0);
   CHECK(find_checker("strict-serializable")->check(history, options).verdict == Verdict::kValid);

@@ -42,30 +42,30 @@ bool is_accepted(const History& history, const std::string& model, Verdict verdi
 
 // Returns true if the whole history or a random subset is accepted as proof of a violation. This
 // must not happen for a valid history.
-bool any_part(const History& history, const std::string& model, Splitmix& luck) {
+bool any_part(const History& history, const std::string& model, Splitmix& rng) {
   const auto count = static_cast<OperationId>(history.operations().size());
   for (int turn = 0; turn < 12; ++turn) {
     Certificate certificate;
     for (OperationId id = 0; id < count; ++id) {
-      if (turn == 0 || luck.chance(60)) certificate.part.push_back(id);
+      if (turn == 0 || rng.chance(60)) certificate.part.push_back(id);
     }
     if (is_accepted(history, model, Verdict::kInvalid, certificate)) return true;
   }
   return false;
 }
 
-void swap_two(std::vector<OperationId>& order, Splitmix& luck) {
-  std::swap(order[luck.below(order.size())], order[luck.below(order.size())]);
+void swap_two(std::vector<OperationId>& order, Splitmix& rng) {
+  std::swap(order[rng.below(order.size())], order[rng.below(order.size())]);
 }
 
 // Returns a random reads-from assignment, which need not be feasible.
 std::vector<std::pair<OperationId, OperationId>> any_sources(const History& history,
-                                                             Splitmix& luck) {
+                                                             Splitmix& rng) {
   std::vector<std::pair<OperationId, OperationId>> sources;
   const auto count = static_cast<OperationId>(history.operations().size());
   for (OperationId id = 0; id < count; ++id) {
-    if (history.operation(id).function == Function::kWrite || luck.chance(30)) continue;
-    const auto other = static_cast<OperationId>(luck.below(count + 1));
+    if (history.operation(id).function == Function::kWrite || rng.chance(30)) continue;
+    const auto other = static_cast<OperationId>(rng.below(count + 1));
     sources.emplace_back(id, other == count ? ~OperationId{0} : other);
   }
   return sources;
@@ -73,11 +73,11 @@ std::vector<std::pair<OperationId, OperationId>> any_sources(const History& hist
 
 // Returns true if a random order is accepted as proof of validity, either as one total order or as
 // the same order for each process. This must not happen for an invalid history.
-bool any_orders(const History& history, const std::string& model, Splitmix& luck) {
+bool any_orders(const History& history, const std::string& model, Splitmix& rng) {
   for (int turn = 0; turn < 8; ++turn) {
     Certificate by_definition;
     by_definition.is_by_definition = true;
-    if (turn > 0) by_definition.sources = any_sources(history, luck);
+    if (turn > 0) by_definition.sources = any_sources(history, rng);
     if (is_accepted(history, model, Verdict::kValid, by_definition)) return true;
   }
   std::vector<OperationId> once;
@@ -90,17 +90,17 @@ bool any_orders(const History& history, const std::string& model, Splitmix& luck
   if (once.empty()) return false;
   for (int turn = 0; turn < 30; ++turn) {
     Certificate certificate;
-    if (turn % 2 == 1) certificate.sources = any_sources(history, luck);
-    swap_two(once, luck);
+    if (turn % 2 == 1) certificate.sources = any_sources(history, rng);
+    swap_two(once, rng);
     certificate.orders = {once};
     if (is_accepted(history, model, Verdict::kValid, certificate)) return true;
     certificate.is_causal_order = true;
     if (is_accepted(history, model, Verdict::kValid, certificate)) return true;
     certificate.is_causal_order = false;
-    swap_two(twice, luck);
+    swap_two(twice, rng);
     certificate.is_by_process = true;
     certificate.orders.assign(history.process_count(), twice);
-    for (auto& order : certificate.orders) swap_two(order, luck);
+    for (auto& order : certificate.orders) swap_two(order, rng);
     if (is_accepted(history, model, Verdict::kValid, certificate)) return true;
   }
   return false;
@@ -109,7 +109,7 @@ bool any_orders(const History& history, const std::string& model, Splitmix& luck
 // Checks that a tampered certificate is either rejected or still proves the verdict that the oracle
 // gives.
 void tamper(const History& history, const std::string& model, Verdict verdict,
-            const Certificate& good, Splitmix& luck) {
+            const Certificate& good, Splitmix& rng) {
   CHECK_FALSE(is_accepted(history, model, Verdict::kValid,
                           verdict == Verdict::kValid ? Certificate() : good));
   CHECK_FALSE(is_accepted(history, model, Verdict::kInvalid,
@@ -125,7 +125,7 @@ void tamper(const History& history, const std::string& model, Verdict verdict,
   for (std::size_t which = 0; which < good.orders.size(); ++which) {
     const auto& order = good.orders[which];
     if (order.empty()) continue;
-    const OperationId taken = order[luck.below(order.size())];
+    const OperationId taken = order[rng.below(order.size())];
     Certificate bad = good;
     std::erase(bad.orders[which], taken);
     const bool is_needed = history.operation(taken).is_ok() || good.orders.size() > 1;
@@ -159,8 +159,8 @@ void certify_all(std::uint64_t histories, History (*random_history)(Splitmix&)) 
   std::uint64_t parts = 0;
   std::uint64_t none = 0;
   for (std::uint64_t seed = 0; seed < histories; ++seed) {
-    Splitmix luck(seed);
-    const History history = random_history(luck);
+    Splitmix rng(seed);
+    const History history = random_history(rng);
     for (const std::string& model : kModels) {
       CAPTURE(seed);
       CAPTURE(model);
@@ -171,9 +171,9 @@ void certify_all(std::uint64_t histories, History (*random_history)(Splitmix&)) 
       CAPTURE(certification.verification.why);
       REQUIRE(certification.verification.outcome != Outcome::kRefused);
       if (report.verdict == Verdict::kValid) {
-        CHECK_FALSE(any_part(history, model, luck));
+        CHECK_FALSE(any_part(history, model, rng));
       } else {
-        CHECK_FALSE(any_orders(history, model, luck));
+        CHECK_FALSE(any_orders(history, model, rng));
         REQUIRE(certification.verification.outcome == Outcome::kVerified);
       }
       if (certification.verification.outcome != Outcome::kVerified) {
@@ -186,7 +186,7 @@ void certify_all(std::uint64_t histories, History (*random_history)(Splitmix&)) 
       by_causes += certification.certificate.is_causal_order;
       by_definition += certification.certificate.is_by_definition;
       parts += !certification.certificate.part.empty();
-      tamper(history, model, report.verdict, certification.certificate, luck);
+      tamper(history, model, report.verdict, certification.certificate, rng);
     }
   }
   MESSAGE("certificates " << made << ", of processes " << by_process << ", of causes " << by_causes
@@ -244,8 +244,8 @@ TEST_CASE("sessions: a large good history has a certificate, and so has a stale 
   workload.clients = 10;
   workload.keys = 3;
   workload.info_percent = 2;
-  Splitmix luck(7);
-  const History good = generate_history(workload, luck);
+  Splitmix rng(7);
+  const History good = generate_history(workload, rng);
   for (const std::string& model : kModels) {
     CAPTURE(model);
     const Report report = find_checker(model)->check(good, {});

@@ -124,8 +124,8 @@ class SessionOracle {
   }
 
   // Returns true if some order of the `chosen` steps respects `before` and explains the reads in
-  // `judged`.
-  bool exists_order(const Some& chosen, const Relation& before, const Some& judged, bool glue) {
+  // `evaluated`.
+  bool exists_order(const Some& chosen, const Relation& before, const Some& evaluated, bool glue) {
     Some placed(steps_.size());
     std::map<std::uint32_t, Value> current;
     const std::function<bool(std::size_t)> place = [&](std::size_t last) {
@@ -141,7 +141,7 @@ class SessionOracle {
           is_next = is_next && !(chosen[j] && !placed[j] && before[j][i]);
         }
         const Value held = current[steps_[i].key];
-        if (!is_next || (!steps_[i].is_write && judged[i] && held != steps_[i].value)) continue;
+        if (!is_next || (!steps_[i].is_write && evaluated[i] && held != steps_[i].value)) continue;
         placed[i] = true;
         if (steps_[i].is_write) current[steps_[i].key] = steps_[i].value;
         if (place(i)) return true;
@@ -157,10 +157,10 @@ class SessionOracle {
     for (std::size_t i = 0; i < steps_.size(); ++i) {
       if (steps_[i].is_write) continue;
       Some past(steps_.size());
-      Some judged(steps_.size());
+      Some evaluated(steps_.size());
       for (std::size_t j = 0; j < steps_.size(); ++j) past[j] = causes[j][i] || j == i;
-      judged[i] = true;
-      if (!exists_order(past, causes, judged, false)) return false;
+      evaluated[i] = true;
+      if (!exists_order(past, causes, evaluated, false)) return false;
     }
     return true;
   }
@@ -168,12 +168,12 @@ class SessionOracle {
   bool causal_memory(const Relation& causes) {
     for (std::size_t i = 0; i < steps_.size(); ++i) {
       Some past(steps_.size());
-      Some judged(steps_.size());
+      Some evaluated(steps_.size());
       for (std::size_t j = 0; j < steps_.size(); ++j) {
         past[j] = causes[j][i] || j == i;
-        judged[j] = past[j] && steps_[j].process == steps_[i].process;
+        evaluated[j] = past[j] && steps_[j].process == steps_[i].process;
       }
-      if (!exists_order(past, causes, judged, false)) return false;
+      if (!exists_order(past, causes, evaluated, false)) return false;
     }
     return true;
   }

@@ -31,8 +31,8 @@ const std::vector<std::string> kAsTransactions = {"sequential-consistency"};
 void compare(const std::vector<std::string>& models, std::uint64_t histories) {
   std::vector<std::uint64_t> invalid(models.size());
   for (std::uint64_t seed = 0; seed < histories_wanted(histories); ++seed) {
-    Splitmix luck(seed);
-    const History history = random_sessions(luck);
+    Splitmix rng(seed);
+    const History history = random_sessions(rng);
     for (std::size_t i = 0; i < models.size(); ++i) {
       const bool shrinks = seed % 16 == 0;
       CheckOptions options;
@@ -80,8 +80,8 @@ TEST_CASE("sessions: what a model accepts, those it implies accept") {
   CheckOptions options;
   options.shrink = false;
   for (std::uint64_t seed = 0; seed < histories_wanted(3000); ++seed) {
-    Splitmix luck(seed);
-    const History history = random_sessions(luck);
+    Splitmix rng(seed);
+    const History history = random_sessions(rng);
     std::vector<Verdict> verdicts;
     verdicts.reserve(models.size());
     for (const std::string& model : models) {
@@ -129,8 +129,8 @@ TEST_CASE("sessions: linearizable histories have every model, and a stale read i
     workload.keys = 1 + seed % 3;
     workload.cas_percent = seed % 2 == 0 ? 0 : 10;
     workload.info_percent = 3;
-    Splitmix luck(seed);
-    const History history = generate_history(workload, luck);
+    Splitmix rng(seed);
+    const History history = generate_history(workload, rng);
     for (const std::string& model : models) {
       CAPTURE(model);
       const Report report = find_checker(model)->check(history, {});
@@ -185,20 +185,20 @@ TEST_CASE("sessions: what real time has an order of is valid whatever the steps 
 }
 
 TEST_CASE("convergence: reads after the last update agree, or the key has diverged") {
-  const auto judged = [](const std::string& text) {
+  const auto evaluated = [](const std::string& text) {
     return find_checker("convergence")->check(history_of(text), {});
   };
-  CHECK(judged("1 write 1 0 1\n2 read 1 2 3\n3 read 1 2 3\n").verdict == Verdict::kValid);
-  const Report diverged = judged("1 write 1 0 1\n1 write 2 2 3\n2 read 1 4 5\n3 read 2 4 5\n");
+  CHECK(evaluated("1 write 1 0 1\n2 read 1 2 3\n3 read 1 2 3\n").verdict == Verdict::kValid);
+  const Report diverged = evaluated("1 write 1 0 1\n1 write 2 2 3\n2 read 1 4 5\n3 read 2 4 5\n");
   CHECK(diverged.code == "CVG001");
   CHECK(diverged.witness.size() == 2);
   CHECK(
-      judged("1 write 1 0 1\n2 read 1 2 3\n1 write 2 4 5\n3 read 2 6 7\n3 read 2 8 9\n").verdict ==
+      evaluated("1 write 1 0 1\n2 read 1 2 3\n1 write 2 4 5\n3 read 2 6 7\n3 read 2 8 9\n").verdict ==
       Verdict::kValid);
-  CHECK(judged("1 write 1 0 1\n2 read 1 2 3\n").verdict == Verdict::kUnknown);
-  CHECK(judged("1 write 1 0 1\n4 write 2 0 1 info\n2 read 1 2 3\n3 read 2 4 5\n").verdict ==
+  CHECK(evaluated("1 write 1 0 1\n2 read 1 2 3\n").verdict == Verdict::kUnknown);
+  CHECK(evaluated("1 write 1 0 1\n4 write 2 0 1 info\n2 read 1 2 3\n3 read 2 4 5\n").verdict ==
         Verdict::kUnknown);
-  CHECK(judged("1 add 1 0 1\n4 add 2 0 1 info\n2 read 1 2 3\n3 read 3 4 5\n").verdict ==
+  CHECK(evaluated("1 add 1 0 1\n4 add 2 0 1 info\n2 read 1 2 3\n3 read 3 4 5\n").verdict ==
         Verdict::kUnknown);
 }
 

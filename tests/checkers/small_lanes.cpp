@@ -95,19 +95,19 @@ bool SmallLanes::is_read(std::size_t writer) const {
 // others.
 bool SmallLanes::has_idle_end() const {
   bool reads_nothing = true;  // so far in the current transaction
-  bool writes_for_nobody = true;
+  bool has_unread_writes = true;
   std::size_t begin = 0;
   for (std::size_t i = 0; i < steps_.size(); ++i) {
     if (steps_[i].begins_transaction) {
       begin = i;
-      reads_nothing = writes_for_nobody = true;
+      reads_nothing = has_unread_writes = true;
     }
     reads_nothing &= steps_[i].is_read && steps_[i].value == 0;
-    writes_for_nobody &= !steps_[i].is_read && !is_read(i);
+    has_unread_writes &= !steps_[i].is_read && !is_read(i);
     const bool ends_lane = i + 1 == steps_.size() || steps_[i + 1].begins_lane;
     const bool ends_transaction = ends_lane || steps_[i + 1].begins_transaction;
     if (ends_transaction && reads_nothing && steps_[begin].begins_lane) return true;
-    if (ends_lane && writes_for_nobody) return true;
+    if (ends_lane && has_unread_writes) return true;
   }
   return false;
 }

@@ -13,18 +13,18 @@ namespace ordeal::checkers::testing {
 // changed. This makes valid histories and near misses as frequent as grossly invalid ones.
 class SmallTransactions {
  public:
-  SmallTransactions(std::uint64_t seed, bool registers) : luck_(seed), registers_(registers) {}
+  SmallTransactions(std::uint64_t seed, bool registers) : rng_(seed), registers_(registers) {}
   // Generates register transactions that write only `values` distinct values, so that values
   // repeat.
   SmallTransactions(std::uint64_t seed, std::uint64_t values)
-      : luck_(seed), registers_(true), values_(values) {}
+      : rng_(seed), registers_(true), values_(values) {}
 
   History history() {
-    const std::uint64_t count = 1 + luck_.below(5);
-    const std::uint64_t key_count = 1 + luck_.below(3);
+    const std::uint64_t count = 1 + rng_.below(5);
+    const std::uint64_t key_count = 1 + rng_.below(3);
     for (std::uint64_t i = 0; i < count; ++i) add_transaction(key_count);
     play_in_random_order();
-    const std::uint64_t changes = luck_.below(3);
+    const std::uint64_t changes = rng_.below(3);
     for (std::uint64_t i = 0; i < changes; ++i) change_a_read();
     return record();
   }
@@ -32,13 +32,13 @@ class SmallTransactions {
   // Returns a history of a database without isolation: it interleaves the micro-operations of the
   // transactions, so that reads observe intermediate and aborted values.
   History history_with_dirty_reads() {
-    const std::uint64_t count = 2 + luck_.below(3);
-    const std::uint64_t key_count = 1 + luck_.below(2);
+    const std::uint64_t count = 2 + rng_.below(3);
+    const std::uint64_t key_count = 1 + rng_.below(2);
     for (std::uint64_t i = 0; i < count; ++i) add_transaction(key_count, 5);
     std::vector<std::size_t> turns;
     for (std::size_t i = 0; i < txns_.size(); ++i) {
       for (std::size_t left = txns_[i].steps.size(); left > 0; --left) {
-        turns.insert(turns.begin() + static_cast<std::ptrdiff_t>(luck_.below(turns.size() + 1)), i);
+        turns.insert(turns.begin() + static_cast<std::ptrdiff_t>(rng_.below(turns.size() + 1)), i);
       }
     }
     Keys keys(3);
@@ -62,14 +62,14 @@ class SmallTransactions {
   };
 
   void add_transaction(std::uint64_t key_count, std::uint64_t length_max = 3) {
-    Txn txn{static_cast<std::int64_t>(luck_.below(3)), {}};
-    const std::uint64_t length = 1 + luck_.below(length_max);
+    Txn txn{static_cast<std::int64_t>(rng_.below(3)), {}};
+    const std::uint64_t length = 1 + rng_.below(length_max);
     for (std::uint64_t i = 0; i < length; ++i) {
-      Step step{luck_.chance(55), static_cast<std::int64_t>(luck_.below(key_count)), 0, {}};
+      Step step{rng_.chance(55), static_cast<std::int64_t>(rng_.below(key_count)), 0, {}};
       if (!step.is_read) {
         ++last_value_;
         step.value =
-            values_ == 0 ? last_value_ : 1 + static_cast<std::int64_t>(luck_.below(values_));
+            values_ == 0 ? last_value_ : 1 + static_cast<std::int64_t>(rng_.below(values_));
       }
       txn.steps.push_back(step);
     }
@@ -79,7 +79,7 @@ class SmallTransactions {
   void play_in_random_order() {
     std::vector<std::size_t> order;
     for (std::size_t i = 0; i < txns_.size(); ++i) {
-      order.insert(order.begin() + static_cast<std::ptrdiff_t>(luck_.below(i + 1)), i);
+      order.insert(order.begin() + static_cast<std::ptrdiff_t>(rng_.below(i + 1)), i);
     }
     Keys keys(3);
     for (const std::size_t i : order) {
@@ -98,14 +98,14 @@ class SmallTransactions {
   }
 
   void change_a_read() {
-    Txn& txn = txns_[luck_.below(txns_.size())];
-    Step& step = txn.steps[luck_.below(txn.steps.size())];
+    Txn& txn = txns_[rng_.below(txns_.size())];
+    Step& step = txn.steps[rng_.below(txn.steps.size())];
     if (!step.is_read) return;
     const auto value =
-        static_cast<std::int64_t>(luck_.below(static_cast<std::uint64_t>(last_value_) + 2));
+        static_cast<std::int64_t>(rng_.below(static_cast<std::uint64_t>(last_value_) + 2));
     if (registers_) {
       step.elements.assign(value == 0 ? 0 : 1, value);
-    } else if (luck_.chance(70) && !step.elements.empty()) {
+    } else if (rng_.chance(70) && !step.elements.empty()) {
       step.elements.pop_back();
     } else {
       step.elements.push_back(value);
@@ -120,7 +120,7 @@ class SmallTransactions {
     std::vector<std::int64_t> names = {0, 1, 2};
     while (next < txns_.size() ||
            std::any_of(open.begin(), open.end(), [](std::size_t txn) { return txn != kIdle; })) {
-      if (next < txns_.size() && luck_.chance(60)) {
+      if (next < txns_.size() && rng_.chance(60)) {
         const auto process = static_cast<std::size_t>(txns_[next].process);
         if (open[process] != kIdle) continue;
         open[process] = next;
@@ -131,14 +131,14 @@ class SmallTransactions {
         ++next;
         continue;
       }
-      const std::size_t process = luck_.below(3);
+      const std::size_t process = rng_.below(3);
       if (open[process] == kIdle) continue;
       Conclusion conclusion{.time_ns = ++now, .process = Value::integer(names[process])};
-      const std::uint64_t luck = luck_.below(100);
-      if (luck < 8) {
+      const std::uint64_t random_bits = rng_.below(100);
+      if (random_bits < 8) {
         conclusion.completion = Completion::kInfo;
         names[process] += 3;
-      } else if (luck < 14) {
+      } else if (random_bits < 14) {
         conclusion.completion = Completion::kFail;
       } else {
         conclusion.output = list_of(builder.values(), txns_[open[process]], true);
@@ -172,7 +172,7 @@ class SmallTransactions {
   }
 
   static constexpr std::size_t kIdle = ~std::size_t{0};
-  Splitmix luck_;
+  Splitmix rng_;
   bool registers_;
   std::uint64_t values_ = 0;
   std::int64_t last_value_ = 0;

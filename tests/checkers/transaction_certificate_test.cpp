@@ -57,7 +57,7 @@ bool any_order(const History& history, const Report& report, bool twice, bool co
 
 // Returns true if the verifier accepts any cycle of two edges, or any of a sample of cycles of
 // three.
-bool any_cycle(const History& history, const Report& report, Splitmix& luck) {
+bool any_cycle(const History& history, const Report& report, Splitmix& rng) {
   const auto count = static_cast<OperationId>(history.operations().size());
   Certificate certificate;
   for (OperationId id = 0; id < count; ++id) certificate.evidence.push_back(id);
@@ -72,12 +72,12 @@ bool any_cycle(const History& history, const Report& report, Splitmix& luck) {
     }
   }
   for (int turn = 0; turn < 30; ++turn) {
-    const auto any = [&] { return static_cast<OperationId>(luck.below(count)); };
+    const auto any = [&] { return static_cast<OperationId>(rng.below(count)); };
     const OperationId a = any();
     const OperationId b = any();
     const OperationId c = any();
     certificate.cycle = {
-        {a, b, kind(luck.next())}, {b, c, kind(luck.next())}, {c, a, kind(luck.next())}};
+        {a, b, kind(rng.next())}, {b, c, kind(rng.next())}, {c, a, kind(rng.next())}};
     if (accepts()) return true;
   }
   return false;
@@ -88,7 +88,7 @@ bool any_cycle(const History& history, const Report& report, Splitmix& luck) {
 std::string any_anomaly(const History& history, const Report& report) {
   const auto count = static_cast<OperationId>(history.operations().size());
   Certificate certificate;
-  for (const AnomalyRow& row : anomalies()) {
+  for (const AnomalySpec& row : anomalies()) {
     certificate.anomaly = row.name;
     for (OperationId a = 0; a < count; ++a) {
       for (OperationId b = 0; b < count; ++b) {
@@ -114,7 +114,7 @@ std::vector<OperationId> order_of_writing(const Certificate& certificate) {
 // Checks that a proof by cases is rejected at the levels that the history satisfies, and for any
 // valid history obtained by removing one transaction.
 void check_cases(const History& history, const Report& report, const Certificate& made) {
-  for (const LevelRow& row : levels()) {
+  for (const LevelSpec& row : levels()) {
     Report other = check_level(history, {}, row.level);
     if (other.verdict != Verdict::kValid) continue;
     CAPTURE(other.checker);
@@ -155,7 +155,7 @@ void check_cases(const History& history, const Report& report, const Certificate
   }
 }
 
-void examine(const History& history, Level level, Splitmix& luck, Counts& counts) {
+void examine(const History& history, Level level, Splitmix& rng, Counts& counts) {
   CheckOptions options;
   options.keep_order = true;
   const Report report = check_level(history, options, level);
@@ -176,8 +176,8 @@ void examine(const History& history, Level level, Splitmix& luck, Counts& counts
     });
     if (!has_versions) return;
     CHECK(any_anomaly(history, report) == "");
-    CHECK_FALSE(any_cycle(history, report, luck));
-    if (is_made && history.operations().size() <= 4 && luck.chance(25)) {
+    CHECK_FALSE(any_cycle(history, report, rng));
+    if (is_made && history.operations().size() <= 4 && rng.chance(25)) {
       CHECK_FALSE(any_cycle_where(order_of_writing(made.certificate), history, report));
     }
     return;
@@ -202,9 +202,9 @@ void examine_all(bool registers) {
   Counts counts;
   for (std::uint64_t seed = 0; seed < histories_wanted(kHistories); ++seed) {
     CAPTURE(seed);
-    Splitmix luck(seed);
+    Splitmix rng(seed);
     const History history = SmallTransactions(seed, registers).history();
-    for (const LevelRow& row : levels()) examine(history, row.level, luck, counts);
+    for (const LevelSpec& row : levels()) examine(history, row.level, rng, counts);
   }
   MESSAGE(std::string(registers ? "registers" : "lists")
           << ": orders " << counts.orders << ", cycles " << counts.cycles << ", cases "

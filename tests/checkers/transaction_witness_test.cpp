@@ -16,7 +16,7 @@
 namespace ordeal::checkers::testing {
 namespace {
 
-Report judge(const History& history, const std::string& level) {
+Report evaluate(const History& history, const std::string& level) {
   return find_checker(level)->check(history, {});
 }
 
@@ -65,7 +65,7 @@ TEST_CASE("the reads by which a process knew of a write are in the witness") {
   for (const char* level :
        {"transactional-causal", "snapshot-isolation", "serializable", "strict-serializable"}) {
     CAPTURE(level);
-    const Report report = judge(history, level);
+    const Report report = evaluate(history, level);
     REQUIRE(report.verdict == Verdict::kInvalid);
     check_witness(history, level, report);
     CHECK(report.witness.size() == 5);
@@ -79,8 +79,8 @@ TEST_CASE("witnesses of random small histories of transactions fail by themselve
     for (std::uint64_t seed = 0; seed < histories_wanted(2'000); ++seed) {
       CAPTURE(seed);
       const History history = SmallTransactions(seed, registers).history();
-      for (const LevelRow& level : levels()) {
-        const Report report = judge(history, std::string(level.name));
+      for (const LevelSpec& level : levels()) {
+        const Report report = evaluate(history, std::string(level.name));
         if (report.verdict != Verdict::kInvalid) continue;
         ++violations;
         check_witness(history, std::string(level.name), report);

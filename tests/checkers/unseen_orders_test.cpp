@@ -28,22 +28,22 @@ const char* const kSkew =
 
 // Returns a few random transactions. They read two keys, seeing either another transaction's append
 // or nothing, and append to a third key that is never read.
-std::string draw(Splitmix& luck) {
-  const std::uint64_t count = 2 + luck.below(3);
+std::string draw(Splitmix& rng) {
+  const std::uint64_t count = 2 + rng.below(3);
   std::vector<std::vector<std::string>> micros(count);
   std::vector<std::string> reads(count);
   int value = 0;
   for (std::uint64_t txn = 0; txn < count; ++txn) {
-    if (luck.chance(70)) micros[txn].push_back("append u " + std::to_string(++value));
-    if (luck.chance(40)) micros[txn].push_back("append v " + std::to_string(++value));
+    if (rng.chance(70)) micros[txn].push_back("append u " + std::to_string(++value));
+    if (rng.chance(40)) micros[txn].push_back("append v " + std::to_string(++value));
     for (const std::string key : {"a", "b"}) {
-      if (!luck.chance(40)) continue;
+      if (!rng.chance(40)) continue;
       const int element = ++value;
       micros[txn].push_back("append " + key + ' ' + std::to_string(element));
       // Each reader reads a key at most once and sees either this append or an empty list.
       for (std::uint64_t reader = 0; reader < count; ++reader) {
-        if (reader == txn || !luck.chance(50)) continue;
-        const std::string list = luck.chance(30) ? '[' + std::to_string(element) + ']' : "[]";
+        if (reader == txn || !rng.chance(50)) continue;
+        const std::string list = rng.chance(30) ? '[' + std::to_string(element) + ']' : "[]";
         if (reads[reader].find("r " + key) == std::string::npos) {
           reads[reader] += "r " + key + ' ' + list + ", ";
         }
@@ -55,7 +55,7 @@ std::string draw(Splitmix& luck) {
   int now = 0;
   for (std::uint64_t txn = 0; txn < count; ++txn) {
     const int begin = ++now;
-    const int end = luck.chance(60) ? 100 + static_cast<int>(txn) : ++now;
+    const int end = rng.chance(60) ? 100 + static_cast<int>(txn) : ++now;
     text += std::to_string(txn + 1) + ' ' + std::to_string(begin) + ' ' + std::to_string(end) +
             ": " + reads[txn];
     for (std::size_t i = 0; i < micros[txn].size(); ++i)
@@ -181,8 +181,8 @@ TEST_CASE("whatever nobody saw: every level agrees with its definition, and prov
   std::uint64_t valid = 0;
   for (std::uint64_t seed = 0; seed < histories_wanted(6'000); ++seed) {
     CAPTURE(seed);
-    Splitmix luck(seed);
-    const std::string text = draw(luck);
+    Splitmix rng(seed);
+    const std::string text = draw(rng);
     CAPTURE(text);
     const History history = transactions_of(text);
     for (const std::string level :

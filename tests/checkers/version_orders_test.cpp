@@ -20,7 +20,7 @@ CheckOptions assuming(const std::string& name) {
   return options;
 }
 
-Report judge(const std::string& text, const std::string& level, const CheckOptions& options) {
+Report evaluate(const std::string& text, const std::string& level, const CheckOptions& options) {
   return find_checker(level)->check(transactions_of(text), options);
 }
 
@@ -38,13 +38,13 @@ const char* const kSkewOfRegisters =
 }  // namespace
 
 TEST_CASE("versions that go in a circle are found where keys are assumed to keep an order") {
-  CHECK(judge(kBackInTime, "read-committed", {}).verdict == Verdict::kValid);
-  CHECK(judge(kBackInTime, "read-committed", assuming("sequential-keys")).verdict ==
+  CHECK(evaluate(kBackInTime, "read-committed", {}).verdict == Verdict::kValid);
+  CHECK(evaluate(kBackInTime, "read-committed", assuming("sequential-keys")).verdict ==
         Verdict::kValid);
   for (const auto& [history, name] :
        {std::pair(kBackInTime, "linearizable-keys"), std::pair(kBack, "sequential-keys"),
         std::pair(kBack, "linearizable-keys")}) {
-    const Report report = judge(history, "read-uncommitted", assuming(name));
+    const Report report = evaluate(history, "read-uncommitted", assuming(name));
     CHECK(report.verdict == Verdict::kInvalid);
     CHECK(report.code == "TXN017");
     CHECK(report.witness_is_minimal);
@@ -54,22 +54,22 @@ TEST_CASE("versions that go in a circle are found where keys are assumed to keep
 
 TEST_CASE("the initial version does not come back where a key is sequential") {
   const char* const history = "1 0 1: w x 1\n1 2 3: r x nil\n";
-  CHECK(judge(history, "read-uncommitted", {}).verdict == Verdict::kValid);
-  CHECK(judge(history, "read-uncommitted", assuming("sequential-keys")).code == "TXN017");
+  CHECK(evaluate(history, "read-uncommitted", {}).verdict == Verdict::kValid);
+  CHECK(evaluate(history, "read-uncommitted", assuming("sequential-keys")).code == "TXN017");
 }
 
 TEST_CASE("an assumed order of versions is a dependency, and is told as what it is") {
-  const Report plain = judge(kSkewOfRegisters, "read-committed", {});
-  const Report assumed = judge(kSkewOfRegisters, "serializable", assuming("sequential-keys"));
+  const Report plain = evaluate(kSkewOfRegisters, "read-committed", {});
+  const Report assumed = evaluate(kSkewOfRegisters, "serializable", assuming("sequential-keys"));
   CHECK(plain.refusal == "");
   CHECK(assumed.verdict == Verdict::kInvalid);
-  bool is_told = false;
+  bool is_specified = false;
   for (const AnomalyReport& anomaly : assumed.anomalies) {
     for (const std::string& reason : anomaly.reasons) {
-      is_told = is_told || reason.find("both of c1") != std::string::npos;
+      is_specified = is_specified || reason.find("both of c1") != std::string::npos;
     }
   }
-  CHECK(is_told);
+  CHECK(is_specified);
 }
 
 TEST_CASE("writes follow reads of their transaction unless that is switched off") {
@@ -77,11 +77,11 @@ TEST_CASE("writes follow reads of their transaction unless that is switched off"
   CheckOptions off;
   REQUIRE(set_switch("wfr-keys", "no", off.semantics));
   const auto has_g0 = [&](const CheckOptions& options) {
-    return anomaly_of(judge(history, "read-uncommitted", options), "TXN001") != nullptr;
+    return anomaly_of(evaluate(history, "read-uncommitted", options), "TXN001") != nullptr;
   };
   CHECK(has_g0({}));
   CHECK_FALSE(has_g0(off));
-  const Report report = judge(history, "read-committed", off);
+  const Report report = evaluate(history, "read-committed", off);
   bool is_recorded = false;
   for (const auto& [name, value] : report.switches) {
     is_recorded = is_recorded || (name == "wfr-keys" && value == "no");
@@ -99,7 +99,7 @@ TEST_CASE("levels that keep an order anyway lose nothing by assuming it of keys"
           std::pair("strict-serializable", "sequential-keys"),
           std::pair("strong-snapshot-isolation", "linearizable-keys"),
           std::pair("strong-session-snapshot-isolation", "sequential-keys")}) {
-      const CheckerRow& checker = *find_checker(level);
+      const CheckerSpec& checker = *find_checker(level);
       CheckOptions options = assuming(name);
       options.shrink = false;
       const Verdict with = checker.check(history, options).verdict;

@@ -123,7 +123,7 @@ class WeakListOracle {
     }));
   }
 
-  void find_who_knows() {
+  void find_observers() {
     const std::size_t n = txns_.size();
     saw_.assign(n, std::vector<bool>(n, false));
     for (const Look& look : looks_) {
@@ -176,7 +176,7 @@ class WeakListOracle {
   }
 
   bool some_order_fits() {
-    find_who_knows();
+    find_observers();
     if (!misses_nothing()) return false;
     std::vector<std::size_t> order(txns_.size());
     std::iota(order.begin(), order.end(), std::size_t{0});

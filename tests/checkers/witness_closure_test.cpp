@@ -20,16 +20,16 @@
 namespace ordeal::checkers::testing {
 namespace {
 
-Verdict verdict_of(const History& history, const ModelRow& model, const Semantics& semantics,
+Verdict verdict_of(const History& history, const ModelSpec& model, const Semantics& semantics,
                    const std::vector<OperationId>& ids) {
   return model.search(history.operations(), ids, semantics, {}).verdict;
 }
 
-std::vector<OperationId> some_of(const std::vector<OperationId>& all, Splitmix& luck) {
+std::vector<OperationId> some_of(const std::vector<OperationId>& all, Splitmix& rng) {
   std::vector<OperationId> some;
-  const std::uint64_t percent = 10 + luck.below(90);
+  const std::uint64_t percent = 10 + rng.below(90);
   std::ranges::copy_if(all, std::back_inserter(some),
-                       [&](OperationId) { return luck.chance(percent); });
+                       [&](OperationId) { return rng.chance(percent); });
   return some;
 }
 
@@ -38,22 +38,22 @@ void erase_at(std::vector<OperationId>& ids, std::size_t at) {
 }
 
 // Checks that the closed sub-histories of a linearizable history are also linearizable.
-void try_parts(const History& history, const ModelRow& model, const Semantics& semantics,
-               const std::vector<OperationId>& all, Splitmix& luck) {
+void try_parts(const History& history, const ModelSpec& model, const Semantics& semantics,
+               const std::vector<OperationId>& all, Splitmix& rng) {
   const WitnessClosure closure(history, model, semantics, all);
   for (int i = 0; i < 6; ++i) {
     std::vector<OperationId> some =
-        closure.closed(closure.units_of(some_of(all, luck)), i % 2 == 0);
+        closure.closed(closure.units_of(some_of(all, rng)), i % 2 == 0);
     REQUIRE(closure.is_proof(some));
     REQUIRE(verdict_of(history, model, semantics, some) == Verdict::kValid);
-    if (some.size() > 1) erase_at(some, luck.below(some.size()));
+    if (some.size() > 1) erase_at(some, rng.below(some.size()));
     if (!some.empty() && closure.is_proof(some)) {
       REQUIRE(verdict_of(history, model, semantics, some) == Verdict::kValid);
     }
   }
 }
 
-void check_witness(const History& history, const ModelRow& model, const Semantics& semantics,
+void check_witness(const History& history, const ModelSpec& model, const Semantics& semantics,
                    const std::vector<OperationId>& all, const Report& report) {
   const WitnessClosure closure(history, model, semantics, all);
   REQUIRE(report.witness_is_minimal);
@@ -71,21 +71,21 @@ void check_witness(const History& history, const ModelRow& model, const Semantic
 TEST_CASE("every object: parts prove what they say, witnesses are minimal") {
   for (const char* name : {"mutex", "multi-register", "set", "queue", "stack", "priority-queue",
                            "append-list", "register", "cas-register"}) {
-    const ModelRow& model = *find_model(name);
+    const ModelSpec& model = *find_model(name);
     std::uint64_t valid = 0;
     std::uint64_t invalid = 0;
     for (std::uint64_t seed = 0; seed < histories_wanted(1'500); ++seed) {
       CAPTURE(seed);
-      Splitmix luck(seed);
+      Splitmix rng(seed);
       const History history = RandomObjects(seed, name).history(9, seed % 2 == 0 ? 25 : 0);
       const std::string text = text_of(history);
       CAPTURE(text);
       CheckOptions options;
       options.model = name;
       options.semantics.values = &history.values();
-      if (luck.chance(20)) options.semantics.fail = FailMeaning::kInDoubt;
-      if (luck.chance(30)) options.semantics.nil_read = NilRead::kMatchesAnything;
-      if (luck.chance(30)) options.semantics.initial = Value::integer(1);
+      if (rng.chance(20)) options.semantics.fail = FailMeaning::kInDoubt;
+      if (rng.chance(30)) options.semantics.nil_read = NilRead::kMatchesAnything;
+      if (rng.chance(30)) options.semantics.initial = Value::integer(1);
       const Report report = check_linearizable(history, options, model);
       if (history.by_key().size() == 0 || !report.refusal.empty()) continue;
       // Use the object with the violation, or any object if there is none.
@@ -95,7 +95,7 @@ TEST_CASE("every object: parts prove what they say, witnesses are minimal") {
           keys, [&](const auto& ids) { return std::ranges::count(ids, some) > 0; });
       if (report.verdict == Verdict::kValid) {
         ++valid;
-        try_parts(history, model, options.semantics, all, luck);
+        try_parts(history, model, options.semantics, all, rng);
       } else {
         ++invalid;
         check_witness(history, model, options.semantics, all, report);

@@ -15,25 +15,25 @@ namespace ordeal::checkers::testing {
 namespace {
 
 // Returns a history that enqueues and dequeues the values 1 to 4 repeatedly and at random.
-History random_queue(Splitmix& luck) {
+History random_queue(Splitmix& rng) {
   const auto ask = [&](HistoryBuilder&) {
     Invocation invocation;
-    invocation.function = luck.chance(55) ? Function::kEnqueue : Function::kDequeue;
+    invocation.function = rng.chance(55) ? Function::kEnqueue : Function::kDequeue;
     if (invocation.function == Function::kEnqueue) {
-      invocation.input = Value::integer(1 + static_cast<std::int64_t>(luck.below(4)));
+      invocation.input = Value::integer(1 + static_cast<std::int64_t>(rng.below(4)));
     }
     return invocation;
   };
   const auto answer = [&](HistoryBuilder&, const Invocation& asked) {
     Conclusion end;
-    if (luck.chance(10)) end.completion = luck.chance(50) ? Completion::kInfo : Completion::kFail;
+    if (rng.chance(10)) end.completion = rng.chance(50) ? Completion::kInfo : Completion::kFail;
     const bool returns = asked.function == Function::kDequeue && end.completion == Completion::kOk;
-    if (returns && luck.chance(90)) {
-      end.output = Value::integer(1 + static_cast<std::int64_t>(luck.below(4)));
+    if (returns && rng.chance(90)) {
+      end.output = Value::integer(1 + static_cast<std::int64_t>(rng.below(4)));
     }
     return end;
   };
-  return interleave(luck, 3, 3 + luck.below(6), ask, answer);
+  return interleave(rng, 3, 3 + rng.below(6), ask, answer);
 }
 
 // Counts the values that are lost, unexpected, dequeued despite a failed enqueue, duplicated or
@@ -83,24 +83,24 @@ Counts queue_oracle(const History& history, bool total, const Semantics& semanti
   return found;
 }
 
-History random_lock(Splitmix& luck, bool tokens) {
+History random_lock(Splitmix& rng, bool tokens) {
   std::int64_t next = 1;
   const auto ask = [&](HistoryBuilder&) {
     Invocation invocation;
-    invocation.function = luck.chance(55) ? Function::kAcquire : Function::kRelease;
+    invocation.function = rng.chance(55) ? Function::kAcquire : Function::kRelease;
     return invocation;
   };
   const auto answer = [&](HistoryBuilder&, const Invocation& asked) {
     Conclusion end;
-    if (luck.chance(30)) end.completion = luck.chance(30) ? Completion::kInfo : Completion::kFail;
+    if (rng.chance(30)) end.completion = rng.chance(30) ? Completion::kInfo : Completion::kFail;
     const bool returns = tokens && asked.function == Function::kAcquire;
     if (returns && end.completion == Completion::kOk) {
       end.output =
-          Value::integer(luck.chance(80) ? next++ : 1 + static_cast<std::int64_t>(luck.below(3)));
+          Value::integer(rng.chance(80) ? next++ : 1 + static_cast<std::int64_t>(rng.below(3)));
     }
     return end;
   };
-  return interleave(luck, 3, 3 + luck.below(6), ask, answer);
+  return interleave(rng, 3, 3 + rng.below(6), ask, answer);
 }
 
 // An interval in which a lock is certainly held. It ends when the holder invokes its release.
@@ -163,11 +163,11 @@ TEST_CASE("queues: every value has the fate that its definition gives it") {
   Counts seen;
   for (std::uint64_t seed = 0; seed < histories_wanted(20'000); ++seed) {
     CAPTURE(seed);
-    Splitmix luck(seed);
-    const History history = random_queue(luck);
+    Splitmix rng(seed);
+    const History history = random_queue(rng);
     CheckOptions options;
-    if (luck.chance(30)) options.semantics.failed_adds = FailMeaning::kInDoubt;
-    if (luck.chance(30)) options.semantics.duplicates = Duplicates::kAllowed;
+    if (rng.chance(30)) options.semantics.failed_adds = FailMeaning::kInDoubt;
+    if (rng.chance(30)) options.semantics.duplicates = Duplicates::kAllowed;
     for (const bool total : {false, true}) {
       check_counts(history, total ? "total-queue" : "queue",
                    only(codes, queue_oracle(history, total, options.semantics)), Compared::kCount,
@@ -182,8 +182,8 @@ TEST_CASE("locks: holders and tokens are those of the definitions") {
   Counts seen;
   for (std::uint64_t seed = 0; seed < histories_wanted(20'000); ++seed) {
     CAPTURE(seed);
-    Splitmix luck(seed);
-    const History history = random_lock(luck, seed % 2 == 0);
+    Splitmix rng(seed);
+    const History history = random_lock(rng, seed % 2 == 0);
     check_counts(history, "mutex", only(codes, lock_oracle(history)), Compared::kCount, seen);
   }
   check_all_seen(seen);
@@ -201,12 +201,12 @@ TEST_CASE("long fork: who reads a key twice has read the same keys") {
 TEST_CASE("long fork: neighbours in the chain of reads are enough to find a fork") {
   std::uint64_t forks = 0;
   for (std::uint64_t seed = 0; seed < histories_wanted(10'000); ++seed) {
-    Splitmix luck(seed);
+    Splitmix rng(seed);
     std::vector<std::uint64_t> views;
     std::string text;
-    for (std::uint64_t i = 0; i < 2 + luck.below(5); ++i) {
-      views.push_back(luck.chance(70) && !views.empty() ? views.back() | luck.below(16)
-                                                        : luck.below(16));
+    for (std::uint64_t i = 0; i < 2 + rng.below(5); ++i) {
+      views.push_back(rng.chance(70) && !views.empty() ? views.back() | rng.below(16)
+                                                        : rng.below(16));
       std::string asked;
       std::string seen;
       for (std::uint64_t key = 0; key < 4; ++key) {

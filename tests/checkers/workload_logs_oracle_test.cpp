@@ -20,11 +20,11 @@ namespace {
 // with consumers that jump between offsets.
 class RandomLogs {
  public:
-  explicit RandomLogs(Splitmix& luck) : luck_(luck) {}
+  explicit RandomLogs(Splitmix& rng) : rng_(rng) {}
 
   History history() {
     return interleave(
-        luck_, 3, 3 + luck_.below(8), [&](HistoryBuilder& builder) { return ask(builder); },
+        rng_, 3, 3 + rng_.below(8), [&](HistoryBuilder& builder) { return ask(builder); },
         [&](HistoryBuilder& builder, const Invocation& asked) { return answer(builder, asked); });
   }
 
@@ -32,24 +32,24 @@ class RandomLogs {
   Invocation ask(HistoryBuilder& builder) {
     ValuePool& pool = builder.values();
     Invocation invocation;
-    const std::uint64_t kind = luck_.below(20);
+    const std::uint64_t kind = rng_.below(20);
     if (kind == 0) {
       invocation.function = builder.function("assign");
       std::vector<Value> keys;
       for (const std::int64_t key : {0, 1}) {
-        if (luck_.chance(60)) keys.push_back(Value::integer(key));
+        if (rng_.chance(60)) keys.push_back(Value::integer(key));
       }
       invocation.input = pool.list(keys);
       return invocation;
     }
     std::vector<Value> parts;
-    for (std::uint64_t i = 0; i < 1 + luck_.below(2); ++i) {
-      const bool sends = kind < 8 || (kind < 12 && luck_.chance(50));
+    for (std::uint64_t i = 0; i < 1 + rng_.below(2); ++i) {
+      const bool sends = kind < 8 || (kind < 12 && rng_.chance(50));
       if (!sends) {
         parts.push_back(pool.list(std::vector<Value>{pool.string("poll")}));
         continue;
       }
-      const Value key = Value::integer(static_cast<std::int64_t>(luck_.below(2)));
+      const Value key = Value::integer(static_cast<std::int64_t>(rng_.below(2)));
       parts.push_back(
           pool.list(std::vector<Value>{pool.string("send"), key, Value::integer(++latest_value_)}));
     }
@@ -61,7 +61,7 @@ class RandomLogs {
   Conclusion answer(HistoryBuilder& builder, const Invocation& asked) {
     ValuePool& pool = builder.values();
     Conclusion end;
-    const std::uint64_t fate = luck_.below(20);
+    const std::uint64_t fate = rng_.below(20);
     if (fate == 0) end.completion = Completion::kInfo;
     if (fate == 1) end.completion = Completion::kFail;
     if (asked.function == builder.function("assign")) return end;
@@ -70,33 +70,33 @@ class RandomLogs {
       const auto words = pool.elements_of(part);
       parts.push_back(words.size() == 1 ? polled(pool) : sent(pool, words[1], words[2]));
     }
-    if (end.completion == Completion::kOk || luck_.chance(60)) end.output = pool.list(parts);
+    if (end.completion == Completion::kOk || rng_.chance(60)) end.output = pool.list(parts);
     return end;
   }
 
   Value sent(ValuePool& pool, Value key, Value value) {
     auto& log = logs_[static_cast<std::size_t>(key.as_integer())];
     auto offset = static_cast<std::int64_t>(log.size());
-    if (!luck_.chance(6)) log.push_back(value);
-    if (luck_.chance(4)) log.push_back(value);
-    if (luck_.chance(4)) offset += luck_.chance(50) ? 1 : -1;
+    if (!rng_.chance(6)) log.push_back(value);
+    if (rng_.chance(4)) log.push_back(value);
+    if (rng_.chance(4)) offset += rng_.chance(50) ? 1 : -1;
     const Value place = pool.list(std::vector<Value>{Value::integer(offset), value});
     return pool.list(
-        std::vector<Value>{pool.string("send"), key, luck_.chance(15) ? value : place});
+        std::vector<Value>{pool.string("send"), key, rng_.chance(15) ? value : place});
   }
 
   Value polled(ValuePool& pool) {
     std::vector<Value> by_key;
     for (std::size_t key = 0; key < 2; ++key) {
       std::vector<Value> messages;
-      for (std::uint64_t i = 0; i < luck_.below(4) && next_[key] < logs_[key].size(); ++i) {
-        if (luck_.chance(5)) next_[key] = luck_.below(logs_[key].size());
+      for (std::uint64_t i = 0; i < rng_.below(4) && next_[key] < logs_[key].size(); ++i) {
+        if (rng_.chance(5)) next_[key] = rng_.below(logs_[key].size());
         Value value = logs_[key][next_[key]];
-        if (luck_.chance(2)) value = Value::integer(luck_.chance(50) ? 77 : latest_value_ + 1);
+        if (rng_.chance(2)) value = Value::integer(rng_.chance(50) ? 77 : latest_value_ + 1);
         messages.push_back(pool.list(
             std::vector<Value>{Value::integer(static_cast<std::int64_t>(next_[key]++)), value}));
       }
-      if (luck_.chance(20)) next_[key] = 0;
+      if (rng_.chance(20)) next_[key] = 0;
       if (messages.empty()) continue;
       by_key.push_back(pool.list(
           std::vector<Value>{Value::integer(static_cast<std::int64_t>(key)), pool.list(messages)}));
@@ -104,7 +104,7 @@ class RandomLogs {
     return pool.list(std::vector<Value>{pool.string("poll"), pool.list(by_key)});
   }
 
-  Splitmix& luck_;
+  Splitmix& rng_;
   std::vector<Value> logs_[2];
   std::size_t next_[2] = {0, 0};
   std::int64_t latest_value_ = 0;
@@ -149,9 +149,9 @@ class LogOracle {
     for (int code = 1; code <= 14; ++code) {
       found_[std::string(code < 10 ? "KFK00" : "KFK0") + std::to_string(code)] = 0;
     }
-    judge_places();
-    judge_fates();
-    for (std::size_t i = 0; i < all_.size(); ++i) judge_order(i);
+    check_log_positions();
+    check_fates();
+    for (std::size_t i = 0; i < all_.size(); ++i) check_order(i);
     if (has_circle()) ++found_["KFK014"];
     return found_;
   }
@@ -208,7 +208,7 @@ class LogOracle {
     return one.told && (one.is_poll || is_committed(*one.by));
   }
 
-  void judge_places() {
+  void check_log_positions() {
     for (const Message& a : all_) {
       for (const Message& b : all_) {
         if (!is_believed(a) || !is_believed(b) || a.key != b.key) continue;
@@ -218,7 +218,7 @@ class LogOracle {
     }
   }
 
-  void judge_fates() {
+  void check_fates() {
     for (const Message& one : all_) {
       const auto has_sender = [&](bool failed) {
         return any([&](const Message& other) {
@@ -276,7 +276,7 @@ class LogOracle {
         });
   }
 
-  void judge_order(std::size_t i) {
+  void check_order(std::size_t i) {
     const Message& now = all_[i];
     if (now.by->is_pending()) return;
     const Message* then = nullptr;
@@ -347,10 +347,10 @@ TEST_CASE("logs: every kind of anomaly is there exactly where its definition say
   Counts seen;
   for (std::uint64_t seed = 0; seed < histories_wanted(40'000); ++seed) {
     CAPTURE(seed);
-    Splitmix luck(seed);
-    const History history = RandomLogs(luck).history();
+    Splitmix rng(seed);
+    const History history = RandomLogs(rng).history();
     CheckOptions options;
-    if (luck.chance(30)) options.semantics.unseen_messages = UnseenMessages::kForbidden;
+    if (rng.chance(30)) options.semantics.unseen_messages = UnseenMessages::kForbidden;
     check_counts(history, "kafka", LogOracle(history).counts(), Compared::kPresence, seen, options);
   }
   check_all_seen(seen);

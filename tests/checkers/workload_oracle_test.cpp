@@ -18,25 +18,25 @@ namespace {
 
 // Atomic commit, unique ids and write skew
 
-History random_decisions(Splitmix& luck) {
+History random_decisions(Splitmix& rng) {
   const auto ask = [&](HistoryBuilder& builder) {
     Invocation invocation;
-    invocation.key = Value::integer(static_cast<std::int64_t>(luck.below(2)));
-    invocation.function = builder.function(luck.chance(50) ? "vote" : "decide");
+    invocation.key = Value::integer(static_cast<std::int64_t>(rng.below(2)));
+    invocation.function = builder.function(rng.chance(50) ? "vote" : "decide");
     if (builder.function_name(invocation.function) == "vote") {
-      invocation.input = builder.values().string(luck.chance(80) ? "yes" : "no");
+      invocation.input = builder.values().string(rng.chance(80) ? "yes" : "no");
     }
     return invocation;
   };
   const auto answer = [&](HistoryBuilder& builder, const Invocation&) {
     Conclusion end;
-    if (luck.chance(25)) end.completion = luck.chance(50) ? Completion::kInfo : Completion::kFail;
+    if (rng.chance(25)) end.completion = rng.chance(50) ? Completion::kInfo : Completion::kFail;
     if (end.completion == Completion::kOk) {
-      end.output = builder.values().string(luck.chance(70) ? "commit" : "abort");
+      end.output = builder.values().string(rng.chance(70) ? "commit" : "abort");
     }
     return end;
   };
-  return interleave(luck, 3, 2 + luck.below(6), ask, answer);
+  return interleave(rng, 3, 2 + rng.below(6), ask, answer);
 }
 
 Counts decision_oracle(const History& history) {
@@ -67,7 +67,7 @@ Counts decision_oracle(const History& history) {
   return found;
 }
 
-History random_ids(Splitmix& luck) {
+History random_ids(Splitmix& rng) {
   const auto ask = [&](HistoryBuilder& builder) {
     Invocation invocation;
     invocation.function = builder.function("generate");
@@ -75,13 +75,13 @@ History random_ids(Splitmix& luck) {
   };
   const auto answer = [&](HistoryBuilder&, const Invocation&) {
     Conclusion end;
-    if (luck.chance(20)) end.completion = luck.chance(50) ? Completion::kInfo : Completion::kFail;
-    if (end.completion == Completion::kOk && luck.chance(95)) {
-      end.output = Value::integer(static_cast<std::int64_t>(luck.below(20)));
+    if (rng.chance(20)) end.completion = rng.chance(50) ? Completion::kInfo : Completion::kFail;
+    if (end.completion == Completion::kOk && rng.chance(95)) {
+      end.output = Value::integer(static_cast<std::int64_t>(rng.below(20)));
     }
     return end;
   };
-  return interleave(luck, 3, 2 + luck.below(6), ask, answer);
+  return interleave(rng, 3, 2 + rng.below(6), ask, answer);
 }
 
 Counts id_oracle(const History& history) {
@@ -96,24 +96,24 @@ Counts id_oracle(const History& history) {
   return found;
 }
 
-History random_pairs(Splitmix& luck) {
+History random_pairs(Splitmix& rng) {
   const auto ask = [&](HistoryBuilder& builder) {
     ValuePool& pool = builder.values();
     Invocation invocation;
     invocation.function = builder.function("insert");
-    const bool first = luck.chance(50);
+    const bool first = rng.chance(50);
     const Value ids = pool.list(std::vector<Value>{first ? Value::integer(1) : Value::nil(),
                                                    first ? Value::nil() : Value::integer(2)});
-    const Value pair = Value::integer(static_cast<std::int64_t>(luck.below(4)));
+    const Value pair = Value::integer(static_cast<std::int64_t>(rng.below(4)));
     invocation.input = pool.list(std::vector<Value>{pair, ids});
     return invocation;
   };
   const auto answer = [&](HistoryBuilder&, const Invocation&) {
     Conclusion end;
-    if (luck.chance(50)) end.completion = luck.chance(30) ? Completion::kInfo : Completion::kFail;
+    if (rng.chance(50)) end.completion = rng.chance(30) ? Completion::kInfo : Completion::kFail;
     return end;
   };
-  return interleave(luck, 3, 2 + luck.below(6), ask, answer);
+  return interleave(rng, 3, 2 + rng.below(6), ask, answer);
 }
 
 Counts pair_oracle(const History& history) {
@@ -133,13 +133,13 @@ Counts pair_oracle(const History& history) {
 // Bank
 
 // Returns a history of two accounts with a total of 10, in which some reads are wrong.
-History random_bank(Splitmix& luck) {
+History random_bank(Splitmix& rng) {
   const auto number = [&](std::int64_t from, std::uint64_t size) {
-    return Value::integer(from + static_cast<std::int64_t>(luck.below(size)));
+    return Value::integer(from + static_cast<std::int64_t>(rng.below(size)));
   };
   const auto ask = [&](HistoryBuilder& builder) {
     Invocation invocation;
-    if (luck.chance(70)) return invocation;
+    if (rng.chance(70)) return invocation;
     invocation.function = builder.function("transfer");
     invocation.input =
         builder.values().list(std::vector<Value>{number(0, 3), number(0, 2), number(1, 3)});
@@ -147,21 +147,21 @@ History random_bank(Splitmix& luck) {
   };
   const auto answer = [&](HistoryBuilder& builder, const Invocation& asked) {
     Conclusion end;
-    if (luck.chance(10)) end.completion = luck.chance(50) ? Completion::kInfo : Completion::kFail;
+    if (rng.chance(10)) end.completion = rng.chance(50) ? Completion::kInfo : Completion::kFail;
     if (asked.function != Function::kRead || end.completion != Completion::kOk) return end;
     ValuePool& pool = builder.values();
     const Value first = number(-1, 12);
-    const Value rest = luck.chance(75) ? Value::integer(10 - first.as_integer()) : number(0, 12);
+    const Value rest = rng.chance(75) ? Value::integer(10 - first.as_integer()) : number(0, 12);
     std::vector<Value> pairs = {
         pool.list(std::vector<Value>{Value::integer(0), first}),
-        pool.list(std::vector<Value>{Value::integer(1), luck.chance(10) ? Value::nil() : rest})};
-    if (luck.chance(10)) {
+        pool.list(std::vector<Value>{Value::integer(1), rng.chance(10) ? Value::nil() : rest})};
+    if (rng.chance(10)) {
       pairs.push_back(pool.list(std::vector<Value>{number(2, 2), Value::integer(0)}));
     }
     end.output = pool.list(pairs);
     return end;
   };
-  return interleave(luck, 3, 2 + luck.below(6), ask, answer);
+  return interleave(rng, 3, 2 + rng.below(6), ask, answer);
 }
 
 struct BalanceRead {
@@ -225,12 +225,12 @@ TEST_CASE("decisions, ids and pairs: as many anomalies as their definitions say"
   Counts seen;
   for (std::uint64_t seed = 0; seed < histories_wanted(40'000); ++seed) {
     CAPTURE(seed);
-    Splitmix luck(seed);
-    const History decisions = random_decisions(luck);
+    Splitmix rng(seed);
+    const History decisions = random_decisions(rng);
     check_counts(decisions, "atomic-commit", decision_oracle(decisions), Compared::kCount, seen);
-    const History ids = random_ids(luck);
+    const History ids = random_ids(rng);
     check_counts(ids, "unique-ids", id_oracle(ids), Compared::kCount, seen);
-    const History pairs = random_pairs(luck);
+    const History pairs = random_pairs(rng);
     check_counts(pairs, "write-skew", pair_oracle(pairs), Compared::kCount, seen);
   }
   check_all_seen(seen);
@@ -240,11 +240,11 @@ TEST_CASE("banks: as many anomalies as the definitions say, whether or not the t
   Counts seen;
   for (std::uint64_t seed = 0; seed < histories_wanted(40'000); ++seed) {
     CAPTURE(seed);
-    Splitmix luck(seed);
-    const History history = random_bank(luck);
+    Splitmix rng(seed);
+    const History history = random_bank(rng);
     CheckOptions options;
     options.semantics.negative_balance = NegativeBalance::kForbidden;
-    if (luck.chance(50)) options.total = 10;
+    if (rng.chance(50)) options.total = 10;
     check_counts(history, "bank", bank_oracle(history, options.total), Compared::kCount, seen,
                  options);
   }

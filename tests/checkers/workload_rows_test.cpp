@@ -22,30 +22,30 @@ std::vector<Value> elements(const History& history, Value list) {
 }
 
 // Returns a history of unique writes to two keys and reads that return a random subset of them.
-History random_inserts(Splitmix& luck) {
+History random_inserts(Splitmix& rng) {
   std::int64_t written = 0;
   const auto ask = [&](HistoryBuilder&) {
     Invocation invocation;
-    invocation.key = Value::integer(luck.chance(25) ? 1 : 0);
-    invocation.function = luck.chance(60) ? Function::kWrite : Function::kRead;
+    invocation.key = Value::integer(rng.chance(25) ? 1 : 0);
+    invocation.function = rng.chance(60) ? Function::kWrite : Function::kRead;
     if (invocation.function == Function::kWrite) invocation.input = Value::integer(++written);
     return invocation;
   };
   const auto answer = [&](HistoryBuilder& builder, const Invocation& asked) {
     Conclusion end;
-    if (luck.chance(15)) end.completion = luck.chance(50) ? Completion::kInfo : Completion::kFail;
+    if (rng.chance(15)) end.completion = rng.chance(50) ? Completion::kInfo : Completion::kFail;
     if (asked.function != Function::kRead || end.completion != Completion::kOk) return end;
     std::vector<Value> seen;
     for (std::int64_t value = 1; value <= written; ++value) {
-      if (luck.chance(80)) seen.push_back(Value::integer(value));
+      if (rng.chance(80)) seen.push_back(Value::integer(value));
     }
-    if (luck.chance(10)) seen.push_back(Value::integer(99));  // never written
-    if (luck.chance(10) && !seen.empty()) seen.push_back(seen.front());
-    if (luck.chance(30)) std::ranges::reverse(seen);
-    end.output = luck.chance(95) ? builder.values().list(seen) : Value::nil();
+    if (rng.chance(10)) seen.push_back(Value::integer(99));  // never written
+    if (rng.chance(10) && !seen.empty()) seen.push_back(seen.front());
+    if (rng.chance(30)) std::ranges::reverse(seen);
+    end.output = rng.chance(95) ? builder.values().list(seen) : Value::nil();
     return end;
   };
-  return interleave(luck, 3, 3 + luck.below(8), ask, answer);
+  return interleave(rng, 3, 3 + rng.below(8), ask, answer);
 }
 
 // Counts the reads that saw a write but missed another write that completed before it began.
@@ -71,12 +71,12 @@ std::uint64_t reversed_reads(const History& history) {
   return found;
 }
 
-Value random_rows(Splitmix& luck, ValuePool& pool, Value key) {
-  std::vector<Value> rows(1 + luck.below(5));
-  std::size_t missing = luck.below(rows.size() + 1);
-  if (luck.chance(20)) missing = 0;
+Value random_rows(Splitmix& rng, ValuePool& pool, Value key) {
+  std::vector<Value> rows(1 + rng.below(5));
+  std::size_t missing = rng.below(rows.size() + 1);
+  if (rng.chance(20)) missing = 0;
   for (std::size_t i = 0; i < rows.size(); ++i) {
-    const bool is_there = luck.chance(15) ? luck.chance(50) : i >= missing;
+    const bool is_there = rng.chance(15) ? rng.chance(50) : i >= missing;
     if (is_there)
       rows[i] = pool.string(pool.plain(key) + '_' + std::to_string(rows.size() - 1 - i));
   }
@@ -84,24 +84,24 @@ Value random_rows(Splitmix& luck, ValuePool& pool, Value key) {
   return pool.list(std::vector<Value>{key, list});
 }
 
-History random_sequences(Splitmix& luck) {
+History random_sequences(Splitmix& rng) {
   std::int64_t written = 0;
   const auto ask = [&](HistoryBuilder&) {
     Invocation invocation;
-    invocation.function = luck.chance(50) ? Function::kWrite : Function::kRead;
+    invocation.function = rng.chance(50) ? Function::kWrite : Function::kRead;
     if (invocation.function == Function::kWrite) invocation.input = Value::integer(written++);
     return invocation;
   };
   const auto answer = [&](HistoryBuilder& builder, const Invocation& asked) {
     Conclusion end;
-    if (luck.chance(15)) end.completion = luck.chance(50) ? Completion::kInfo : Completion::kFail;
+    if (rng.chance(15)) end.completion = rng.chance(50) ? Completion::kInfo : Completion::kFail;
     if (asked.function == Function::kRead && end.completion == Completion::kOk) {
-      const auto key = static_cast<std::int64_t>(luck.below(4));
-      end.output = random_rows(luck, builder.values(), Value::integer(key));
+      const auto key = static_cast<std::int64_t>(rng.below(4));
+      end.output = random_rows(rng, builder.values(), Value::integer(key));
     }
     return end;
   };
-  return interleave(luck, 3, 2 + luck.below(5), ask, answer);
+  return interleave(rng, 3, 2 + rng.below(5), ask, answer);
 }
 
 // Counts the reads in which a row is present but a row queried later is missing.
@@ -140,7 +140,7 @@ bool fits(const History& history, const char* checker) {
 }
 
 std::string name_of_fitting(const History& history) {
-  const CheckerRow* row = checker_that_fits(history);
+  const CheckerSpec* row = checker_that_fits(history);
   return row == nullptr ? "" : std::string(row->name);
 }
 
@@ -150,8 +150,8 @@ TEST_CASE("causal-reverse: reads are wrong by definition, and no others") {
   Counts seen;
   for (std::uint64_t seed = 0; seed < histories_wanted(20'000); ++seed) {
     CAPTURE(seed);
-    Splitmix luck(seed);
-    const History history = random_inserts(luck);
+    Splitmix rng(seed);
+    const History history = random_inserts(rng);
     CHECK(fits(history, "causal-reverse") == is_of_rows(history));
     if (!is_of_rows(history)) continue;
     check_counts(history, "causal-reverse", {{"CRV001", reversed_reads(history)}}, Compared::kCount,
@@ -164,8 +164,8 @@ TEST_CASE("sequential-inserts: reads are wrong by definition, and no others") {
   Counts seen;
   for (std::uint64_t seed = 0; seed < histories_wanted(20'000); ++seed) {
     CAPTURE(seed);
-    Splitmix luck(seed);
-    const History history = random_sequences(luck);
+    Splitmix rng(seed);
+    const History history = random_sequences(rng);
     CHECK(fits(history, "sequential-inserts") == is_of_rows(history));
     if (!is_of_rows(history)) continue;
     check_counts(history, "sequential-inserts", {{"SQI001", torn_reads(history)}}, Compared::kCount,

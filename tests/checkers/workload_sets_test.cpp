@@ -29,25 +29,25 @@ struct SetShape {
   std::uint64_t nonsense_percent = 3;
 };
 
-History random_set(Splitmix& luck, const SetShape& shape) {
+History random_set(Splitmix& rng, const SetShape& shape) {
   std::int64_t next = 0;
   std::vector<Value> inside;
   const auto ask = [&](HistoryBuilder& builder) {
     Invocation invocation;
     invocation.key = builder.values().string("x");
-    if (luck.chance(50)) return invocation;
+    if (rng.chance(50)) return invocation;
     invocation.function = Function::kAdd;
     invocation.input = Value::integer(++next);
-    if (luck.chance(50)) inside.push_back(invocation.input);
+    if (rng.chance(50)) inside.push_back(invocation.input);
     return invocation;
   };
   const auto answer = [&](HistoryBuilder& builder, const Invocation& asked) {
     Conclusion conclusion;
     if (asked.function == Function::kAdd) {
       const bool is_in = std::find(inside.begin(), inside.end(), asked.input) != inside.end();
-      if (!is_in && luck.chance(20)) {
+      if (!is_in && rng.chance(20)) {
         conclusion.completion = Completion::kFail;
-      } else if (luck.chance(15)) {
+      } else if (rng.chance(15)) {
         conclusion.completion = Completion::kInfo;
       } else if (!is_in) {
         inside.push_back(asked.input);
@@ -56,15 +56,15 @@ History random_set(Splitmix& luck, const SetShape& shape) {
     }
     std::vector<Value> seen;
     for (const Value element : inside) {
-      if (!luck.chance(shape.forget_percent)) seen.push_back(element);
+      if (!rng.chance(shape.forget_percent)) seen.push_back(element);
     }
-    if (luck.chance(shape.nonsense_percent)) {
-      seen.push_back(Value::integer(1 + static_cast<std::int64_t>(luck.below(6))));
+    if (rng.chance(shape.nonsense_percent)) {
+      seen.push_back(Value::integer(1 + static_cast<std::int64_t>(rng.below(6))));
     }
     conclusion.output = builder.values().list(seen);
     return conclusion;
   };
-  return interleave(luck, shape.clients, shape.operations, ask, answer);
+  return interleave(rng, shape.clients, shape.operations, ask, answer);
 }
 
 // The state of one element according to the definitions, computed read by read for a single-key
@@ -145,10 +145,10 @@ std::map<std::string, std::uint64_t> set_oracle(const History& history, bool las
 
 void compare_sets(const std::string& checker, std::uint64_t seed,
                   std::map<std::string, std::uint64_t>& seen) {
-  Splitmix luck(seed);
-  const History history = random_set(luck, {});
+  Splitmix rng(seed);
+  const History history = random_set(rng, {});
   CheckOptions options;
-  const bool failed_in_doubt = luck.chance(30);
+  const bool failed_in_doubt = rng.chance(30);
   if (failed_in_doubt) options.semantics.failed_adds = FailMeaning::kInDoubt;
   const Report report = find_checker(checker)->check(history, options);
   auto expected = set_oracle(history, checker == "set", failed_in_doubt);
@@ -173,31 +173,31 @@ void compare_sets(const std::string& checker, std::uint64_t seed,
 }
 
 // Returns a history of a counter with positive and negative increments and occasional wrong reads.
-History random_counter(Splitmix& luck, std::size_t operations, std::uint64_t wrong_percent,
+History random_counter(Splitmix& rng, std::size_t operations, std::uint64_t wrong_percent,
                        std::int64_t wrong_by = 4) {
   std::int64_t count = 0;
   const auto ask = [&](HistoryBuilder& builder) {
     Invocation invocation;
     invocation.key = builder.values().string("x");
-    if (luck.chance(50)) return invocation;
+    if (rng.chance(50)) return invocation;
     invocation.function = Function::kAdd;
-    invocation.input = Value::integer(static_cast<std::int64_t>(luck.below(9)) - 3);
+    invocation.input = Value::integer(static_cast<std::int64_t>(rng.below(9)) - 3);
     return invocation;
   };
   const auto answer = [&](HistoryBuilder&, const Invocation& asked) {
     Conclusion conclusion;
     if (asked.function == Function::kRead) {
       conclusion.output = Value::integer(
-          count + (luck.chance(wrong_percent) ? luck.chance(50) ? wrong_by : -wrong_by : 0));
+          count + (rng.chance(wrong_percent) ? rng.chance(50) ? wrong_by : -wrong_by : 0));
       return conclusion;
     }
-    const std::uint64_t fate = luck.below(10);
+    const std::uint64_t fate = rng.below(10);
     if (fate == 0) conclusion.completion = Completion::kFail;
     if (fate == 1) conclusion.completion = Completion::kInfo;
-    if (fate != 0 && (fate != 1 || luck.chance(50))) count += asked.input.as_integer();
+    if (fate != 0 && (fate != 1 || rng.chance(50))) count += asked.input.as_integer();
     return conclusion;
   };
-  return interleave(luck, 3, operations, ask, answer);
+  return interleave(rng, 3, operations, ask, answer);
 }
 
 std::pair<std::uint64_t, std::uint64_t> counter_oracle(const History& history) {
@@ -227,17 +227,17 @@ std::uint64_t count_of(const Report& report, const std::string& code) {
 
 // Returns a history of three accounts that start with 10 each. Some reads return the incorrect
 // values in `wrong`.
-History bank_history(Splitmix& luck, std::size_t operations, const std::vector<Value>& wrong) {
+History bank_history(Splitmix& rng, std::size_t operations, const std::vector<Value>& wrong) {
   std::vector<std::int64_t> balances = {10, 10, 10};
   std::size_t completed = 0;
   std::size_t told = 0;
   const auto ask = [&](HistoryBuilder& builder) {
     Invocation invocation;
-    if (luck.chance(50)) return invocation;
+    if (rng.chance(50)) return invocation;
     invocation.function = builder.function("transfer");
-    const Value parts[] = {Value::integer(static_cast<std::int64_t>(luck.below(3))),
-                           Value::integer(static_cast<std::int64_t>(luck.below(3))),
-                           Value::integer(1 + static_cast<std::int64_t>(luck.below(5)))};
+    const Value parts[] = {Value::integer(static_cast<std::int64_t>(rng.below(3))),
+                           Value::integer(static_cast<std::int64_t>(rng.below(3))),
+                           Value::integer(1 + static_cast<std::int64_t>(rng.below(5)))};
     invocation.input = builder.values().list(parts);
     return invocation;
   };
@@ -266,7 +266,7 @@ History bank_history(Splitmix& luck, std::size_t operations, const std::vector<V
     conclusion.output = builder.values().list(pairs);
     return conclusion;
   };
-  return interleave(luck, 4, operations, ask, answer);
+  return interleave(rng, 4, operations, ask, answer);
 }
 
 }  // namespace
@@ -286,8 +286,8 @@ TEST_CASE("sets: every element has the fate that its definition gives it") {
 TEST_CASE("sets: a large good one is valid, and one lost element in it is found") {
   for (std::uint64_t seed = 0; seed < 20; ++seed) {
     CAPTURE(seed);
-    Splitmix luck(seed);
-    const History good = random_set(luck, {5, 600, 0, 0});
+    Splitmix rng(seed);
+    const History good = random_set(rng, {5, 600, 0, 0});
     CheckOptions strict;
     strict.model = "no-stale-reads";
     CHECK(find_checker("set-full")->check(good, strict).verdict == Verdict::kValid);
@@ -304,8 +304,8 @@ TEST_CASE("sets: a large good one is valid, and one lost element in it is found"
 TEST_CASE("counter: the bounds are those of the definition") {
   std::uint64_t invalid = 0;
   for (std::uint64_t seed = 0; seed < histories_wanted(30'000); ++seed) {
-    Splitmix luck(seed);
-    const History history = random_counter(luck, 8, 20, 1 + static_cast<std::int64_t>(seed % 5));
+    Splitmix rng(seed);
+    const History history = random_counter(rng, 8, 20, 1 + static_cast<std::int64_t>(seed % 5));
     const Report report = find_checker("counter")->check(history, {});
     const auto [low, high] = counter_oracle(history);
     CAPTURE(seed);
@@ -325,8 +325,8 @@ TEST_CASE("counter: the bounds are those of the definition") {
 TEST_CASE("counter: large good ones are valid, and a read of too much is found") {
   for (std::uint64_t seed = 0; seed < 20; ++seed) {
     CAPTURE(seed);
-    Splitmix luck(seed);
-    CHECK(find_checker("counter")->check(random_counter(luck, 2000, 0), {}).verdict ==
+    Splitmix rng(seed);
+    CHECK(find_checker("counter")->check(random_counter(rng, 2000, 0), {}).verdict ==
           Verdict::kValid);
     Splitmix again(seed);
     CHECK(find_checker("counter")->check(random_counter(again, 2000, 1, 10'000), {}).verdict ==
@@ -337,22 +337,22 @@ TEST_CASE("counter: large good ones are valid, and a read of too much is found")
 TEST_CASE("bank: good ones are valid; a wrong total, a debt and a missing balance are named") {
   CheckOptions options;
   options.semantics.negative_balance = NegativeBalance::kForbidden;
-  const CheckerRow& bank = *find_checker("bank");
+  const CheckerSpec& bank = *find_checker("bank");
   for (std::uint64_t seed = 0; seed < 200; ++seed) {
     CAPTURE(seed);
-    const auto judged = [&](const std::vector<Value>& wrong) {
-      Splitmix luck(seed);
-      return bank.check(bank_history(luck, 200, wrong), options);
+    const auto evaluated = [&](const std::vector<Value>& wrong) {
+      Splitmix rng(seed);
+      return bank.check(bank_history(rng, 200, wrong), options);
     };
-    CHECK(judged({}).verdict == Verdict::kValid);
-    CHECK(judged({Value::integer(1000)}).code == "BNK001");
-    CHECK(judged({Value::nil()}).code == "BNK003");
-    const Report debt = judged({Value::integer(-7)});
+    CHECK(evaluated({}).verdict == Verdict::kValid);
+    CHECK(evaluated({Value::integer(1000)}).code == "BNK001");
+    CHECK(evaluated({Value::nil()}).code == "BNK003");
+    const Report debt = evaluated({Value::integer(-7)});
     CHECK(anomaly_of(debt, "BNK002") != nullptr);
     CHECK(anomaly_of(debt, "BNK002")->is_forbidden);
   }
-  Splitmix luck(1);
-  const History good = bank_history(luck, 200, {});
+  Splitmix rng(1);
+  const History good = bank_history(rng, 200, {});
   options.total = 31;
   const Report report = bank.check(good, options);
   CHECK(report.code == "BNK001");
@@ -361,9 +361,9 @@ TEST_CASE("bank: good ones are valid; a wrong total, a debt and a missing balanc
 }
 
 TEST_CASE("bank: debts are found and allowed where transfers do not look") {
-  Splitmix luck(3);
+  Splitmix rng(3);
   const Report report =
-      find_checker("bank")->check(bank_history(luck, 100, {Value::integer(-7)}), {});
+      find_checker("bank")->check(bank_history(rng, 100, {Value::integer(-7)}), {});
   REQUIRE(anomaly_of(report, "BNK002") != nullptr);
   CHECK_FALSE(anomaly_of(report, "BNK002")->is_forbidden);
   CHECK(report.code == "BNK001");
@@ -378,8 +378,8 @@ TEST_CASE("bank: reads of all accounts are of a bank though no transfer was aske
 }
 
 TEST_CASE("workloads: what a checker cannot judge is refused or unknown, not invalid") {
-  Splitmix luck(1);
-  const History counter = random_counter(luck, 10, 0);
+  Splitmix rng(1);
+  const History counter = random_counter(rng, 10, 0);
   for (const char* name : {"bank", "set-full", "set", "kafka"}) {
     CAPTURE(name);
     const Report report = find_checker(name)->check(counter, {});

@@ -16,9 +16,9 @@ namespace {
 using namespace ordeal::checkers;
 
 // Histories with more operations are too slow to check a million times.
-constexpr std::size_t kJudgedMax = 64;
+constexpr std::size_t kCheckedMax = 64;
 // Check one input in four, because checking costs ten times as much as parsing.
-constexpr std::size_t kJudgedOf = 4;
+constexpr std::size_t kCheckedOf = 4;
 constexpr std::uint64_t kSteps = 5'000;
 constexpr std::uint64_t kMemory = std::uint64_t{8} << 20;
 
@@ -39,14 +39,14 @@ std::string problem_with_report(const Report& report) {
 
 // Runs the checker that fits the history and one arbitrary checker. The input size determines
 // whether to check and which checker to use, so that an input always behaves the same way.
-void judge(const HistoryFile& file, std::size_t size) {
-  if (size % kJudgedOf != 0 || file.history->operations().size() > kJudgedMax) return;
+void evaluate(const HistoryFile& file, std::size_t size) {
+  if (size % kCheckedOf != 0 || file.history->operations().size() > kCheckedMax) return;
   CheckOptions options;
   options.semantics = file.semantics;
   options.steps_max = kSteps;
   options.memory_max = kMemory;
-  const CheckerRow* usual = checker_that_fits(*file.history);
-  for (const CheckerRow* row : {usual, &checkers()[size / kJudgedOf % checkers().size()]}) {
+  const CheckerSpec* usual = checker_that_fits(*file.history);
+  for (const CheckerSpec* row : {usual, &checkers()[size / kCheckedOf % checkers().size()]}) {
     if (row != nullptr) demand(problem_with_report(row->check(*file.history, options)));
   }
 }
@@ -71,6 +71,6 @@ extern "C" int LLVMFuzzerTestOneInput(const unsigned char* bytes, std::size_t si
   std::istringstream input(text);
   const HistoryFile file = read_history(input, format);
   demand(testing::problem_with_reading(text, file));
-  if (file.history) judge(file, size);
+  if (file.history) evaluate(file, size);
   return 0;
 }

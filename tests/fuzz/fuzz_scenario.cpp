@@ -54,9 +54,9 @@ extern "C" std::size_t LLVMFuzzerCustomMutator(unsigned char* bytes, std::size_t
 }
 
 extern "C" int LLVMFuzzerTestOneInput(const unsigned char* bytes, std::size_t size) {
-  static const auto rooms = scenario_test::rooms();
+  static const auto specs = scenario_test::specs();
   const std::string text(reinterpret_cast<const char*>(bytes), size);
-  const LoadedScenario loaded = load_scenario_text("scenario.yaml", text, rooms);
+  const LoadedScenario loaded = load_scenario_text("scenario.yaml", text, specs);
   bool has_error = loaded.is_unreadable;
   for (const Diagnostic& diagnostic : loaded.diagnostics) {
     check(diagnostic);
@@ -65,7 +65,7 @@ extern "C" int LLVMFuzzerTestOneInput(const unsigned char* bytes, std::size_t si
   demand(loaded.scenario.has_value() != has_error, "either a scenario or an error");
   if (!loaded.scenario) return 0;
   const std::string whole = resolved_text(*loaded.scenario);
-  const LoadedScenario again = load_scenario_text("resolved.yaml", whole, rooms);
+  const LoadedScenario again = load_scenario_text("resolved.yaml", whole, specs);
   if (!again.scenario) {
     demand(false, "what is resolved can be read", whole + render(again.diagnostics.front(), false));
   }

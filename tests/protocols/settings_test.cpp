@@ -64,31 +64,31 @@ TEST_CASE("a text that is no setting of its kind is refused") {
 }
 
 TEST_CASE("every room tells the truth about its settings and variants") {
-  for (const Room& room : registry()) {
-    CAPTURE(room.name);
-    CHECK(find_room(registry(), room.name) == &room);
-    CHECK_FALSE(room.paper.empty());
-    for (const SettingRow& row : room.settings) {
+  for (const ProtocolSpec& spec : registry()) {
+    CAPTURE(spec.name);
+    CHECK(find_protocol(registry(), spec.name) == &spec);
+    CHECK_FALSE(spec.paper.empty());
+    for (const SettingSpec& row : spec.settings) {
       CAPTURE(row.name);
-      CHECK(is_setting(row.standard, row.kind));
+      CHECK(is_setting(row.default_value, row.kind));
     }
-    for (const VariantRow& row : room.variants) CHECK_FALSE(row.about.empty());
+    for (const VariantSpec& row : spec.variants) CHECK_FALSE(row.about.empty());
   }
-  CHECK(find_room(registry(), "no such room") == nullptr);
+  CHECK(find_protocol(registry(), "no such room") == nullptr);
 }
 
 TEST_CASE("what is rare in a room is a word of it, and a setting") {
   const auto has = [](const auto& list, const std::string& word) {
     return std::ranges::find(list, word) != list.end();
   };
-  for (const Room& room : registry()) {
-    for (const RareWords& rare : room.rare) {
-      const auto row = std::ranges::find(room.settings, rare.setting, &SettingRow::name);
-      CHECK((rare.setting.empty() || row != room.settings.end()));
+  for (const ProtocolSpec& spec : registry()) {
+    for (const ConditionalNames& rare : spec.rare) {
+      const auto row = std::ranges::find(spec.settings, rare.setting, &SettingSpec::name);
+      CHECK((rare.setting.empty() || row != spec.settings.end()));
       CHECK((rare.value.empty() || is_setting(rare.value, row->kind)));
       for (const std::string& word : rare.words) {
         CAPTURE(word);
-        CHECK((has(room.messages, word) || has(room.marks, word)));
+        CHECK((has(spec.messages, word) || has(spec.failpoints, word)));
       }
     }
   }
@@ -96,18 +96,18 @@ TEST_CASE("what is rare in a room is a word of it, and a setting") {
 
 TEST_CASE("messages of what is switched off never come") {
   using Words = std::vector<std::string>;
-  const Room room = raft::room();
+  const ProtocolSpec spec = raft::spec();
   const Words asked = {"Vote", "RequestPreVote", "InstallSnapshot", "TimeoutNow"};
-  CHECK(words_with(room, {}, asked) == Words{"Vote"});
-  CHECK(words_with(room, {{"pre_vote", "on"}}, asked) == Words{"Vote", "RequestPreVote"});
-  CHECK(words_with(room, {{"snapshot_every", "10"}}, asked) == Words{"Vote", "InstallSnapshot"});
+  CHECK(names_enabled_by(spec, {}, asked) == Words{"Vote"});
+  CHECK(names_enabled_by(spec, {{"pre_vote", "on"}}, asked) == Words{"Vote", "RequestPreVote"});
+  CHECK(names_enabled_by(spec, {{"snapshot_every", "10"}}, asked) == Words{"Vote", "InstallSnapshot"});
 }
 
 TEST_CASE("what Raft's settings are by default is what the room says") {
   sim::World world({});
   Cluster plain{world, {sim::NodeId{0}}, "", {}};
   Cluster spelled = plain;
-  for (const SettingRow& row : raft::room().settings) spelled.settings[row.name] = row.standard;
+  for (const SettingSpec& row : raft::spec().settings) spelled.settings[row.name] = row.default_value;
   const raft::Options a = raft::options_of(plain);
   const raft::Options b = raft::options_of(spelled);
   CHECK(a.election_timeout == b.election_timeout);
@@ -125,9 +125,9 @@ std::ptrdiff_t rules_left_out(const Rules& rules) {
 }
 
 // Returns the concatenated text of the protocol's scenarios that expect a violation.
-std::string red_scenarios(const Room& room) {
+std::string red_scenarios(const ProtocolSpec& spec) {
   std::string red;
-  for (const auto& file : std::filesystem::directory_iterator("scenarios/" + room.name)) {
+  for (const auto& file : std::filesystem::directory_iterator("scenarios/" + spec.name)) {
     std::stringstream text;
     text << std::ifstream(file.path()).rdbuf();
     if (text.str().find("expect: {violation: ") != std::string::npos) red += text.str();
@@ -136,15 +136,15 @@ std::string red_scenarios(const Room& room) {
 }
 
 template <class Options>
-void check_rules(const Room& room, Options (*options_of)(const Cluster&)) {
-  CAPTURE(room.name);
-  const std::string red = red_scenarios(room);
+void check_rules(const ProtocolSpec& spec, Options (*options_of)(const Cluster&)) {
+  CAPTURE(spec.name);
+  const std::string red = red_scenarios(spec);
   sim::World world({});
-  CHECK(room.variants.size() == sizeof(Options::rules));
-  for (const VariantRow& row : room.variants) {
+  CHECK(spec.variants.size() == sizeof(Options::rules));
+  for (const VariantSpec& row : spec.variants) {
     CAPTURE(row.name);
     CHECK(rules_left_out(options_of({world, {sim::NodeId{0}}, row.name, {}}).rules) == 1);
-    const std::string file = "scenarios/" + room.name + "/" + row.name + ".yaml";
+    const std::string file = "scenarios/" + spec.name + "/" + row.name + ".yaml";
     // The scenario for `unlock_after_write` is named `dirty_write`.
     CHECK((std::filesystem::exists(file) || row.name == "unlock_after_write"));
     CHECK(red.find("variant: " + row.name) != std::string::npos);
@@ -152,17 +152,17 @@ void check_rules(const Room& room, Options (*options_of)(const Cluster&)) {
 }
 
 TEST_CASE("each variant leaves out one rule, and each rule has one, and a scenario") {
-  check_rules(raft::room(), &raft::options_of);
-  check_rules(paxos::room(), &paxos::options_of);
-  check_rules(replication::room(), &replication::options_of);
-  check_rules(partitioned_log::room(), &partitioned_log::options_of);
-  check_rules(isolation::room(), &isolation::options_of);
-  check_rules(timestamps::room(), &timestamps::options_of);
-  check_rules(calvin::room(), &calvin::options_of);
-  check_rules(atomic_commit::room(), &atomic_commit::options_of);
-  check_rules(coordination::room(), &coordination::options_of);
-  check_rules(consumer_group::room(), &consumer_group::options_of);
-  check_rules(gossip::room(), &gossip::options_of);
+  check_rules(raft::spec(), &raft::options_of);
+  check_rules(paxos::spec(), &paxos::options_of);
+  check_rules(replication::spec(), &replication::options_of);
+  check_rules(partitioned_log::spec(), &partitioned_log::options_of);
+  check_rules(isolation::spec(), &isolation::options_of);
+  check_rules(timestamps::spec(), &timestamps::options_of);
+  check_rules(calvin::spec(), &calvin::options_of);
+  check_rules(atomic_commit::spec(), &atomic_commit::options_of);
+  check_rules(coordination::spec(), &coordination::options_of);
+  check_rules(consumer_group::spec(), &consumer_group::options_of);
+  check_rules(gossip::spec(), &gossip::options_of);
 }
 
 }  // namespace

@@ -5,7 +5,7 @@
 
 #include "tests/protocols/quorums/cluster.hpp"
 
-namespace ordeal::tests::simple_room {
+namespace ordeal::tests::simple_protocol {
 namespace {
 
 using namespace quorums;
@@ -46,10 +46,10 @@ Outcome perform(const protocols::Request& request) {
   return answer ? Outcome::ok(answer->value) : Outcome::in_doubt("timeout");
 }
 
-const protocols::Room kRoom = protocols::simple_room<Adder>("adder", "adds", {"counter"}, &perform);
+const protocols::ProtocolSpec kSpec = protocols::simple_protocol<Adder>("adder", "adds", {"counter"}, &perform);
 
 TEST_CASE("a client that is a function asks the first node, or the one that is named") {
-  Cluster cluster(kRoom, {.nodes = 2});
+  Cluster cluster(kSpec, {.nodes = 2});
   cluster.start();
   CHECK(cluster.perform(0, add("x", 2)).value == 2);
   CHECK(cluster.perform(1, add("x", 3)).value == 5);
@@ -59,7 +59,7 @@ TEST_CASE("a client that is a function asks the first node, or the one that is n
 }
 
 TEST_CASE("a message that nobody handles is told of, once") {
-  Cluster cluster(kRoom, {.nodes = 1});
+  Cluster cluster(kSpec, {.nodes = 1});
   cluster.start();
   CHECK(cluster.perform(0, read("x")).error == "timeout");
   CHECK(cluster.perform(0, read("x")).error == "timeout");
@@ -68,4 +68,4 @@ TEST_CASE("a message that nobody handles is told of, once") {
 }
 
 }  // namespace
-}  // namespace ordeal::tests::simple_room
+}  // namespace ordeal::tests::simple_protocol

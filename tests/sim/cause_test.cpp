@@ -46,7 +46,7 @@ TEST_CASE("an event's cause comes before it, a delivery's is the sending of that
     }
     for (const EventKind kind :
          {EventKind::start, EventKind::send, EventKind::deliver, EventKind::drop, EventKind::timer,
-          EventKind::disk, EventKind::note, EventKind::mark, EventKind::role, EventKind::crash,
+          EventKind::disk, EventKind::note, EventKind::failpoint, EventKind::role, EventKind::crash,
           EventKind::pause, EventKind::resume}) {
       CAPTURE(kind_text(kind));
       CHECK(seen[static_cast<std::size_t>(kind)] > 0);
@@ -145,7 +145,7 @@ TEST_CASE("a role, a mark and a note say what they are, and reach the digest") {
   CHECK(role.label == "leader");
   CHECK(role.detail == 4);
   CHECK(Trace::text(role, world->kernel().names()) == "0.000 s  n1  role leader 4");
-  CHECK(at(*world, next(*world, EventKind::mark, n1)).label == "before_commit");
+  CHECK(at(*world, next(*world, EventKind::failpoint, n1)).label == "before_commit");
   const TraceEvent& note = at(*world, next(*world, EventKind::note, n1));
   CHECK(Trace::text(note, world->kernel().names()) == "0.000 s  n1  note Pong{number: 7}");
   CHECK(world->node(n1).role() == "leader");

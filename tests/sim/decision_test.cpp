@@ -190,7 +190,7 @@ TEST_CASE("an override of the wrong kind is named, once, and the hashed value st
   CHECK(decisions.bad()[2].expected == "a whole number below 1");
   CHECK(decisions.bad()[3].expected == "one of red");
   CHECK(decisions.unused().empty());
-  for (const AskedDecision& asked : decisions.asked()) CHECK_FALSE(asked.overridden);
+  for (const DecisionRecord& asked : decisions.asked()) CHECK_FALSE(asked.overridden);
 }
 
 TEST_CASE("an override that nothing asks for is listed as unused") {
@@ -238,7 +238,7 @@ TEST_CASE("what is listed, given back as overrides, gives the same answers under
     first.listen();
     const std::string answers = ask(first);
     Overrides overrides;
-    for (const AskedDecision& asked : first.asked()) overrides[asked.name] = asked.value;
+    for (const DecisionRecord& asked : first.asked()) overrides[asked.name] = asked.value;
     Decisions second(seed + 1000, overrides);
     CAPTURE(seed);
     CHECK(ask(second) == answers);
@@ -284,7 +284,7 @@ TEST_CASE("bytes answer the questions that are open, in their order, and then th
 TEST_CASE("without luck every seed decides alike, as is usual, and an override still counts") {
   for (const std::uint64_t seed : {1U, 2U, 77U}) {
     CAPTURE(seed);
-    Decisions decisions(seed, {{"n1/lost/1", "true"}, {"n1/delay/1", "7ms"}}, Luck::none);
+    Decisions decisions(seed, {{"n1/lost/1", "true"}, {"n1/delay/1", "7ms"}}, Randomness::none);
     const auto text = [] { return std::string("n1"); };
     const Name n1("n1");
     CHECK_FALSE(decisions.chance(n1 / "lost" / 2, Probability::per_million(400'000), text));

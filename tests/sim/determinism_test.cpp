@@ -114,7 +114,7 @@ Listed listed(std::uint64_t seed, const std::function<void(WorldOptions&)>& chan
   if (add) add(*gossip.world);
   REQUIRE(gossip.world->run_until(Time{kSpan}));
   Listed all;
-  for (const AskedDecision& asked : gossip.world->decisions().asked()) {
+  for (const DecisionRecord& asked : gossip.world->decisions().asked()) {
     const auto [place, fresh] = all.values.emplace(asked.name, asked.value);
     CHECK(place->second == asked.value);  // A repeated decision has the same value.
   }

@@ -62,7 +62,7 @@ TEST_CASE("a disk that stalls finishes no sync until it goes on") {
   for (const std::string file : {"", "log", "other"}) {
     CAPTURE(file);
     OneWriter one(
-        std::make_shared<DiskFault>(kWriter, DiskTrouble{DiskTrouble::Kind::stalls, file}));
+        std::make_shared<DiskFault>(kWriter, SyncFaults{SyncFaults::Kind::stalls, file}));
     REQUIRE(one.world.run_for(1005ms));
     const int before = one.written();
     REQUIRE(one.world.run_for(900ms));
@@ -74,7 +74,7 @@ TEST_CASE("a disk that stalls finishes no sync until it goes on") {
 }
 
 TEST_CASE("a machine that crashes while its disk stalls comes back, and waits again") {
-  OneWriter one(std::make_shared<DiskFault>(kWriter, DiskTrouble{DiskTrouble::Kind::stalls, ""}));
+  OneWriter one(std::make_shared<DiskFault>(kWriter, SyncFaults{SyncFaults::Kind::stalls, ""}));
   REQUIRE(one.world.run_for(1500ms));
   one.world.crash(one.node.id(), UnsyncedWrites::lose);
   one.world.start(one.node.id());
@@ -85,7 +85,7 @@ TEST_CASE("a machine that crashes while its disk stalls comes back, and waits ag
 }
 
 TEST_CASE("who needs a sync that fails stops, and is started when the disk works again") {
-  OneWriter one(std::make_shared<DiskFault>(kWriter, DiskTrouble{DiskTrouble::Kind::fails, ""}));
+  OneWriter one(std::make_shared<DiskFault>(kWriter, SyncFaults{SyncFaults::Kind::fails, ""}));
   REQUIRE(one.world.run_for(999ms));
   const int before = one.written();
   REQUIRE(one.world.run_for(500ms));
@@ -101,7 +101,7 @@ TEST_CASE("who goes on after a sync that failed has what was synced before") {
   World world({});
   Node& node = add_machine(world, "n1");
   Disk& disk = node.disk();
-  const DiskTrouble full{DiskTrouble::Kind::fails, "log"};
+  const SyncFaults full{SyncFaults::Kind::fails, "log"};
   bool failed = false;
   bool worked = false;
   node.spawn("writes", [&] {

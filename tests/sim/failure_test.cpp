@@ -67,7 +67,7 @@ TEST_CASE("the first of two failures is the one that is told") {
   World world(with_limits(1000, 1000));
   Node& n1 = add_machine(world, "n1");
   Node& n2 = add_machine(world, "n2");
-  world.watch_marks([&](std::string_view, NodeId) {
+  world.watch_failpoints([&](std::string_view, NodeId) {
     n2.kernel().run_fiber(n2.id(), "second", [] { throw std::runtime_error("second"); });
     throw std::runtime_error("first");
   });

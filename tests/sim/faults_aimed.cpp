@@ -30,8 +30,8 @@ struct Line {
     options.keep_events = true;
     world = std::make_unique<World>(options);
     for (const char* name : {"n1", "n2", "n3"}) world->start(world->add_node(name).id());
-    world->network().watch_messages([this](MessageMoment moment, std::string_view, NodeId, NodeId) {
-      if (moment == MessageMoment::delivered) ++delivered;
+    world->network().watch_messages([this](MessagePhase moment, std::string_view, NodeId, NodeId) {
+      if (moment == MessagePhase::delivered) ++delivered;
     });
   }
   ~Line() { world->end(); }
@@ -67,7 +67,7 @@ TEST_CASE("a hold keeps what comes until it ends, and then lets it through in th
   CHECK(cluster.heard("n2", "n1", 2, 4) >= 18);
   CHECK(cluster.heard("n1", "n3", 2, 4) >= 18);
   CHECK(cluster.records()[0].text == "hold every Ping from n1 to n2");
-  CHECK(cluster.records()[0].mended == "released");
+  CHECK(cluster.records()[0].heal_verb == "released");
 }
 
 TEST_CASE("only the nth waits, or is lost") {
@@ -92,7 +92,7 @@ TEST_CASE("what another type is called is not meant, nor who is not there") {
   REQUIRE(cluster.run(seconds(4)));
   CHECK(cluster.heard("n1", "n2", 2, 4) >= 19);
   CHECK(cluster.records()[1].text == "drop every Ping from the king: nobody fits");
-  CHECK_FALSE(cluster.records()[1].befell_somebody);
+  CHECK_FALSE(cluster.records()[1].affected_any_node);
 }
 
 TEST_CASE("a run with an aimed fault overridden away is a run without it") {
@@ -109,7 +109,7 @@ TEST_CASE("messages that wait are let through one by one, whatever luck says of 
     CAPTURE(seed);
     Line line(false, seed);
     Network& network = line.world->network();
-    const std::uint32_t gate = network.close_gate({"Ping", {NodeId{0}}, {}}, GateAct::hold, 0);
+    const std::uint32_t gate = network.close_gate({"Ping", {NodeId{0}}, {}}, GateAction::hold, 0);
     for (std::uint64_t number = 1; number <= 4; ++number) line.send(0, 1, number);
     line.world->run_for(seconds(1));
     const Numbers came = line.told(EventKind::hold);
@@ -131,7 +131,7 @@ TEST_CASE("messages that wait are let through one by one, whatever luck says of 
 TEST_CASE("on a fifo link what comes behind waits too, and only the foremost can go") {
   Line line(true);
   Network& network = line.world->network();
-  network.close_gate({"Ping", {}, {NodeId{1}}}, GateAct::hold, 1);
+  network.close_gate({"Ping", {}, {NodeId{1}}}, GateAction::hold, 1);
   for (std::uint64_t number = 1; number <= 3; ++number) line.send(0, 1, number);
   line.send(0, 2, 10);
   line.world->run_for(seconds(1));
@@ -149,8 +149,8 @@ TEST_CASE("on a fifo link what comes behind waits too, and only the foremost can
 TEST_CASE("two gates on one fifo link: what is behind the second waits for it") {
   Line line(true);
   Network& network = line.world->network();
-  const std::uint32_t first = network.close_gate(kPings, GateAct::hold, 1);
-  const std::uint32_t second = network.close_gate(kPings, GateAct::hold, 3);
+  const std::uint32_t first = network.close_gate(kPings, GateAction::hold, 1);
+  const std::uint32_t second = network.close_gate(kPings, GateAction::hold, 3);
   for (std::uint64_t number = 1; number <= 4; ++number) line.send(0, 1, number);
   line.world->run_for(seconds(1));
   network.open_gate(first);
@@ -164,7 +164,7 @@ TEST_CASE("two gates on one fifo link: what is behind the second waits for it") 
 TEST_CASE("a message that was let through meets what every message meets") {
   Line line(false);
   Network& network = line.world->network();
-  network.close_gate(kPings, GateAct::hold, 0);
+  network.close_gate(kPings, GateAction::hold, 0);
   line.send(0, 1, 1);
   line.send(0, 2, 2);
   line.send(2, 1, 3);
@@ -186,7 +186,7 @@ TEST_CASE("a message that was let through meets what every message meets") {
 TEST_CASE("a message let through to a paused machine waits for it to go on") {
   Line line(false);
   Network& network = line.world->network();
-  network.close_gate(kPings, GateAct::hold, 0);
+  network.close_gate(kPings, GateAction::hold, 0);
   line.send(0, 1, 1);
   line.world->run_for(seconds(1));
   line.world->pause(NodeId{1});
@@ -203,7 +203,7 @@ TEST_CASE("what a paused machine holds has left its link: no gate keeps it any m
   line.world->pause(NodeId{1});
   line.send(0, 1, 1);
   line.world->run_for(seconds(1));
-  line.world->network().close_gate(kPings, GateAct::hold, 0);
+  line.world->network().close_gate(kPings, GateAction::hold, 0);
   line.world->resume(NodeId{1});
   line.world->run_for(seconds(1));
   CHECK(line.told(EventKind::deliver) == Numbers{1});
@@ -221,13 +221,13 @@ TEST_CASE("a drop counts those that wait first, and then those that come") {
     CAPTURE(nth);
     Line line(true);
     FaultDriver driver(*line.world, {NodeId{0}, NodeId{1}, NodeId{2}}, {});
-    driver.befall(fault("s1", Hold({"Ping", kOne, kTwo, 0})), false);
+    driver.inject_fault(fault("s1", Hold({"Ping", kOne, kTwo, 0})), false);
     line.send(0, 1, 1);
     line.send(0, 1, 2);
     line.world->run_for(seconds(1));
-    driver.befall(fault("s2", Drop({"Ping", kOne, kTwo, nth})), false);
+    driver.inject_fault(fault("s2", Drop({"Ping", kOne, kTwo, nth})), false);
     CHECK(line.told(EventKind::drop) == (nth == 2 ? Numbers{2} : Numbers{}));
-    driver.mend("s1");
+    driver.heal_fault("s1");
     line.send(0, 1, 3);
     line.send(0, 1, 4);
     line.world->run_for(seconds(1));
@@ -240,16 +240,16 @@ TEST_CASE("a fault that nobody planned happens now, and is mended by its id") {
   REQUIRE(cluster.run(seconds(2)));
   PlannedFault fault;
   fault.id = "s1";
-  fault.fault = std::make_shared<Hold>(Aim{"Ping", kOne, kTwo, 0});
-  cluster.driver().befall(fault, false);
+  fault.fault = std::make_shared<Hold>(MessageTarget{"Ping", kOne, kTwo, 0});
+  cluster.driver().inject_fault(fault, false);
   REQUIRE(cluster.run(seconds(2)));
   CHECK(cluster.heard("n1", "n2", 2, 4) == 0);
-  cluster.driver().mend("s1");
+  cluster.driver().heal_fault("s1");
   REQUIRE(cluster.run(seconds(2)));
   CHECK(cluster.heard("n1", "n2", 4, 6) >= 38);
   REQUIRE(cluster.records().size() == 1);
   CHECK(cluster.records()[0].ended == Time{seconds(4)});
-  CHECK_THROWS(cluster.driver().befall(fault, false));
+  CHECK_THROWS(cluster.driver().inject_fault(fault, false));
 }
 
 }  // namespace

@@ -46,7 +46,7 @@ TEST_CASE("a partition cuts between groups, both ways, and heals") {
   CHECK(is_good(cluster.heard("n2", "n3", 2, 4)));
   REQUIRE(cluster.records().size() == 1);
   CHECK(cluster.records()[0].text == "partition n1 | {n2 n3}");
-  CHECK(cluster.records()[0].mended == "healed");
+  CHECK(cluster.records()[0].heal_verb == "healed");
   CHECK(cluster.records()[0].began == Time{seconds(2)});
   CHECK(cluster.records()[0].ended == Time{seconds(4)});
 }
@@ -132,12 +132,12 @@ TEST_CASE("a crash ends a life and the restart begins another") {
   CHECK_FALSE(cluster.world().is_up(NodeId{1}));
   REQUIRE(cluster.run(seconds(3)));
   CHECK(cluster.world().is_up(NodeId{1}));
-  CHECK(cluster.world().kernel().machine(NodeId{1}).life == 2);
+  CHECK(cluster.world().kernel().machine(NodeId{1}).incarnation == 2);
   CHECK(cluster.heard("n2", "n1", 2, 4) <= 1);  // A message in flight still arrives.
   CHECK(cluster.heard("n1", "n2", 2, 4) == 0);
   CHECK(is_good(cluster.heard("n2", "n1", 4, 6)));
   CHECK(cluster.records()[0].text == "crash n2, unsynced writes lost");
-  CHECK(cluster.records()[0].mended == "restarted");
+  CHECK(cluster.records()[0].heal_verb == "restarted");
 }
 
 TEST_CASE("what a crash does to unsynced writes is the fault's to say") {
@@ -156,7 +156,7 @@ TEST_CASE("a paused node is silent and handles late what arrived meanwhile") {
   CHECK(cluster.heard("n2", "n1", 2, 4) <= 1);
   CHECK(cluster.heard("n1", "n2", 2, 4) == 0);
   CHECK(cluster.heard("n1", "n2", 4, 6) >= 36);
-  CHECK(cluster.records()[0].mended == "resumed");
+  CHECK(cluster.records()[0].heal_verb == "resumed");
 }
 
 TEST_CASE("a pause may stop the clocks") {
@@ -269,7 +269,7 @@ TEST_CASE("drifts add up, and ending one takes its own part away") {
 TEST_CASE("a step alone leaves nothing to mend") {
   Cluster cluster(1, {planned("1", 1, 2, ClockFault(Target::of_node("n1"), 0, seconds(5)))});
   REQUIRE(cluster.run(seconds(5)));
-  CHECK(cluster.records()[0].befell_somebody);
+  CHECK(cluster.records()[0].affected_any_node);
   CHECK_FALSE(cluster.records()[0].ended.has_value());
 }
 
@@ -287,14 +287,14 @@ TEST_CASE("the fault table knows every kind by its own word") {
       std::make_shared<Reorder>(Probability::per_million(1), Distribution{}, Links::all()),
       std::make_shared<ClockFault>(Target::of_node("n1"), 5, Duration{}),
       std::make_shared<DiskFault>(Target::of_node("n1"),
-                                  DiskTrouble{DiskTrouble::Kind::stalls, ""}),
-      std::make_shared<DiskFault>(Target::of_node("n1"), DiskTrouble{DiskTrouble::Kind::fails, ""}),
+                                  SyncFaults{SyncFaults::Kind::stalls, ""}),
+      std::make_shared<DiskFault>(Target::of_node("n1"), SyncFaults{SyncFaults::Kind::fails, ""}),
       std::make_shared<BitFlip>(Target::of_node("n1")),
       std::make_shared<SlowNode>(Target::of_node("n1"), Distribution{}),
       std::make_shared<Throttle>(1000, Links::all()),
       std::make_shared<Corrupt>(Corruption{}, Links::all()),
-      std::make_shared<Hold>(Aim{"Ping", {}, {}, 0}),
-      std::make_shared<Drop>(Aim{"Ping", {}, {}, 1})};
+      std::make_shared<Hold>(MessageTarget{"Ping", {}, {}, 0}),
+      std::make_shared<Drop>(MessageTarget{"Ping", {}, {}, 1})};
   REQUIRE(fault_table().size() == faults.size());
   for (std::size_t i = 0; i < faults.size(); ++i) {
     CHECK(fault_table()[i].kind == faults[i]->kind());

@@ -35,7 +35,7 @@ std::vector<std::uint64_t> chains_before(Cluster& cluster, Time until) {
 
 std::map<std::string, std::string> decisions_of(Cluster& cluster) {
   std::map<std::string, std::string> values;
-  for (const AskedDecision& asked : cluster.world().decisions().asked()) {
+  for (const DecisionRecord& asked : cluster.world().decisions().asked()) {
     values[asked.name] = asked.value;
   }
   return values;
@@ -150,7 +150,7 @@ TEST_CASE("a role that nobody holds: the record says so and nothing happens") {
   REQUIRE(cluster.run(seconds(6)));
   REQUIRE(quiet.run(seconds(6)));
   REQUIRE(cluster.records().size() == 2);
-  CHECK_FALSE(cluster.records()[0].befell_somebody);
+  CHECK_FALSE(cluster.records()[0].affected_any_node);
   CHECK(cluster.records()[0].text == "isolate the captain: nobody fits");
   CHECK(cluster.records()[1].text == "crash the captain: nobody fits");
   CHECK_FALSE(cluster.records()[0].ended.has_value());
@@ -207,10 +207,10 @@ TEST_CASE("any is one node and minority the most that leave a majority, by named
   }
 }
 
-PlannedFault at_mark(const std::string& mark, std::uint64_t count, Target target) {
+PlannedFault at_mark(const std::string& failpoint, std::uint64_t count, Target target) {
   PlannedFault fault;
   fault.id = "marked";
-  fault.moment = Moment{Moment::Kind::mark, mark, "", count};
+  fault.moment = Moment{Moment::Kind::failpoint, failpoint, "", count};
   fault.lasts = seconds(1);
   fault.fault = std::make_shared<Crash>(std::move(target));
   return fault;
@@ -223,16 +223,16 @@ TEST_CASE("a fault at a mark begins when the mark is reached for that time, once
   REQUIRE(cluster.records().size() == 1);
   CHECK(cluster.records()[0].began == Time{milliseconds(400)});
   CHECK(cluster.records()[0].ended == Time{milliseconds(1400)});
-  CHECK(cluster.world().kernel().machine(NodeId{0}).life == 2);
+  CHECK(cluster.world().kernel().machine(NodeId{0}).incarnation == 2);
   const auto& events = cluster.world().trace().events();
-  CHECK(events[cluster.records()[0].began_event - 2].kind == EventKind::mark);
+  CHECK(events[cluster.records()[0].began_event - 2].kind == EventKind::failpoint);
 }
 
 TEST_CASE("a fault at a mark may end the very life that reached it") {
   Cluster cluster(1, {at_mark("pinged", 3, Target::of_node("n1"))});
   REQUIRE(cluster.run(seconds(5)));
   CHECK(cluster.records().size() == 1);
-  CHECK(cluster.world().kernel().machine(NodeId{0}).life == 2);
+  CHECK(cluster.world().kernel().machine(NodeId{0}).incarnation == 2);
   CHECK_FALSE(cluster.world().failure().has_value());
 }
 
@@ -246,10 +246,10 @@ TEST_CASE("a mark that is never reached begins nothing; watching for it changes 
 }
 
 // Returns an event-triggered crash that is armed at 2 s.
-PlannedFault at_moment(Moment moment, std::optional<Duration> patience) {
-  PlannedFault fault = planned("1", 2, 1, Crash({Target::Kind::whoever, ""}));
+PlannedFault at_moment(Moment moment, std::optional<Duration> trigger_timeout) {
+  PlannedFault fault = planned("1", 2, 1, Crash({Target::Kind::trigger_node, ""}));
   fault.moment = std::move(moment);
-  fault.patience = patience;
+  fault.trigger_timeout = trigger_timeout;
   return fault;
 }
 
@@ -280,7 +280,7 @@ TEST_CASE("a fault whose moment does not come loses its patience, or waits for e
   REQUIRE(hasty.run(seconds(5)));
   REQUIRE(hasty.records().size() == 1);
   CHECK(hasty.records()[0].began == Time{milliseconds(2300)});
-  CHECK(hasty.records()[0].befell_somebody);
+  CHECK(hasty.records()[0].affected_any_node);
 }
 
 TEST_CASE("end_all mends what lasts, and nothing begins after it") {

@@ -115,7 +115,7 @@ TEST_CASE("never more than a minority is out of service, over 500 seeds") {
 RandomFaults aimed(const std::string& id, Names kinds = kEveryKind) {
   RandomFaults faults = generator(id, std::move(kinds));
   faults.aims = true;
-  faults.moments = {{Moment::Kind::mark, "pinged", "", 1},
+  faults.moments = {{Moment::Kind::failpoint, "pinged", "", 1},
                     {Moment::Kind::sent, "Ping", "", 1},
                     {Moment::Kind::delivered, "Ping", "", 1},
                     {Moment::Kind::role, "leader", "", 1}};

@@ -134,7 +134,7 @@ TEST_CASE("a node paused at a mark stops there, not at its next wait") {
   World world(constant_latency(1ms));
   Diary diary{world, {}};
   Node& n1 = add_machine(world, "n1");
-  world.watch_marks([&](std::string_view, NodeId node) { world.pause(node); });
+  world.watch_failpoints([&](std::string_view, NodeId node) { world.pause(node); });
   n1.spawn("marks", [&] {
     n1.sleep(1ms);
     diary.write("before");

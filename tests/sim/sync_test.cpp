@@ -122,12 +122,12 @@ TEST_CASE("a call at the very instant of a timeout is not lost") {
   for (std::uint64_t seed = 0; seed < 64; ++seed) {
     World world(constant_latency(1ms, seed));
     Node& n1 = add_machine(world, "n1");
-    WaitingRoom room(n1);
+    WaitQueue wait_queue(n1);
     bool first = false;
     bool second = false;
-    n1.spawn("first", [&] { first = room.wait(5ms); });
-    n1.after(1ms, [&] { second = room.wait(1h); });
-    n1.after(5ms, [&] { room.call_one(); });
+    n1.spawn("first", [&] { first = wait_queue.wait(5ms); });
+    n1.after(1ms, [&] { second = wait_queue.wait(1h); });
+    n1.after(5ms, [&] { wait_queue.call_one(); });
     REQUIRE(world.run_for(1s));
     CHECK((first || second));  // One of the waiters was woken.
     CHECK_FALSE((first && second));

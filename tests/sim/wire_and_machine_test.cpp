@@ -44,7 +44,7 @@ struct Receiver {
 
 const Target kTo = Target::of_node("to");
 
-// Two machines with 1 ms of latency between them. Each call of `befall` starts a fault; fault IDs
+// Two machines with 1 ms of latency between them. Each call of `inject_fault` starts a fault; fault IDs
 // count from "1".
 struct Post {
   explicit Post(const Overrides& overrides = {}) : world(options(overrides)) {
@@ -60,12 +60,12 @@ struct Post {
     return options;
   }
   template <class F>
-  void befall(F fault, Duration lasts = 1h) {
+  void inject_fault(F fault, Duration lasts = 1h) {
     PlannedFault planned;
     planned.id = std::to_string(driver.records().size() + 1);
     planned.lasts = lasts;
     planned.fault = std::make_shared<F>(std::move(fault));
-    driver.befall(planned, false);
+    driver.inject_fault(planned, false);
   }
   // Sends one message per millisecond, each 100 bytes long including headers.
   void send(std::uint64_t count) {
@@ -108,7 +108,7 @@ TEST_CASE("a wire counts the bytes that encode writes, and flips one bit of one 
 TEST_CASE("a corrupted message is lost with a checksum, and believed without one") {
   const auto heard = [](bool has_checksum, const std::string& field) {
     Post post(Overrides{{"net/from>to/Parcel/1/faults-1/bit", "3"}});
-    post.befall(Corrupt({Probability::per_million(1'000'000), has_checksum, field}, Links::all()),
+    post.inject_fault(Corrupt({Probability::per_million(1'000'000), has_checksum, field}, Links::all()),
                 1us);
     post.send(2);
     CHECK(post.driver.records().front().has_acted == field.empty());
@@ -121,54 +121,54 @@ TEST_CASE("a corrupted message is lost with a checksum, and believed without one
 
 TEST_CASE("behind a throttle messages wait for each other, up to a second") {
   Post post;
-  post.befall(Throttle(250, Links::all()));
+  post.inject_fault(Throttle(250, Links::all()));
   post.send(5);
   CHECK(post.heard() == Lines{"1 at 401ms", "2 at 801ms", "3 at 1201ms"});
 }
 
 TEST_CASE("work piles up at a slow node") {
   Post post;
-  post.befall(SlowNode(kTo, Distribution::constant(10ms)), 25ms);
+  post.inject_fault(SlowNode(kTo, Distribution::constant(10ms)), 25ms);
   post.send(4);
   SUBCASE("and is done in order when it is quick again") {
     CHECK(post.heard() == Lines{"1 at 11ms", "2 at 21ms", "3 at 25ms", "4 at 25ms"});
   }
   SUBCASE("and waits through a pause") {
-    post.befall(Pause(kTo), 30ms);
+    post.inject_fault(Pause(kTo), 30ms);
     CHECK(post.heard() == Lines{"1 at 34ms", "2 at 34ms", "3 at 34ms", "4 at 34ms"});
   }
   SUBCASE("and is no less after a short one") {
-    post.befall(Pause(kTo), 10ms);
+    post.inject_fault(Pause(kTo), 10ms);
     CHECK(post.heard() == Lines{"1 at 24ms", "2 at 25ms", "3 at 25ms", "4 at 25ms"});
   }
   SUBCASE("and is gone with a crash") {
-    post.befall(Crash(kTo), 1ms);
+    post.inject_fault(Crash(kTo), 1ms);
     CHECK(post.heard().empty());
   }
 }
 
 TEST_CASE("a paused node wakes to its timers first, or to its messages") {
-  const auto heard = [](Waking waking) {
+  const auto heard = [](ResumeOrder waking) {
     Post post;
     post.to.after(1500us, [&post] { post.lines.emplace_back("timer"); });
-    post.befall(Pause(kTo, ClocksInPause::run, waking), 1s);
+    post.inject_fault(Pause(kTo, ClocksInPause::run, waking), 1s);
     post.send(2);
     return post.heard();
   };
-  CHECK(heard(Waking::in_order) == Lines{"1 at 1s", "timer", "2 at 1s"});
-  CHECK(heard(Waking::timers_first) == Lines{"timer", "1 at 1s", "2 at 1s"});
-  CHECK(heard(Waking::messages_first) == Lines{"1 at 1s", "2 at 1s", "timer"});
+  CHECK(heard(ResumeOrder::in_order) == Lines{"1 at 1s", "timer", "2 at 1s"});
+  CHECK(heard(ResumeOrder::timers_first) == Lines{"timer", "1 at 1s", "2 at 1s"});
+  CHECK(heard(ResumeOrder::messages_first) == Lines{"1 at 1s", "2 at 1s", "timer"});
 }
 
 TEST_CASE("a dead program refuses a call at once, and a paused one swallows it") {
   Post post;
-  post.befall(Crash(kTo, UnsyncedWrites::keep, {.refuses_calls = true}), 1s);
+  post.inject_fault(Crash(kTo, UnsyncedWrites::keep, {.refuses_calls = true}), 1s);
   post.call();
   CHECK(post.heard().back() == "nothing at 2ms");
-  post.befall(Crash(kTo), 1s);  // A powered-off machine sends no refusal.
+  post.inject_fault(Crash(kTo), 1s);  // A powered-off machine sends no refusal.
   post.call();
   CHECK(post.heard().back() == "nothing at 10050ms");
-  post.befall(Pause(kTo));
+  post.inject_fault(Pause(kTo));
   post.call();
   CHECK(post.heard().back() == "nothing at 20050ms");
 }
@@ -176,10 +176,10 @@ TEST_CASE("a dead program refuses a call at once, and a paused one swallows it")
 TEST_CASE("a node restarts as another version, and stays it") {
   Post post;
   SUBCASE("from work") {}
-  SUBCASE("when it is down already") { post.befall(Crash(kTo)); }
-  post.befall(Crash(kTo, UnsyncedWrites::keep, {.version = "new"}), 1us);
+  SUBCASE("when it is down already") { post.inject_fault(Crash(kTo)); }
+  post.inject_fault(Crash(kTo, UnsyncedWrites::keep, {.version = "new"}), 1us);
   post.send(1);
-  post.befall(Crash(kTo), 1us);
+  post.inject_fault(Crash(kTo), 1us);
   post.send(1);
   CHECK(post.heard() == Lines{"new 1 at 1ms", "new 1 at 2ms"});
 }

@@ -140,7 +140,7 @@ tools::RunResult run_of(const std::string& file, std::uint64_t seed, const std::
   options.seed = seed;
   options.keep_events = true;
   return tools::run_scenario(
-      *loaded.scenario, *protocols::find_room(protocols::registry(), loaded.scenario->protocol),
+      *loaded.scenario, *protocols::find_protocol(protocols::registry(), loaded.scenario->protocol),
       options);
 }
 
@@ -158,8 +158,8 @@ std::vector<std::vector<bool>> histories_by_search(const tools::RunResult& resul
       for (std::size_t k = 1; k < other; ++k) before[i][k] = before[i][k] || before[other][k];
       before[i][other] = true;
     };
-    const bool is_of_nobody = event.node == sim::kNoNode || event.kind == sim::EventKind::drop;
-    if (is_of_nobody) continue;
+    const bool has_no_node = event.node == sim::kNoNode || event.kind == sim::EventKind::drop;
+    if (has_no_node) continue;
     const bool is_caused_by_process =
         event.cause != 0 && events[event.cause - 1].node != sim::kNoNode;
     if (is_caused_by_process) learn(event.cause);

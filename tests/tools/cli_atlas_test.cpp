@@ -35,11 +35,11 @@ TEST_CASE("two models: the smallest history that the new one allows, and how to 
   const std::string lanes = "[rx0 wy2] | [ry0 wx4]";
   CHECK(contains(lost.out, "echo '" + lanes + "' | sim check - --checker serializable"));
   const std::map<std::string, std::string> surroundings = {{"LC_ALL", "C.UTF-8"}};
-  const auto judge = [&](const std::string& checker) {
+  const auto evaluate = [&](const std::string& checker) {
     return place.sim({"check", "-", "--checker", checker}, surroundings, lanes + '\n').exit;
   };
-  CHECK(judge("serializable") == 1);
-  CHECK(judge("snapshot-isolation") == 0);
+  CHECK(evaluate("serializable") == 1);
+  CHECK(evaluate("snapshot-isolation") == 0);
 }
 
 TEST_CASE("two models that speak of different things are compared where both can judge") {

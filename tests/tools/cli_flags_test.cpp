@@ -29,7 +29,7 @@ TEST_CASE("sim alone prints twelve lines, and so does sim -h") {
 TEST_CASE("help shows examples first, and no verb that does not exist") {
   const Workplace place;
   std::string pages = place.sim({}).out + place.sim({"--help"}).out;
-  for (const ordeal::tools::CommandRow& command : ordeal::tools::commands()) {
+  for (const ordeal::tools::CommandSpec& command : ordeal::tools::commands()) {
     const std::string verb(command.verb);
     const Result full = place.sim({verb, "--help"});
     CHECK(full.exit == 0);
@@ -154,9 +154,9 @@ TEST_CASE("flags win over the environment, that over the scenario, that over the
     return place.sim(words, variables).err;
   };
   const int count = ordeal::tools::processors();
-  const std::string standard = std::to_string(count) + (count == 1 ? " process" : " processes") +
+  const std::string default_value = std::to_string(count) + (count == 1 ? " process" : " processes") +
                                " (default), runs in runs (default)";
-  CHECK(contains(settings({plain}, {}), "seed 1 (default), " + standard));
+  CHECK(contains(settings({plain}, {}), "seed 1 (default), " + default_value));
   CHECK(contains(settings({many}, {}), "seeds 3..4 (the scenario)"));
   CHECK(contains(settings({many}, {{"SIM_SEEDS", "5..6"}}), "seeds 5..6 (SIM_SEEDS)"));
   CHECK(contains(settings({many, "--seeds", "3"}, {}), "seeds 1..3 (--seeds)"));
@@ -172,7 +172,7 @@ TEST_CASE("flags win over the environment, that over the scenario, that over the
   CHECK(
       contains(settings({many}, {{"SIM_SEED", "7"}, {"SIM_SEEDS", "5..6"}}), "seed 7 (SIM_SEED)"));
   CHECK(contains(settings({many}, {{"SIM_SEED", ""}, {"SIM_JOBS", ""}, {"SIM_RUNS_DIR", ""}}),
-                 "seeds 3..4 (the scenario), " + standard));
+                 "seeds 3..4 (the scenario), " + default_value));
   CHECK(contains(settings({plain, "-j", "1024", "--stall", "86400"}, {}), "1024 processes (-j)"));
   CHECK(place.sim({"run", plain}, {{"SIM_SEED", "x"}}).exit == 64);
   CHECK(place.sim({"run", plain}, {{"SIM_SEED", "1..2"}}).exit == 64);
@@ -183,7 +183,7 @@ TEST_CASE("flags win over the environment, that over the scenario, that over the
   CHECK(contains(place.sim({"run", "--", "-x.yaml"}).err, "\n  --> -x.yaml\n"));
 }
 
-ordeal::tools::Surroundings with(const std::map<std::string, std::string>& variables) {
+ordeal::tools::Environment with(const std::map<std::string, std::string>& variables) {
   static std::istringstream in;
   static std::ostringstream out;
   return {in, out, out, false, false, [variables](const std::string& name) {
@@ -196,7 +196,7 @@ TEST_CASE("on machines that build, progress is in plain lines, unless it was ask
   using ordeal::tools::ProgressMode;
   const auto mode = [](const std::map<std::string, std::string>& variables,
                        const std::optional<std::string>& flag) {
-    ordeal::tools::RunWords words;
+    ordeal::tools::RunArgs words;
     words.progress = flag;
     return std::get<ordeal::tools::RunFlags>(read_run_flags(words, with(variables))).progress;
   };
@@ -264,9 +264,9 @@ TEST_CASE("an output that could not be written is no success") {
     std::istringstream in;
     std::ostream full(nullptr);  // every write fails
     std::ostringstream err;
-    ordeal::tools::Surroundings around{
+    ordeal::tools::Environment env{
         in, full, err, false, false, [](const std::string&) { return std::nullopt; }};
-    const int exit = ordeal::tools::run_cli(words, rooms(), around);
+    const int exit = ordeal::tools::run_cli(words, specs(), env);
     said = err.str();
     return exit;
   };

@@ -146,7 +146,7 @@ class Claims : public protocols::Properties {
       }
     });
   }
-  void before_mending() override { was_up_ = cluster_.world.is_up(cluster_.nodes.front()); }
+  void before_healing() override { was_up_ = cluster_.world.is_up(cluster_.nodes.front()); }
   std::vector<protocols::Finding> findings() const override {
     if (cluster_.variant != "tells") return {};
     protocols::Finding many{"How full the shelf is", {}};
@@ -162,31 +162,31 @@ class Claims : public protocols::Properties {
 
 }  // namespace
 
-std::vector<protocols::Room> rooms() {
-  protocols::Room room;
-  room.name = "shelf";
-  room.about = "a register that one machine keeps";
-  room.paper = "nobody's";
+std::vector<protocols::ProtocolSpec> specs() {
+  protocols::ProtocolSpec spec;
+  spec.name = "shelf";
+  spec.about = "a register that one machine keeps";
+  spec.paper = "nobody's";
   for (const char* variant : {"stale", "wrong_claim", "throws", "spins", "dies", "fickle",
                               "endless", "tells", "segfaults", "overflows", "aborts", "exits"}) {
-    room.variants.push_back({variant, "a way to go wrong"});
+    spec.variants.push_back({variant, "a way to go wrong"});
   }
-  room.workloads = {"register"};
-  room.boot = [](const protocols::Cluster& cluster, sim::NodeId) {
+  spec.workloads = {"register"};
+  spec.boot = [](const protocols::Cluster& cluster, sim::NodeId) {
     return sim::runs<Shelf>(cluster.variant);
   };
-  room.client = [](const protocols::Cluster& cluster, sim::Node& machine, int,
+  spec.client = [](const protocols::Cluster& cluster, sim::Node& machine, int,
                    const protocols::ClientOptions& options) {
     return std::make_unique<ShelfClient>(machine, cluster.nodes.front(), options.timeout);
   };
-  room.properties = [](const protocols::Cluster& cluster) {
+  spec.properties = [](const protocols::Cluster& cluster) {
     return std::make_unique<Claims>(cluster);
   };
-  return {room};
+  return {spec};
 }
 
-Workplace::Workplace(std::vector<protocols::Room> its_rooms)
-    : rooms_(std::move(its_rooms)), before_(fs::current_path()) {
+Workplace::Workplace(std::vector<protocols::ProtocolSpec> its_specs)
+    : specs_(std::move(its_specs)), before_(fs::current_path()) {
   std::string pattern = (fs::temp_directory_path() / "sim-cli-XXXXXX").string();
   if (::mkdtemp(pattern.data()) == nullptr) throw std::runtime_error("no folder to test in");
   folder_ = pattern;
@@ -229,7 +229,7 @@ Result Workplace::sim(const std::vector<std::string>& words,
   std::istringstream in(input);
   std::ostringstream out;
   std::ostringstream err;
-  tools::Surroundings around{in,
+  tools::Environment env{in,
                              out,
                              err,
                              false,
@@ -242,7 +242,7 @@ Result Workplace::sim(const std::vector<std::string>& words,
                              {},
                              terminal};
   Result result;
-  result.exit = tools::run_cli(words, rooms_, around);
+  result.exit = tools::run_cli(words, specs_, env);
   result.out = out.str();
   result.err = err.str();
   return result;
@@ -259,8 +259,8 @@ Result Workplace::sim_apart(const std::vector<std::string>& words) const {
     ::close(ends[1]);
     // Remove doctest's signal handlers, which a standalone process would not have.
     for (const int fatal : {SIGSEGV, SIGABRT, SIGBUS, SIGFPE, SIGILL}) ::signal(fatal, SIG_DFL);
-    tools::Surroundings around = tools::process_surroundings();
-    const int exit = tools::run_cli(words, rooms_, around);
+    tools::Environment env = tools::process_environment();
+    const int exit = tools::run_cli(words, specs_, env);
     std::cout << std::flush;
     ::_exit(exit);
   }

@@ -21,7 +21,7 @@ namespace cli_test {
 ///   fickle       nondeterministic: delays depend on the number of runs in this process
 ///   exits        a handler calls exit(0)
 ///   endless      two events trigger each other forever without advancing time
-std::vector<ordeal::protocols::Room> rooms();
+std::vector<ordeal::protocols::ProtocolSpec> specs();
 
 /// The exit code and output of a command.
 struct Result {
@@ -34,7 +34,7 @@ struct Result {
 /// removes it.
 class Workplace {
  public:
-  explicit Workplace(std::vector<ordeal::protocols::Room> its_rooms = rooms());
+  explicit Workplace(std::vector<ordeal::protocols::ProtocolSpec> its_specs = specs());
   Workplace(const Workplace&) = delete;
   Workplace& operator=(const Workplace&) = delete;
   ~Workplace();
@@ -57,7 +57,7 @@ class Workplace {
   Result sim_apart(const std::vector<std::string>& words) const;
 
  private:
-  std::vector<ordeal::protocols::Room> rooms_;
+  std::vector<ordeal::protocols::ProtocolSpec> specs_;
   std::filesystem::path folder_;
   std::filesystem::path before_;
 };

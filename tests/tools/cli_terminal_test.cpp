@@ -37,7 +37,7 @@ std::vector<Words> all_sorts_of_commands(Workplace& place) {
                             {"trace", "good@1", "--causal", "--events", "1..200"},
                             {"trace", "good@1", "--only", "everything"},
                             {"list", "everything"}};
-  for (const ordeal::tools::CommandRow& command : ordeal::tools::commands()) {
+  for (const ordeal::tools::CommandSpec& command : ordeal::tools::commands()) {
     all.push_back({std::string(command.verb), "--help"});
     all.push_back({std::string(command.verb), "-h"});
   }
@@ -69,7 +69,7 @@ TEST_CASE("commands that are printed name the program that printed them") {
     const Result result = place.sim(words, {{"LC_ALL", "C.UTF-8"}}, "", {"./counter", 100, false});
     const std::string text = result.out + result.err;
     CAPTURE(words);
-    for (const ordeal::tools::CommandRow& command : ordeal::tools::commands()) {
+    for (const ordeal::tools::CommandSpec& command : ordeal::tools::commands()) {
       const std::string foreign = "sim " + std::string(command.verb);
       CHECK_MESSAGE(!contains(text, foreign), text.substr(text.find(foreign), 80));
     }

@@ -65,16 +65,16 @@ class CoinProperties : public protocols::WatchingProperties {
   }
 };
 
-protocols::Room coins() {
-  protocols::Room room;
-  room.name = "coins";
-  room.boot = [](const protocols::Cluster& cluster, sim::NodeId) {
+protocols::ProtocolSpec coins() {
+  protocols::ProtocolSpec spec;
+  spec.name = "coins";
+  spec.boot = [](const protocols::Cluster& cluster, sim::NodeId) {
     return sim::runs<Coins>(cluster.variant);
   };
-  room.properties = [](const protocols::Cluster& cluster) {
+  spec.properties = [](const protocols::Cluster& cluster) {
     return std::make_unique<CoinProperties>(cluster.world);
   };
-  return room;
+  return spec;
 }
 
 Scenario scenario_of(const std::string& variant = "") {
@@ -105,9 +105,9 @@ std::vector<sim::Time> instants(std::initializer_list<sim::Duration> since) {
   return instants;
 }
 
-std::vector<int> numbers(const std::vector<FailingShare>& shares) {
+std::vector<int> numbers(const std::vector<FailureRate>& shares) {
   std::vector<int> numbers;
-  for (const FailingShare& share : shares) {
+  for (const FailureRate& share : shares) {
     numbers.insert(numbers.end(), {share.continued, share.failed, share.broken});
   }
   return numbers;
@@ -120,7 +120,7 @@ TEST_CASE("the share of continuations that fail rises with each coin, and then a
       failing_shares(scenario_of(), coins(), options_of_failure(), kHeadsTwice,
                      instants({0s, 999ms, 1s, 1999ms, 2s, 2999ms, 3s, 10s}), {100, 1});
   REQUIRE(shares.size() == 8);
-  for (const FailingShare& share : shares) {
+  for (const FailureRate& share : shares) {
     const int coins_left = share.from < sim::Time{} + 1s   ? 2
                            : share.from < sim::Time{} + 2s ? 1
                                                            : 0;
@@ -149,7 +149,7 @@ TEST_CASE("the moment after which a failure was bound to come is found to the mi
 TEST_CASE("what nearly any luck comes to was bound to come from the beginning") {
   RunOptions options;
   options.seed = 0;
-  std::optional<BoundToCome> found;
+  std::optional<FailureProbability> found;
   do {  // find a seed where all continuations from the start fail, but a later one passes
     ++options.seed;
     found = find_bound_to_come(scenario_of("loaded"), coins(), options, kHeadsTwice,
@@ -188,7 +188,7 @@ TEST_CASE(
 }
 
 TEST_CASE("a continuation that never ends is broken, and keeps nobody waiting") {
-  Continuing continuing{40, 1};
+  ContinuationOptions continuing{40, 1};
   continuing.seconds_max = 1;
   const auto shares =
       failing_shares(scenario_of("spins"), coins(), {}, kHeadsTwice, instants({0s}), continuing);

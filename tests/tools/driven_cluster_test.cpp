@@ -31,7 +31,7 @@ RunResult run_of(const std::string& file, std::uint64_t seed) {
   REQUIRE(scenario);
   RunOptions options;
   options.seed = seed;
-  return run_scenario(*scenario, *protocols::find_room(protocols::registry(), scenario->protocol),
+  return run_scenario(*scenario, *protocols::find_protocol(protocols::registry(), scenario->protocol),
                       options);
 }
 

@@ -12,12 +12,12 @@ namespace ordeal::tools {
 namespace {
 
 TEST_CASE("a room by itself passes, however little time there is to recover") {
-  for (const protocols::Room& room : protocols::registry()) {
-    CAPTURE(room.name);
-    const std::string nodes = room.name == "isolation" ? "1" : "3";  // a single-node store
+  for (const protocols::ProtocolSpec& spec : protocols::registry()) {
+    CAPTURE(spec.name);
+    const std::string nodes = spec.name == "isolation" ? "1" : "3";  // a single-node store
     for (const char* recover : {"0s", "10ms", "300ms", "2s"}) {
       CAPTURE(recover);
-      const std::string text = "sim: 1\nnodes: {count: " + nodes + ", run: " + room.name +
+      const std::string text = "sim: 1\nnodes: {count: " + nodes + ", run: " + spec.name +
                                "}\ntime: {run: 2s, recover: " + recover + "}\n";
       const LoadedScenario loaded = load_scenario_text("test.yaml", text, protocols::registry());
       REQUIRE(loaded.scenario.has_value());
@@ -25,12 +25,12 @@ TEST_CASE("a room by itself passes, however little time there is to recover") {
       // These two protocols are not expected to pass. Last-writer-wins by wall clock loses one of
       // two concurrent writes, so it is not a register. A gossip counter may not yet include other
       // nodes' increments.
-      if (room.name == "lww_quorum" || room.name == "gossip") continue;
+      if (spec.name == "lww_quorum" || spec.name == "gossip") continue;
       for (std::uint64_t seed = 1; seed <= 20; ++seed) {
         CAPTURE(seed);
         RunOptions options;
         options.seed = seed;
-        const RunResult result = run_scenario(*loaded.scenario, room, options);
+        const RunResult result = run_scenario(*loaded.scenario, spec, options);
         const CheckResult* leading = result.leading_check();
         CAPTURE((leading == nullptr ? std::string() : leading->title));
         CHECK(result.verdict == RunVerdict::pass);
@@ -40,12 +40,12 @@ TEST_CASE("a room by itself passes, however little time there is to recover") {
 }
 
 TEST_CASE("a script without a workload is judged by what its steps ask for") {
-  const auto kind = [](const std::string& room, const std::string& steps) {
-    const std::string text = "sim: 1\nnodes: {count: 3, run: " + room +
+  const auto kind = [](const std::string& spec, const std::string& steps) {
+    const std::string text = "sim: 1\nnodes: {count: 3, run: " + spec +
                              "}\ntime: {run: 3s, recover: 0s}\nsteps:\n  - {wait: 100ms}\n" + steps;
     const LoadedScenario loaded = load_scenario_text("test.yaml", text, protocols::registry());
     REQUIRE(loaded.scenario.has_value());
-    const protocols::Room* served = protocols::find_room(protocols::registry(), room);
+    const protocols::ProtocolSpec* served = protocols::find_protocol(protocols::registry(), spec);
     CHECK(run_scenario(*loaded.scenario, *served, {}).verdict == RunVerdict::pass);
     return loaded.scenario->workload.kind;
   };

@@ -31,27 +31,27 @@ const char* const kSkew =
     "{:index 4 :process 0 :type :invoke :f :txn :value [[:r x nil] [:r y nil]]}\n"
     "{:index 5 :process 0 :type :ok :f :txn :value [[:r x [1]] [:r y [1]]]}\n";
 
-std::string Judged::page(const std::string& file) const {
+std::string Evaluated::page(const std::string& file) const {
   ordeal::tools::PictureSize size;
-  return picture_page({file, "jepsen-edn", {judged()}}, size);
+  return picture_page({file, "jepsen-edn", {evaluated()}}, size);
 }
 
-Judged judge(History history, std::string_view checker, CheckOptions options, bool certified) {
+Evaluated evaluate(History history, std::string_view checker, CheckOptions options, bool certified) {
   options.keep_order = true;
-  const CheckerRow* row = checker.empty() ? checker_that_fits(history) : find_checker(checker);
-  Judged judged{std::move(history), {}, {}};
-  judged.report = row->check(judged.history, options);
-  if (certified) judged.certification = certify(judged.history, options, judged.report);
-  return judged;
+  const CheckerSpec* row = checker.empty() ? checker_that_fits(history) : find_checker(checker);
+  Evaluated evaluated{std::move(history), {}, {}};
+  evaluated.report = row->check(evaluated.history, options);
+  if (certified) evaluated.certification = certify(evaluated.history, options, evaluated.report);
+  return evaluated;
 }
 
-Judged judge_text(const std::string& text, std::string_view checker, const CheckOptions& options,
+Evaluated evaluate_text(const std::string& text, std::string_view checker, const CheckOptions& options,
                   bool certified) {
   std::istringstream stream(text);
   HistoryFile file = read_history(stream);
   CheckOptions with_conventions = options;
   with_conventions.semantics = file.semantics;
-  return judge(std::move(file.history.value()), checker, with_conventions, certified);
+  return evaluate(std::move(file.history.value()), checker, with_conventions, certified);
 }
 
 namespace {
@@ -70,24 +70,24 @@ History busy_registers(const Busy& busy) {
   struct Client {
     std::optional<Invocation> asked;
     std::optional<Value> seen;
-    std::uint64_t lives = 0;
+    std::uint64_t incarnations = 0;
   };
   HistoryBuilder builder;
-  std::uint64_t luck = busy.seed;
+  std::uint64_t rng = busy.seed;
   std::int64_t now = 0;
   std::uint64_t begun = 0;
   std::map<Value, Value> registers, first;
   bool is_stale = false;
   std::vector<Client> clients(busy.clients);
   for (std::uint64_t under_way = 0; begun < busy.operations || under_way > 0;) {
-    const std::uint64_t who = drawn(luck) % busy.clients;
+    const std::uint64_t who = drawn(rng) % busy.clients;
     Client& client = clients[who];
-    now += 1'000'000 + static_cast<std::int64_t>(drawn(luck) % 9'000'000);
-    const auto number = static_cast<std::int64_t>(who + busy.clients * client.lives);
+    now += 1'000'000 + static_cast<std::int64_t>(drawn(rng) % 9'000'000);
+    const auto number = static_cast<std::int64_t>(who + busy.clients * client.incarnations);
     if (!client.asked) {
       if (begun == busy.operations) continue;
-      const Value key = Value::integer(static_cast<std::int64_t>(drawn(luck) % busy.keys));
-      const bool writes = drawn(luck) % 2 == 0;
+      const Value key = Value::integer(static_cast<std::int64_t>(drawn(rng) % busy.keys));
+      const bool writes = drawn(rng) % 2 == 0;
       ++begun;
       client.asked =
           Invocation{now,
@@ -108,7 +108,7 @@ History busy_registers(const Busy& busy) {
       client.seen = value;
     } else {
       const bool writes = client.asked->function == Function::kWrite;
-      const bool crashes = drawn(luck) % 1'000 < busy.crash_per_mille;
+      const bool crashes = drawn(rng) % 1'000 < busy.crash_per_mille;
       if (busy.stale && !is_stale && !writes && begun > busy.operations - 40 &&
           *client.seen != first[client.asked->key]) {
         client.seen = first[client.asked->key];
@@ -120,7 +120,7 @@ History busy_registers(const Busy& busy) {
                         writes || crashes ? Value::nil() : *client.seen,
                         {},
                         {}});
-      if (crashes) ++client.lives;
+      if (crashes) ++client.incarnations;
       client.asked.reset();
       client.seen.reset();
       --under_way;

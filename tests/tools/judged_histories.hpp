@@ -17,21 +17,21 @@ extern const char* const kStale;
 extern const char* const kSkew;
 
 /// A history together with its checker report.
-struct Judged {
+struct Evaluated {
   ordeal::checkers::History history;
   ordeal::checkers::Report report;
   ordeal::checkers::Certification certification;  ///< empty unless requested
 
-  ordeal::tools::JudgedHistory judged() const { return {history, report, &certification}; }
+  ordeal::tools::CheckedHistory evaluated() const { return {history, report, &certification}; }
   /// Returns the HTML report, with `file` as the name of the history file.
   std::string page(const std::string& file = "history.edn") const;
 };
 
 /// Parses `text` as `sim check` would and checks it. If `checker` is empty, selects a checker that
 /// fits the history.
-Judged judge_text(const std::string& text, std::string_view checker = "",
+Evaluated evaluate_text(const std::string& text, std::string_view checker = "",
                   const ordeal::checkers::CheckOptions& options = {}, bool certified = false);
-Judged judge(ordeal::checkers::History history, std::string_view checker = "",
+Evaluated evaluate(ordeal::checkers::History history, std::string_view checker = "",
              ordeal::checkers::CheckOptions options = {}, bool certified = false);
 
 /// Configures busy_registers().

@@ -43,8 +43,8 @@ class Sweep {
       ::dup2(ends[1], STDOUT_FILENO);
       ::close(ends[0]);
       ::close(ends[1]);
-      ordeal::tools::Surroundings around = ordeal::tools::process_surroundings();
-      ::_exit(ordeal::tools::run_cli(words, rooms(), around));
+      ordeal::tools::Environment env = ordeal::tools::process_environment();
+      ::_exit(ordeal::tools::run_cli(words, specs(), env));
     }
     ::setpgid(process_, process_);
     ::close(ends[1]);

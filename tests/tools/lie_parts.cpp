@@ -30,14 +30,14 @@ History failed(const History& good, OperationId changed) {
   });
 }
 
-std::optional<OperationId> any_of_them(const History& history, Splitmix& luck,
+std::optional<OperationId> any_of_them(const History& history, Splitmix& rng,
                                        const std::function<bool(const Operation&)>& fits) {
   std::vector<OperationId> found;
   for (OperationId id = 0; id < history.operations().size(); ++id) {
     if (fits(history.operation(id))) found.push_back(id);
   }
   if (found.empty()) return std::nullopt;
-  return found[luck.below(found.size())];
+  return found[rng.below(found.size())];
 }
 
 bool precedes(const Operation& a, const Operation& b) { return a.complete_event < b.invoke_event; }

@@ -22,7 +22,7 @@ using Forged = std::optional<History>;
 using Rewrite = std::function<Value(ValuePool&, Value)>;
 
 /// A value that no workload writes.
-inline constexpr std::int64_t kNobodyWrote = 987'654'321;
+inline constexpr std::int64_t kValueNeverWritten = 987'654'321;
 
 /// Returns a copy of `good`, calling `change` on each completion so that it can modify it.
 History retold(const History& good,
@@ -34,7 +34,7 @@ History with_output(const History& good, OperationId changed, const Rewrite& rew
 History failed(const History& good, OperationId changed);
 
 /// Returns a random operation that satisfies `fits`, or nullopt if there is none.
-std::optional<OperationId> any_of_them(const History& history, Splitmix& luck,
+std::optional<OperationId> any_of_them(const History& history, Splitmix& rng,
                                        const std::function<bool(const Operation&)>& fits);
 bool some(const History& history, const std::function<bool(const Operation&)>& fits);
 bool precedes(const Operation& a, const Operation& b);

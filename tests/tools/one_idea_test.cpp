@@ -51,12 +51,12 @@ RunResult run(const Scenario& scenario, std::uint64_t seed, const sim::Overrides
   options.overrides = overrides;
   options.keep_events = true;
   options.list_decisions = true;
-  return run_scenario(scenario, *protocols::find_room(protocols::registry(), "raft"), options);
+  return run_scenario(scenario, *protocols::find_protocol(protocols::registry(), "raft"), options);
 }
 
 std::map<std::string, std::string> values(const RunResult& result) {
   std::map<std::string, std::string> values;
-  for (const sim::AskedDecision& decision : result.decisions) {
+  for (const sim::DecisionRecord& decision : result.decisions) {
     const auto [place, fresh] = values.emplace(decision.name, decision.value);
     CHECK_MESSAGE((fresh || place->second == decision.value), decision.name);
   }
@@ -125,8 +125,8 @@ TEST_CASE("adding a client leaves every decision") {
 TEST_CASE("overriding one message's delay leaves everything before that message") {
   const RunResult before = run(small_raft(), 1);
   // Choose a message that is sent around the middle of the run.
-  const sim::AskedDecision* chosen = nullptr;
-  for (const sim::AskedDecision& decision : before.decisions) {
+  const sim::DecisionRecord* chosen = nullptr;
+  for (const sim::DecisionRecord& decision : before.decisions) {
     const bool is_delay = decision.name.rfind("net/n1>n2/", 0) == 0 &&
                           decision.name.find("/40/delay") != std::string::npos;
     if (is_delay) chosen = &decision;
@@ -147,7 +147,7 @@ TEST_CASE("the same three arguments give the same trace") {
   RunOptions bare;
   bare.seed = 7;
   const RunResult quick =
-      run_scenario(small_raft(), *protocols::find_room(protocols::registry(), "raft"), bare);
+      run_scenario(small_raft(), *protocols::find_protocol(protocols::registry(), "raft"), bare);
   CHECK(quick.digest == run(small_raft(), 7).digest);
 }
 

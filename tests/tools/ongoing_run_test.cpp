@@ -56,7 +56,7 @@ int result_elsewhere(const Work& work) {
   return WEXITSTATUS(status);
 }
 
-const protocols::Room& raft() { return *protocols::find_room(protocols::registry(), "raft"); }
+const protocols::ProtocolSpec& raft() { return *protocols::find_protocol(protocols::registry(), "raft"); }
 
 }  // namespace
 
@@ -68,11 +68,11 @@ TEST_CASE("a run that is continued without new luck is the run itself") {
     CAPTURE(since.count());
     OngoingRun same(scenario, raft(), options);
     same.go_to(sim::Time{} + since);
-    same.change_luck(options.seed);
+    same.change_seed(options.seed);
     CHECK(same.finish().digest == digest);
     OngoingRun other(scenario, raft(), options);
     other.go_to(sim::Time{} + since);
-    other.change_luck(options.seed + 1);
+    other.change_seed(options.seed + 1);
     CHECK((other.finish().digest == digest) == (since > 5s));
   }
 }
@@ -83,7 +83,7 @@ TEST_CASE("other luck has other faults, but for those that have begun") {
   const auto faults_of = [&](std::uint64_t seed) {
     OngoingRun run(scenario, raft(), options);
     run.go_to(sim::Time{} + 2s);
-    run.change_luck(seed);
+    run.change_seed(seed);
     std::vector<std::string> before;
     std::vector<std::string> after;
     for (const sim::FaultRecord& fault : run.finish().faults) {
@@ -114,7 +114,7 @@ TEST_CASE("memory that is put back has forgotten what was tried, and the run goe
       run->go_to(sim::Time{} + since);
       if (!memory.save()) return sim::kAddressSanitized ? 0 : 100;
       for (std::uint64_t seed = 1; seed <= 20; ++seed) {
-        run->change_luck(seed);
+        run->change_seed(seed);
         if ((run->finish().digest == digest) != (seed == options.seed)) ++others;
         if (!memory.put_back()) return 101;
       }

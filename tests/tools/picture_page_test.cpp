@@ -26,7 +26,7 @@ TEST_CASE("nothing of a history becomes markup, hides, or turns the writing arou
     CHECK(contains(escaped(bad), "\xEF\xBF\xBD"));
     CHECK(!contains(escaped(bad), bad));
   }
-  const Judged hostile = judge_text(
+  const Evaluated hostile = evaluate_text(
       "{:index 0 :process \"<b>\" :type :invoke :f :write :value "
       "\"</pre><script>alert(1)</script>\"}\n"
       "{:index 1 :process \"<b>\" :type :ok :f :write :value \"</pre><script>alert(1)</script>\"}\n"
@@ -89,10 +89,10 @@ TEST_CASE("pages of every kind of history: well formed, self-contained, the same
   for (const Kind& kind : kinds) {
     CAPTURE(kind.checker);
     CAPTURE(kind.text);
-    const Judged judged = judge_text(kind.text, kind.checker, {}, true);
-    const std::string page = judged.page();
+    const Evaluated evaluated = evaluate_text(kind.text, kind.checker, {}, true);
+    const std::string page = evaluated.page();
     CHECK(markup_problem(page) == "");
-    CHECK(page == judge_text(kind.text, kind.checker, {}, true).page());
+    CHECK(page == evaluate_text(kind.text, kind.checker, {}, true).page());
     CHECK(contains(page, std::string(kind.checker) + ": "));
     for (const char* outside : {"http", "src=", "@import", "<link", "<img"}) {
       CHECK_MESSAGE(!contains(page, outside), outside);
@@ -106,7 +106,7 @@ TEST_CASE("pages of every kind of history: well formed, self-contained, the same
 }
 
 TEST_CASE("an empty history has a page that says so") {
-  Judged empty;
+  Evaluated empty;
   empty.report.checker = "linearizable";
   const std::string page = empty.page();
   CHECK(markup_problem(page) == "");

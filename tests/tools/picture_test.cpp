@@ -17,10 +17,10 @@ using namespace ordeal::checkers;
 using namespace ordeal::tools;
 using Part = DrawnOperation::Part;
 
-Scene scene_of(const Judged& judged) {
-  const Selection selection = select_operations(judged.judged());
-  return lay_out(judged.judged(), selection, read_reasons(judged.judged()),
-                 drawn_order(judged.judged(), selection));
+Scene scene_of(const Evaluated& evaluated) {
+  const Selection selection = select_operations(evaluated.evaluated());
+  return lay_out(evaluated.evaluated(), selection, read_reasons(evaluated.evaluated()),
+                 drawn_order(evaluated.evaluated(), selection));
 }
 
 const Bar& bar_of(const Scene& scene, OperationId id) {
@@ -30,7 +30,7 @@ const Bar& bar_of(const Scene& scene, OperationId id) {
 }
 
 TEST_CASE("an invalid history: the witness in full, its neighbours pale, its reasons at its bars") {
-  const Judged stale = judge_text(kStale, "linearizable");
+  const Evaluated stale = evaluate_text(kStale, "linearizable");
   REQUIRE(stale.report.witness == std::vector<OperationId>{0, 1, 3});
   const Scene scene = scene_of(stale);
   for (const OperationId id : stale.report.witness) {
@@ -65,7 +65,7 @@ TEST_CASE("an invalid history: the witness in full, its neighbours pale, its rea
 }
 
 // Checks that bars in one lane do not overlap and that earlier operations are drawn to the left.
-void check_places(const Judged& judged, const Scene& scene) {
+void check_places(const Evaluated& evaluated, const Scene& scene) {
   for (const Bar& a : scene.bars) {
     CHECK(a.begin < a.end);
     CHECK(a.end <= scene.width);
@@ -73,11 +73,11 @@ void check_places(const Judged& judged, const Scene& scene) {
     for (const std::string& line : a.label) {
       CHECK(static_cast<int>(picture_columns(line)) * 7 <= a.end - a.begin);
     }
-    const Operation& one = judged.history.operation(a.id);
+    const Operation& one = evaluated.history.operation(a.id);
     CHECK(a.is_open == one.is_info());
     if (a.is_open) CHECK(a.end == scene.width);
     for (const Bar& b : scene.bars) {
-      const Operation& other = judged.history.operation(b.id);
+      const Operation& other = evaluated.history.operation(b.id);
       if (a.id == b.id) continue;
       CHECK((a.lane == b.lane) == (one.process == other.process));
       if (a.lane == b.lane) CHECK((a.end < b.begin || b.end < a.begin));
@@ -93,16 +93,16 @@ TEST_CASE("places say what happened before what; no two bars of a lane overlap")
   for (std::uint64_t seed = 1; seed <= 12; ++seed) {
     CAPTURE(seed);
     const bool stale = seed % 2 == 0;
-    const Judged judged = judge(busy_registers({.operations = 150,
+    const Evaluated evaluated = evaluate(busy_registers({.operations = 150,
                                                 .clients = 1 + seed,
                                                 .keys = 1 + seed % 3,
                                                 .seed = seed,
                                                 .stale = stale,
                                                 .crash_per_mille = 30}),
                                 "linearizable");
-    CHECK((judged.report.verdict == Verdict::kInvalid) == stale);
-    check_places(judged, scene_of(judged));
-    CHECK(markup_problem(judged.page()) == "");
+    CHECK((evaluated.report.verdict == Verdict::kInvalid) == stale);
+    check_places(evaluated, scene_of(evaluated));
+    CHECK(markup_problem(evaluated.page()) == "");
   }
 }
 
@@ -111,21 +111,21 @@ TEST_CASE("a long history is drawn as a window, and the page says what is left o
     for (const std::uint64_t keys : {1U, 7U}) {
       CAPTURE(stale);
       CAPTURE(keys);
-      const Judged judged =
-          judge(busy_registers({.operations = 3'000, .clients = 20, .keys = keys, .stale = stale}),
+      const Evaluated evaluated =
+          evaluate(busy_registers({.operations = 3'000, .clients = 20, .keys = keys, .stale = stale}),
                 "linearizable");
-      REQUIRE(judged.report.verdict == (stale ? Verdict::kInvalid : Verdict::kValid));
-      const Selection selection = select_operations(judged.judged());
+      REQUIRE(evaluated.report.verdict == (stale ? Verdict::kInvalid : Verdict::kValid));
+      const Selection selection = select_operations(evaluated.evaluated());
       const std::size_t drawn = selection.operations.size();
-      CHECK(drawn <= std::max(kWindowMax, judged.report.witness.size() + kNeighboursDrawnMax));
+      CHECK(drawn <= std::max(kWindowMax, evaluated.report.witness.size() + kNeighboursDrawnMax));
       CHECK(drawn + selection.other_keys + selection.before + selection.between + selection.after ==
             3'000);
       CHECK(selection.key.has_value() == (keys > 1));
       CHECK((selection.other_keys > 0) == (keys > 1));
-      for (const OperationId id : judged.report.witness) {
+      for (const OperationId id : evaluated.report.witness) {
         CHECK(std::ranges::count(selection.operations, id, &DrawnOperation::id) == 1);
       }
-      const std::string page = judged.page();
+      const std::string page = evaluated.page();
       CHECK(count_in(page, "class=\"bar ") == drawn);
       CHECK(contains(page, std::to_string(drawn) + " of 3,000 operations are drawn"));
       const std::pair<std::uint64_t, const char*> left_out[] = {
@@ -142,35 +142,35 @@ TEST_CASE("a long history is drawn as a window, and the page says what is left o
 }
 
 TEST_CASE("a witness beyond bounds is drawn in part, and the page says so") {
-  Judged judged = judge(busy_registers({.operations = 1'000, .stale = true}), "linearizable");
-  judged.report.witness.clear();
-  for (OperationId id = 0; id < 500; ++id) judged.report.witness.push_back(id);
-  judged.report.culprit = 450;
-  const Selection selection = select_operations(judged.judged());
+  Evaluated evaluated = evaluate(busy_registers({.operations = 1'000, .stale = true}), "linearizable");
+  evaluated.report.witness.clear();
+  for (OperationId id = 0; id < 500; ++id) evaluated.report.witness.push_back(id);
+  evaluated.report.culprit = 450;
+  const Selection selection = select_operations(evaluated.evaluated());
   CHECK(std::ranges::count(selection.operations, Part::witness, &DrawnOperation::part) ==
         kWitnessDrawnMax);
   CHECK(std::ranges::count(selection.operations, 450U, &DrawnOperation::id) == 1);
   CHECK(selection.of_witness == 500 - kWitnessDrawnMax);
-  CHECK(contains(judged.page(), "among them 300 more that are impossible together with those"));
+  CHECK(contains(evaluated.page(), "among them 300 more that are impossible together with those"));
 }
 
 TEST_CASE("a valid history: every place in the order is marked, within its bar and in its order") {
   for (std::uint64_t seed = 1; seed <= 8; ++seed) {
     CAPTURE(seed);
-    const Judged judged = judge(busy_registers({.operations = seed < 5 ? 60U : 400U,
+    const Evaluated evaluated = evaluate(busy_registers({.operations = seed < 5 ? 60U : 400U,
                                                 .clients = 8,
                                                 .keys = seed % 2 + 1,
                                                 .seed = seed,
                                                 .crash_per_mille = 20}),
                                 "linearizable");
-    REQUIRE(judged.report.verdict == Verdict::kValid);
-    const Selection selection = select_operations(judged.judged());
-    const DrawnOrder order = drawn_order(judged.judged(), selection);
-    const Scene scene = scene_of(judged);
+    REQUIRE(evaluated.report.verdict == Verdict::kValid);
+    const Selection selection = select_operations(evaluated.evaluated());
+    const DrawnOrder order = drawn_order(evaluated.evaluated(), selection);
+    const Scene scene = scene_of(evaluated);
     CHECK(order.keeps_time);
     REQUIRE(scene.dots.size() == order.places.size());
     std::map<OperationId, std::string> numbers;
-    for (const KeyReport& key : judged.report.keys) {
+    for (const KeyReport& key : evaluated.report.keys) {
       for (std::size_t i = 0; i < key.order.size(); ++i) {
         numbers[key.order[i]] = std::to_string(i + 1);
       }
@@ -186,12 +186,12 @@ TEST_CASE("a valid history: every place in the order is marked, within its bar a
       CHECK((bar.top < scene.dots[i].y && scene.dots[i].y < bar.top + bar.height));
       if (scene.dots[i].is_joined) CHECK(scene.dots[i - 1].x < scene.dots[i].x);
     }
-    CHECK(count_in(judged.page(), "class=\"dot\"") == order.places.size());
+    CHECK(count_in(evaluated.page(), "class=\"dot\"") == order.places.size());
   }
 }
 
 TEST_CASE("a cycle of transactions: an arrow for each step, with its kind, its key, its reason") {
-  const Judged skew = judge_text(kSkew, "serializable");
+  const Evaluated skew = evaluate_text(kSkew, "serializable");
   REQUIRE(skew.report.verdict == Verdict::kInvalid);
   const Scene scene = scene_of(skew);
   REQUIRE(scene.arrows.size() == 2);
@@ -220,17 +220,17 @@ const char* const kNoOrder =
     "r(100003,10,3,3)\nr(100001,8,3,3)\nr(100004,8,4,4)\nr(100003,1,4,4)\n";
 
 TEST_CASE("no order of versions: told by cases, with the words of every step side by side") {
-  const Judged judged = judge_text(kNoOrder, "serializable", {}, true);
-  REQUIRE(judged.report.code == "TXN020");
+  const Evaluated evaluated = evaluate_text(kNoOrder, "serializable", {}, true);
+  REQUIRE(evaluated.report.code == "TXN020");
   std::string reasons;
-  for (const std::string& reason : judged.report.reasons) reasons += reason + '\n';
+  for (const std::string& reason : evaluated.report.reasons) reasons += reason + '\n';
   CHECK(contains(reasons,
                  "T4 and T2 both wrote key 100004, and no read shows which was first. Suppose T4 < "
                  "T2.\nT1 < T2, because T2's write of 1 to key 100004 came after the one T1 read.\n"
                  "However, T2 < T1, because T1 observed T2's write of 1 to key 100003: a "
                  "contradiction.\nSo T2 < T4.\n"));
-  CHECK(judged.certification.verification.outcome == Verification::Outcome::kVerified);
-  const Scene scene = scene_of(judged);
+  CHECK(evaluated.certification.verification.outcome == Verification::Outcome::kVerified);
+  const Scene scene = scene_of(evaluated);
   REQUIRE(scene.arrows.size() > 8);
   for (const Arrow& one : scene.arrows) {
     CHECK(one.label_x >= one.label_half);
@@ -245,13 +245,13 @@ TEST_CASE("no order of versions: told by cases, with the words of every step sid
 
 // Checks that the reasons give each edge the same dependency type as the certificate.
 void check_kinds(const std::string& text, std::string_view level, const std::string& kinds) {
-  const Judged judged = judge_text(text, level, {}, true);
+  const Evaluated evaluated = evaluate_text(text, level, {}, true);
   CAPTURE(text);
-  REQUIRE(judged.report.verdict == Verdict::kInvalid);
+  REQUIRE(evaluated.report.verdict == Verdict::kInvalid);
   std::vector<std::string> found;
-  for (const Precedence& order : read_reasons(judged.judged()).precedences) {
+  for (const Precedence& order : read_reasons(evaluated.evaluated()).precedences) {
     found.push_back(kind_text(order));
-    for (const DependencyStep& step : judged.certification.certificate.cycle) {
+    for (const DependencyStep& step : evaluated.certification.certificate.cycle) {
       if (step.from != order.from || step.to != order.to) continue;
       CHECK(static_cast<int>(step.kind) == static_cast<int>(order.kind));
     }
@@ -264,7 +264,7 @@ void check_kinds(const std::string& text, std::string_view level, const std::str
 
 // The arrows of a cycle come from the data of its reasons and do not depend on their wording.
 TEST_CASE("a cycle whose reasons are worded otherwise has the same arrows") {
-  Judged skew = judge_text(kSkew, "serializable");
+  Evaluated skew = evaluate_text(kSkew, "serializable");
   for (std::string& reason : skew.report.reasons) {
     reason = "T2 < T1, because T1 was over before T2 began: " + std::to_string(reason.size());
   }
@@ -324,7 +324,7 @@ TEST_CASE("an undecided history: the key and the operations that remained so") {
     text += "{:index " + std::to_string(12 + i) + " :process " + std::to_string(i) +
             " :type :ok :f " + (i % 2 == 0 ? ":acquire" : ":release") + " :value nil}\n";
   }
-  const Judged unknown = judge_text(text, "linearizable", few);
+  const Evaluated unknown = evaluate_text(text, "linearizable", few);
   REQUIRE(unknown.report.verdict == Verdict::kUnknown);
   const Scene scene = scene_of(unknown);
   CHECK(scene.bars.size() == 12);
@@ -336,7 +336,7 @@ TEST_CASE("an undecided history: the key and the operations that remained so") {
 }
 
 TEST_CASE("failed operations and those without an end look like it") {
-  const Judged judged = judge_text(
+  const Evaluated evaluated = evaluate_text(
       "{:index 0 :process 0 :type :invoke :f :write :value 1}\n"
       "{:index 1 :process 1 :type :invoke :f :write :value 2}\n"
       "{:index 2 :process 0 :type :fail :f :write :value 1}\n"
@@ -344,12 +344,12 @@ TEST_CASE("failed operations and those without an end look like it") {
       "{:index 4 :process 2 :type :invoke :f :read :value nil}\n"
       "{:index 5 :process 2 :type :ok :f :read :value 2}\n",
       "linearizable");
-  const std::string page = judged.page();
+  const std::string page = evaluated.page();
   CHECK(contains(page, "class=\"bar plain update failed\""));
   CHECK(contains(page, "class=\"bar plain update open\""));
   CHECK(contains(page, "style=\"fill:url(#hatch1)\""));
   CHECK(contains(page, ", end unknown"));
-  const Scene scene = scene_of(judged);
+  const Scene scene = scene_of(evaluated);
   CHECK(bar_of(scene, 1).end == scene.width);
   CHECK(bar_of(scene, 0).end < bar_of(scene, 2).begin);
 }

@@ -29,31 +29,31 @@ sim::FaultRecord fault(std::int64_t began, std::optional<std::int64_t> ended,
   return record;
 }
 
-Nodes whole(const std::vector<sim::FaultRecord>& faults) {
-  return whole_nodes(faults, kMachines, at(10), at(12));
+Nodes healthy(const std::vector<sim::FaultRecord>& faults) {
+  return healthy_nodes(faults, kMachines, at(10), at(12));
 }
 
 TEST_CASE("a node is whole while no fault touches it") {
-  CHECK(whole({}) == Nodes{kN1, kN2, kN3, kN4, kN5});
-  CHECK(whole({fault(5, 10, {{kN1}, {}}), fault(12, 20, {{kN2}, {}})}).size() == 5);
-  CHECK(whole({fault(5, 11, {{kN1}, {}})}) == Nodes{kN2, kN3, kN4, kN5});
-  CHECK(whole({fault(11, 20, {{kN5}, {}})}) == Nodes{kN1, kN2, kN3, kN4});
-  CHECK(whole({fault(1, std::nullopt, {{kN3}, {}})}) == Nodes{kN1, kN2, kN4, kN5});
-  CHECK(whole({fault(11, 20, {})}).empty());
-  CHECK(whole({fault(11, 20, {{kClient}, {}})}).empty());
+  CHECK(healthy({}) == Nodes{kN1, kN2, kN3, kN4, kN5});
+  CHECK(healthy({fault(5, 10, {{kN1}, {}}), fault(12, 20, {{kN2}, {}})}).size() == 5);
+  CHECK(healthy({fault(5, 11, {{kN1}, {}})}) == Nodes{kN2, kN3, kN4, kN5});
+  CHECK(healthy({fault(11, 20, {{kN5}, {}})}) == Nodes{kN1, kN2, kN3, kN4});
+  CHECK(healthy({fault(1, std::nullopt, {{kN3}, {}})}) == Nodes{kN1, kN2, kN4, kN5});
+  CHECK(healthy({fault(11, 20, {})}).empty());
+  CHECK(healthy({fault(11, 20, {{kClient}, {}})}).empty());
 }
 
 TEST_CASE("nodes are whole together while no fault touches what is between them") {
   const auto cut = [](const Nodes& some, const Nodes& others) {
     return fault(5, 20, {{}, {sim::LinkSet::between({some, others})}});
   };
-  CHECK(whole({cut({kN1, kN2}, {kN3, kN4, kN5})}) == Nodes{kN3, kN4, kN5});
-  CHECK(whole({cut({kN1}, {kN2})}).size() == 4);
-  CHECK(whole({cut({kN1}, {kN2}), cut({kN3}, {kN4})}).size() == 3);
-  CHECK(whole({cut({kN1}, {kClient})}) == Nodes{kN2, kN3, kN4, kN5});
-  CHECK(whole({fault(5, 20, {{}, {sim::LinkSet::one_way({kN1}, {kN2, kN3, kN4, kN5})}})}) ==
+  CHECK(healthy({cut({kN1, kN2}, {kN3, kN4, kN5})}) == Nodes{kN3, kN4, kN5});
+  CHECK(healthy({cut({kN1}, {kN2})}).size() == 4);
+  CHECK(healthy({cut({kN1}, {kN2}), cut({kN3}, {kN4})}).size() == 3);
+  CHECK(healthy({cut({kN1}, {kClient})}) == Nodes{kN2, kN3, kN4, kN5});
+  CHECK(healthy({fault(5, 20, {{}, {sim::LinkSet::one_way({kN1}, {kN2, kN3, kN4, kN5})}})}) ==
         Nodes{kN2, kN3, kN4, kN5});
-  CHECK(whole({fault(5, 20, {{}, {sim::LinkSet::all()}})}).empty());
+  CHECK(healthy({fault(5, 20, {{}, {sim::LinkSet::all()}})}).empty());
 }
 
 // Simulated runs
@@ -73,9 +73,9 @@ RunResult run(const std::string& cluster, const std::string& more) {
   REQUIRE(loaded.scenario.has_value());
   RunOptions options;
   options.keep_events = true;
-  const protocols::Room* room =
-      protocols::find_room(protocols::registry(), loaded.scenario->protocol);
-  RunResult result = run_scenario(*loaded.scenario, *room, options);
+  const protocols::ProtocolSpec* spec =
+      protocols::find_protocol(protocols::registry(), loaded.scenario->protocol);
+  RunResult result = run_scenario(*loaded.scenario, *spec, options);
   REQUIRE(result.checks.size() == 1);
   return result;
 }

@@ -85,17 +85,17 @@ TEST_CASE("a poll returns pairs of an offset and a value") {
 }
 
 TEST_CASE("stale reads are those of what was overwritten before they began") {
-  const tools::Harm harm =
-      tools::harm_of(history_of("1 write 3   0 2\n"
+  const tools::LostWrites lost_writes =
+      tools::count_lost_writes(history_of("1 write 3   0 2\n"
                                 "2 write 5   1 4\n"  // concurrent with the first write
                                 "3 read 3    5 6\n"  // so this read is not stale
                                 "1 write 7   7 8\n"
                                 "2 read 5    7.5 9\n"  // began before write 7 completed
                                 "3 read 5    10 11\n"
                                 "2 read nil  12 13\n"));
-  CHECK(harm.stale == std::vector<checkers::OperationId>{5, 6});
-  CHECK(harm.stale_for_ns == 10'000'000'000);
-  CHECK(harm.lost.empty());
+  CHECK(lost_writes.stale == std::vector<checkers::OperationId>{5, 6});
+  CHECK(lost_writes.stale_for_ns == 10'000'000'000);
+  CHECK(lost_writes.lost.empty());
 }
 
 TEST_CASE("lost is what was acknowledged before the last read and is not there") {
@@ -106,10 +106,10 @@ TEST_CASE("lost is what was acknowledged before the last read and is not there")
 {"client":1,"op":"read","output":[3],"call":5,"return":6}
 )");
   REQUIRE(file.history);
-  const tools::Harm harm = tools::harm_of(*file.history);
-  CHECK(harm.acknowledged.size() == 2);
-  REQUIRE(harm.lost.size() == 1);
-  CHECK(file.history->operation(harm.lost[0]).input == checkers::Value::integer(5));
+  const tools::LostWrites lost_writes = tools::count_lost_writes(*file.history);
+  CHECK(lost_writes.acknowledged.size() == 2);
+  REQUIRE(lost_writes.lost.size() == 1);
+  CHECK(file.history->operation(lost_writes.lost[0]).input == checkers::Value::integer(5));
   CHECK(tools::worth_of(*file.history).at_once == 2);
 }
 

@@ -16,16 +16,16 @@ namespace {
 
 struct Seen {
   std::set<std::string> messages;
-  std::set<std::string> marks;
+  std::set<std::string> failpoints;
 };
 
-void add_run(const Scenario& scenario, const protocols::Room& room, std::uint64_t seed,
+void add_run(const Scenario& scenario, const protocols::ProtocolSpec& spec, std::uint64_t seed,
              Seen& seen) {
   RunOptions options;
   options.seed = seed;
   options.keep_events = true;
-  for (const sim::TraceEvent& event : run_scenario(scenario, room, options).events) {
-    if (event.kind == sim::EventKind::mark) seen.marks.insert(event.label);
+  for (const sim::TraceEvent& event : run_scenario(scenario, spec, options).events) {
+    if (event.kind == sim::EventKind::failpoint) seen.failpoints.insert(event.label);
     if (event.kind == sim::EventKind::send) {
       seen.messages.insert(std::string(event.payload.type().name));
     }
@@ -34,14 +34,14 @@ void add_run(const Scenario& scenario, const protocols::Room& room, std::uint64_
 
 // Returns the messages and failpoints seen in shortened runs of the protocol's scenarios. Runs one
 // seed of each scenario and two of `everything_at_once`.
-Seen seen_in(const protocols::Room& room) {
+Seen seen_in(const protocols::ProtocolSpec& spec) {
   Seen seen;
-  for (const auto& entry : std::filesystem::directory_iterator("scenarios/" + room.name)) {
+  for (const auto& entry : std::filesystem::directory_iterator("scenarios/" + spec.name)) {
     const LoadedScenario loaded =
-        load_scenario(entry.path().string(), {room}, {{"time.run", "5s"}, {"time.recover", "2s"}});
+        load_scenario(entry.path().string(), {spec}, {{"time.run", "5s"}, {"time.recover", "2s"}});
     if (!loaded.scenario) continue;  // the scenario needs a longer run
-    add_run(*loaded.scenario, room, 1, seen);
-    if (entry.path().stem() == "everything_at_once") add_run(*loaded.scenario, room, 2, seen);
+    add_run(*loaded.scenario, spec, 1, seen);
+    if (entry.path().stem() == "everything_at_once") add_run(*loaded.scenario, spec, 2, seen);
   }
   seen.messages.erase("ConnectionRefused");  // sent by the simulator, not a protocol
   return seen;
@@ -52,14 +52,14 @@ std::set<std::string> set_of(const std::vector<std::string>& words) {
 }
 
 TEST_CASE("rooms that list their messages and marks list them all, and no others") {
-  for (const protocols::Room& room : protocols::registry()) {
-    CAPTURE(room.name);
-    if (room.messages.empty()) continue;
-    const Seen seen = seen_in(room);
-    const std::set<std::string> messages = set_of(room.messages);
-    const std::set<std::string> marks = set_of(room.marks);
+  for (const protocols::ProtocolSpec& spec : protocols::registry()) {
+    CAPTURE(spec.name);
+    if (spec.messages.empty()) continue;
+    const Seen seen = seen_in(spec);
+    const std::set<std::string> messages = set_of(spec.messages);
+    const std::set<std::string> failpoints = set_of(spec.failpoints);
     for (const std::string& type : seen.messages) CHECK_MESSAGE(messages.contains(type), type);
-    for (const std::string& mark : seen.marks) CHECK_MESSAGE(marks.contains(mark), mark);
+    for (const std::string& failpoint : seen.failpoints) CHECK_MESSAGE(failpoints.contains(failpoint), failpoint);
     // Some messages are too rare to be seen, but most must appear.
     CHECK(seen.messages.size() * 3 >= messages.size() * 2);
   }

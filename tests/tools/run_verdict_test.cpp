@@ -11,21 +11,21 @@
 namespace ordeal::tools {
 namespace {
 
-struct Judged {
+struct Evaluated {
   RunVerdict verdict = RunVerdict::broken;
   std::string why;
 };
 
-Judged judged(const std::string& text, std::uint64_t seed = 1) {
+Evaluated evaluated(const std::string& text, std::uint64_t seed = 1) {
   const LoadedScenario loaded =
       load_scenario_text("test.yaml", "sim: 1\n" + text, protocols::registry());
   for (const Diagnostic& one : loaded.diagnostics) MESSAGE(render(one, false));
   REQUIRE(loaded.scenario.has_value());
   RunOptions options;
   options.seed = seed;
-  const protocols::Room* room =
-      protocols::find_room(protocols::registry(), loaded.scenario->protocol);
-  const RunResult result = run_scenario(*loaded.scenario, *room, options);
+  const protocols::ProtocolSpec* spec =
+      protocols::find_protocol(protocols::registry(), loaded.scenario->protocol);
+  const RunResult result = run_scenario(*loaded.scenario, *spec, options);
   const CheckResult* leading = result.leading_check();
   std::string why = result.failure ? result.failure->message : "";
   if (why.empty() && leading != nullptr) why = leading->title;
@@ -34,7 +34,7 @@ Judged judged(const std::string& text, std::uint64_t seed = 1) {
 
 void check_passes(const std::string& text, std::uint64_t seeds = 5) {
   for (std::uint64_t seed = 1; seed <= seeds; ++seed) {
-    const Judged found = judged(text, seed);
+    const Evaluated found = evaluated(text, seed);
     CAPTURE(text);
     CAPTURE(seed);
     CAPTURE(found.why);
@@ -83,7 +83,7 @@ TEST_CASE("a bank that never opened has lost no money, and shows nothing") {
   int inconclusive = 0;
   for (std::uint64_t seed = 1; seed <= 20; ++seed) {
     CAPTURE(seed);
-    const Judged found = judged(
+    const Evaluated found = evaluated(
         "nodes: {count: 2, run: two_phase_commit}\nworkload: {kind: bank, rate: 10/s}\n"
         "time: {run: 5s, recover: 5s}\nfaults:\n  - {at: 0s, isolate: n2}\n",
         seed);
@@ -114,9 +114,9 @@ TEST_CASE("a step of a client that has a workload, too, waits for its turn") {
 
 TEST_CASE("who asked for nothing, or vanished before it could, shows nothing") {
   const std::string begin = "nodes: {count: 3, run: raft}\nclients: {count: 1}\nsteps:\n";
-  CHECK(judged(begin + "  - {begin: write x = 1}\n  - {crash: c1}\n").verdict ==
+  CHECK(evaluated(begin + "  - {begin: write x = 1}\n  - {crash: c1}\n").verdict ==
         RunVerdict::inconclusive);
-  CHECK(judged(begin + "  - {crash: n1}\n  - {crash: n2}\ncheck: [{available: {at_least: 99%}}]\n")
+  CHECK(evaluated(begin + "  - {crash: n1}\n  - {crash: n2}\ncheck: [{available: {at_least: 99%}}]\n")
             .verdict == RunVerdict::inconclusive);
 }
 

@@ -55,7 +55,7 @@ TEST_CASE("every wrong scenario is told what is wrong with it, and where") {
   for (const fs::path& path : files) {
     CAPTURE(path.string());
     const std::string name = path.filename().string();
-    const LoadedScenario loaded = load_scenario_text(name, content_of(path), rooms());
+    const LoadedScenario loaded = load_scenario_text(name, content_of(path), specs());
     fs::path expected = path;
     expected.replace_extension(".expected");
     const std::string text = told_with_summary(loaded);
@@ -69,7 +69,7 @@ TEST_CASE("every wrong scenario is told what is wrong with it, and where") {
 TEST_CASE("a wrong file gives no scenario, a warned one does") {
   for (const fs::path& path : bad_files()) {
     CAPTURE(path.string());
-    const LoadedScenario loaded = load_scenario(path.string(), rooms());
+    const LoadedScenario loaded = load_scenario(path.string(), specs());
     const bool has_error =
         std::any_of(loaded.diagnostics.begin(), loaded.diagnostics.end(),
                     [](const Diagnostic& one) { return one.severity == Severity::error; });
@@ -81,12 +81,12 @@ TEST_CASE("a wrong file gives no scenario, a warned one does") {
 TEST_CASE("every code is shown by some file, and every code told is in the table") {
   std::set<std::string> shown;
   for (const fs::path& path : bad_files()) {
-    for (const Diagnostic& one : load_scenario(path.string(), rooms()).diagnostics) {
+    for (const Diagnostic& one : load_scenario(path.string(), specs()).diagnostics) {
       shown.insert(one.code);
     }
   }
   std::set<std::string> known;
-  for (const ScenarioCodeRow& row : scenario_codes()) {
+  for (const ScenarioCodeSpec& row : scenario_codes()) {
     known.insert(std::string(row.code));
     CHECK_FALSE(row.sentence.empty());
   }
@@ -100,7 +100,7 @@ TEST_CASE("every code is shown by some file, and every code told is in the table
 TEST_CASE("places are sorted, and no file is told more than twenty things") {
   for (const fs::path& path : bad_files()) {
     CAPTURE(path.string());
-    const LoadedScenario loaded = load_scenario(path.string(), rooms());
+    const LoadedScenario loaded = load_scenario(path.string(), specs());
     CHECK(loaded.diagnostics.size() <= kDiagnosticsMax);
     for (std::size_t i = 1; i < loaded.diagnostics.size(); ++i) {
       const SourcePlace& before = loaded.diagnostics[i - 1].place;
@@ -113,7 +113,7 @@ TEST_CASE("places are sorted, and no file is told more than twenty things") {
 
 TEST_CASE("carets stand under what they point at") {
   for (const fs::path& path : bad_files()) {
-    for (const Diagnostic& one : load_scenario(path.string(), rooms()).diagnostics) {
+    for (const Diagnostic& one : load_scenario(path.string(), specs()).diagnostics) {
       if (one.place.line == 0 || one.source_line.empty()) continue;
       CAPTURE(path.string());
       CAPTURE(one.message);
@@ -132,11 +132,11 @@ TEST_CASE("no file cut off anywhere, and no byte changed, brings the loader down
     const std::string text = content_of(path);
     for (std::size_t length = 0; length < text.size(); length += 1 + text.size() / 40) {
       CAPTURE(length);
-      const LoadedScenario cut = load_scenario_text("cut.yaml", text.substr(0, length), rooms());
+      const LoadedScenario cut = load_scenario_text("cut.yaml", text.substr(0, length), specs());
       CHECK((cut.scenario.has_value() || !cut.diagnostics.empty()));
       std::string changed = text;
       changed[length] = "{}[]:-,#&*!|>'\"%@`\t\n\0~9z\xff"[length % 26];
-      const LoadedScenario other = load_scenario_text("changed.yaml", changed, rooms());
+      const LoadedScenario other = load_scenario_text("changed.yaml", changed, specs());
       CHECK((other.scenario.has_value() || !other.diagnostics.empty()));
       for (const Diagnostic& one : other.diagnostics) CHECK_FALSE(render(one, true).empty());
     }
@@ -151,7 +151,7 @@ TEST_CASE("anchors, aliases and merge keys are rejected at every position") {
       for (const AliasUse use : {AliasUse::none, AliasUse::value, AliasUse::merge_key}) {
         const std::string mutated = with_alias(text, offsets[i], offsets[i + 1], use);
         CAPTURE(mutated);
-        const LoadedScenario read = load_scenario_text("alias.yaml", mutated, rooms());
+        const LoadedScenario read = load_scenario_text("alias.yaml", mutated, specs());
         // In a comment or in quotes, & and * are ordinary characters.
         CHECK((read.scenario.has_value() || !read.diagnostics.empty()));
         if (std::ranges::count(read.diagnostics, "YAML106", &Diagnostic::code) == 0) continue;

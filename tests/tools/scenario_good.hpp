@@ -96,7 +96,7 @@ inline std::string told(const LoadedScenario& loaded) {
 
 // Loads a scenario from `text`. Fails the test if the scenario is invalid.
 inline Scenario loaded(const std::string& text, const std::vector<SetOption>& sets = {}) {
-  const LoadedScenario result = load_scenario_text("scenarios/good.yaml", text, rooms(), sets);
+  const LoadedScenario result = load_scenario_text("scenarios/good.yaml", text, specs(), sets);
   INFO(told(result));
   REQUIRE(result.scenario.has_value());
   return *result.scenario;

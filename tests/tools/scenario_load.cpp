@@ -106,11 +106,11 @@ TEST_CASE("faults are called by their position, or by the id they have") {
 }
 
 TEST_CASE("the examples of the fault table are good") {
-  for (const sim::FaultRow& row : sim::fault_table()) {
+  for (const sim::FaultSpec& row : sim::fault_table()) {
     CAPTURE(row.kind);
     const std::string text = "sim: 1\nnodes: {count: 5, run: raft}\nfaults: [{at: 1s, " +
                              std::string(row.example) + "}]\n";
-    const LoadedScenario result = load_scenario_text("example.yaml", text, rooms());
+    const LoadedScenario result = load_scenario_text("example.yaml", text, specs());
     CHECK(told(result) == "");
     REQUIRE(result.scenario.has_value());
     CHECK(result.scenario->faults.at(0).fault->kind() == row.kind);
@@ -124,7 +124,7 @@ TEST_CASE("brackets without end are told, however deep") {
     std::string text = "sim: ";
     if (bracket == "- ") text.clear();
     for (int i = 0; i < 2'000; ++i) text += bracket;
-    const LoadedScenario result = load_scenario_text("deep.yaml", text, rooms());
+    const LoadedScenario result = load_scenario_text("deep.yaml", text, specs());
     CHECK_FALSE(result.scenario.has_value());
     CHECK_FALSE(result.diagnostics.empty());
   }
@@ -151,7 +151,7 @@ TEST_CASE("--set replaces any key, and makes those that are not there") {
 
 TEST_CASE("--set is judged like the file, at a place of its own") {
   const auto told_of = [](const std::string& option) {
-    const LoadedScenario result = load_scenario_text("good.yaml", kFull, rooms(), {set(option)});
+    const LoadedScenario result = load_scenario_text("good.yaml", kFull, specs(), {set(option)});
     CHECK_FALSE(result.scenario.has_value());
     return told(result);
   };
@@ -178,7 +178,7 @@ TEST_CASE("--set is judged like the file, at a place of its own") {
 
 TEST_CASE("a file that is larger or nested deeper than scenarios are is refused at once") {
   const auto first_told = [](const std::string& text) {
-    const LoadedScenario result = load_scenario_text("big.yaml", text, rooms());
+    const LoadedScenario result = load_scenario_text("big.yaml", text, specs());
     REQUIRE_FALSE(result.diagnostics.empty());
     CHECK_FALSE(result.scenario.has_value());
     const Diagnostic& one = result.diagnostics.front();
@@ -193,7 +193,7 @@ TEST_CASE("a file that is larger or nested deeper than scenarios are is refused 
   CHECK(
       first_told(begin + "# " + std::string(std::size_t{2} << 20, 'x')).starts_with("YAML113 3:"));
   const std::string rule = "# " + std::string(300, '-') + "\n# - - - [ - a list - ]\n";
-  CHECK(load_scenario_text("fine.yaml", rule + begin, rooms()).scenario.has_value());
+  CHECK(load_scenario_text("fine.yaml", rule + begin, specs()).scenario.has_value());
 }
 
 // Parses a "keys of ..." help text into its section and keys, such as {"network", {"latency",
@@ -220,7 +220,7 @@ TEST_CASE("every key of a scenario stands in its reference") {
     wrong += std::string(part) + ": {zzz: 1}\n";
   }
   std::size_t parts = 0;
-  for (const Diagnostic& one : load_scenario_text("all.yaml", wrong, rooms()).diagnostics) {
+  for (const Diagnostic& one : load_scenario_text("all.yaml", wrong, specs()).diagnostics) {
     if (!one.help.starts_with("keys of ")) continue;
     ++parts;
     const auto told = keys_told(one.help);
@@ -249,19 +249,19 @@ TEST_CASE("a --set that is none is refused") {
 }
 
 TEST_CASE("a file that is not there, and a folder, are no scenarios") {
-  const LoadedScenario missing = load_scenario("tests/tools/no_such_file.yaml", rooms());
+  const LoadedScenario missing = load_scenario("tests/tools/no_such_file.yaml", specs());
   CHECK(missing.is_unreadable);
   CHECK_FALSE(missing.scenario.has_value());
   CHECK(told(missing) ==
         "error[YAML099]: cannot open the file: No such file or directory\n"
         "  --> tests/tools/no_such_file.yaml\n");
-  const LoadedScenario folder = load_scenario("tests/tools", rooms());
+  const LoadedScenario folder = load_scenario("tests/tools", specs());
   CHECK(folder.is_unreadable);
   CHECK(folder.diagnostics.at(0).message == "this is a folder, not a scenario");
 }
 
 TEST_CASE("colour changes nothing but colour") {
-  const LoadedScenario wrong = load_scenario_text("w.yaml", "sim: 1\nnodse: 3\n", rooms());
+  const LoadedScenario wrong = load_scenario_text("w.yaml", "sim: 1\nnodse: 3\n", specs());
   for (const Diagnostic& one : wrong.diagnostics) {
     std::string colored = render(one, true);
     CHECK(colored.find("\x1b[") != std::string::npos);

@@ -23,9 +23,9 @@ class Claims final : public ordeal::protocols::Properties {
 /// - "raft" has clients, variants, properties and settings of every type.
 /// - "registers" declares its roles and does not support every operation of its workload.
 /// - "gossip" has only a name.
-inline std::vector<ordeal::protocols::Room> rooms() {
+inline std::vector<ordeal::protocols::ProtocolSpec> specs() {
   namespace protocols = ordeal::protocols;
-  protocols::Room raft;
+  protocols::ProtocolSpec raft;
   raft.name = "raft";
   raft.variants = {{"read_without_heartbeat", ""}, {"vote_without_sync", ""}};
   raft.settings = {{"election_timeout", "durations", "150ms..300ms", ""},
@@ -34,7 +34,7 @@ inline std::vector<ordeal::protocols::Room> rooms() {
                    {"pre_vote", "flag", "false", ""}};
   raft.workloads = {"register"};
   raft.messages = {"RequestVote", "AppendEntries"};
-  raft.marks = {"vote: stored", "appended", "became_leader", "voted", "entry_appended_unsynced"};
+  raft.failpoints = {"vote: stored", "appended", "became_leader", "voted", "entry_appended_unsynced"};
   raft.commands = {{"transfer", "", ""},
                    {"demote",
                     "",
@@ -43,7 +43,7 @@ inline std::vector<ordeal::protocols::Room> rooms() {
   raft.client = [](const protocols::Cluster&, ordeal::sim::Node&, int,
                    const protocols::ClientOptions&) { return nullptr; };
   raft.properties = [](const protocols::Cluster&) { return std::make_unique<Claims>(); };
-  protocols::Room registers;
+  protocols::ProtocolSpec registers;
   registers.name = "registers";
   registers.settings = {{"copies", "count", "3", ""}};
   registers.object = [](const protocols::Settings& settings, std::size_t nodes) {
@@ -56,7 +56,7 @@ inline std::vector<ordeal::protocols::Room> rooms() {
   registers.client = raft.client;
   registers.variants = {{"skip_a_copy", ""}};
   registers.prerequisites = {{{"skip_a_copy"}, "copies", "!1"}};
-  protocols::Room gossip;
+  protocols::ProtocolSpec gossip;
   gossip.name = "gossip";
   return {raft, registers, gossip};
 }

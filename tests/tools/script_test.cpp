@@ -17,17 +17,17 @@ namespace ordeal::tools {
 namespace {
 
 // Returns the "store" protocol with operator commands that report the command they received.
-protocols::Room room() {
-  protocols::Room room = store_test::room();
-  room.commands = {{"say", "", ""}, {"refuse", "", ""}};
-  room.messages = {"Do", "Done"};
-  room.marks = {"store: asked"};
-  room.operate = [](const protocols::Cluster&, sim::Node& desk, const protocols::Command& command) {
-    desk.sleep(std::chrono::milliseconds(10));
+protocols::ProtocolSpec spec() {
+  protocols::ProtocolSpec spec = store_test::spec();
+  spec.commands = {{"say", "", ""}, {"refuse", "", ""}};
+  spec.messages = {"Do", "Done"};
+  spec.failpoints = {"store: asked"};
+  spec.operate = [](const protocols::Cluster&, sim::Node& admin, const protocols::Command& command) {
+    admin.sleep(std::chrono::milliseconds(10));
     if (command.name == "refuse") return "refused: " + command.words.at("what");
     return std::string();
   };
-  return room;
+  return spec;
 }
 
 RunResult run(const std::string& steps, std::uint64_t seed = 1, const std::string& more = "") {
@@ -35,13 +35,13 @@ RunResult run(const std::string& steps, std::uint64_t seed = 1, const std::strin
       "sim: 1\nnodes: {count: 2, run: store}\nclients: {count: 3, timeout: 5s}\n"
       "time: {run: 10s, recover: 1s}\n" +
       more + "steps:\n" + steps;
-  const LoadedScenario loaded = load_scenario_text("test.yaml", text, {room()});
+  const LoadedScenario loaded = load_scenario_text("test.yaml", text, {spec()});
   for (const Diagnostic& one : loaded.diagnostics) MESSAGE(render(one, false));
   REQUIRE(loaded.scenario.has_value());
   RunOptions options;
   options.seed = seed;
   options.keep_events = true;
-  return run_scenario(*loaded.scenario, room(), options);
+  return run_scenario(*loaded.scenario, spec(), options);
 }
 
 // Returns the relevant trace events as text, such as "deliver Do n1", "crash n1" or "step 3".
@@ -50,7 +50,7 @@ std::vector<std::string> story(const RunResult& result) {
   for (const sim::TraceEvent& event : result.events) {
     const std::string kind(sim::kind_text(event.kind));
     if (event.kind == sim::EventKind::step) lines.push_back(event.label.substr(0, 6));
-    if (event.kind == sim::EventKind::crash || event.kind == sim::EventKind::mark) {
+    if (event.kind == sim::EventKind::crash || event.kind == sim::EventKind::failpoint) {
       lines.push_back(kind + " " + result.node_names[event.node.value]);
     }
     if (event.kind != sim::EventKind::deliver && event.kind != sim::EventKind::hold) continue;
@@ -117,10 +117,10 @@ TEST_CASE("at a mark the step acts before the code behind it") {
           "  - {perform: read x, result: nil}\n");
   CHECK_MESSAGE(!result.failure, result.failure->text());
   const Lines lines = story(result);
-  const auto mark = std::find(lines.begin(), lines.end(), "mark n1");
-  REQUIRE(lines.end() - mark > 2);
-  CHECK(*(mark + 1) == "step 3");
-  CHECK(*(mark + 2) == "crash n1");
+  const auto failpoint = std::find(lines.begin(), lines.end(), "mark n1");
+  REQUIRE(lines.end() - failpoint > 2);
+  CHECK(*(failpoint + 1) == "step 3");
+  CHECK(*(failpoint + 2) == "crash n1");
   REQUIRE(result.faults.size() == 1);
   CHECK(result.faults[0].id == "s3");
   CHECK(result.faults[0].ended.has_value());
@@ -229,9 +229,9 @@ TEST_CASE("a client whose machine was restarted asks on, as a new process") {
       "workload: {kind: bank, rate: 20/s}\n"
       "faults:\n  - {at: 0s, crash: c1, restart_after: 3s}\n  - {at: 5s, crash: c1, "
       "restart_after: 1s}\n",
-      {room()});
+      {spec()});
   REQUIRE(loaded.scenario.has_value());
-  const RunResult result = run_scenario(*loaded.scenario, room(), {});
+  const RunResult result = run_scenario(*loaded.scenario, spec(), {});
   CHECK(result.verdict == RunVerdict::pass);
   std::size_t late = 0;  // operations of c1 after its second crash
   for (const checkers::Operation& operation : result.history.operations()) {

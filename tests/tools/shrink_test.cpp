@@ -20,14 +20,14 @@
 namespace ordeal::tools {
 namespace {
 
-const protocols::Room& room_of(const Scenario& scenario) {
-  return *protocols::find_room(protocols::registry(), scenario.protocol);
+const protocols::ProtocolSpec& protocol_of(const Scenario& scenario) {
+  return *protocols::find_protocol(protocols::registry(), scenario.protocol);
 }
 
 RunRecord record_of_seed(const Scenario& scenario, std::uint64_t seed) {
   RunOptions options;
   options.seed = seed;
-  return record_of(scenario, run_scenario(scenario, room_of(scenario), options));
+  return record_of(scenario, run_scenario(scenario, protocol_of(scenario), options));
 }
 
 Scenario loaded(const std::string& text) {
@@ -56,10 +56,10 @@ Failing first_failure(const std::string& file) {
   return failing;
 }
 
-Shrunk shrunk(const Failing& failing, int processes = 2) {
+ShrinkResult shrunk(const Failing& failing, int processes = 2) {
   ShrinkOptions options;
   options.limits = {processes, 20'000'000};
-  const auto small = shrink(failing.scenario, room_of(failing.scenario), failing.record, options);
+  const auto small = shrink(failing.scenario, protocol_of(failing.scenario), failing.record, options);
   REQUIRE(small.has_value());
   return *small;
 }
@@ -98,12 +98,12 @@ TEST_CASE("what is left of a failure is small, needs no luck, and nothing of it 
         "scenarios/calvin/first_come_first_served.yaml"}) {
     CAPTURE(file);
     const Failing failing = first_failure(file);
-    const BrokenClaim claim = BrokenClaim::of(failing.record);
-    const Shrunk small = shrunk(failing);
+    const ViolatedProperty claim = ViolatedProperty::of(failing.record);
+    const ShrinkResult small = shrunk(failing);
     CHECK(small.is_minimal);
     CHECK(small.scenario.faults.size() <= 2);
     CHECK(small.scenario.steps.size() <= 8);
-    const Scenario read = loaded(brief_text(small.scenario, room_of(small.scenario)));
+    const Scenario read = loaded(brief_text(small.scenario, protocol_of(small.scenario)));
     CHECK(read.resolved == resolved_text(small.scenario));
     for (const std::uint64_t seed : {1U, 2U, 99U}) {
       const RunRecord record = record_of_seed(read, seed);
@@ -119,7 +119,7 @@ TEST_CASE("what is left of a failure is small, needs no luck, and nothing of it 
 // Without randomness, servers become candidates simultaneously forever and no request succeeds. The
 // shrinker must not settle for that outage.
 TEST_CASE("a small outage comes of what befell somebody") {
-  const Shrunk small = shrunk(first_failure("scenarios/raft/half_cut_leader_leads_on.yaml"));
+  const ShrinkResult small = shrunk(first_failure("scenarios/raft/half_cut_leader_leads_on.yaml"));
   REQUIRE(small.scenario.steps.size() == 1);
   CHECK(small.scenario.steps.front().kind == StepKind::fault);
   Scenario calm = small.scenario;
@@ -140,7 +140,7 @@ TEST_CASE("a failure is identified by its first check and by the wording of its 
     }
     return record;
   };
-  const BrokenClaim claim = BrokenClaim::of(violating({{"p", "n3 and n5 lost 12 writes to k17"}}));
+  const ViolatedProperty claim = ViolatedProperty::of(violating({{"p", "n3 and n5 lost 12 writes to k17"}}));
   CHECK(claim.is_broken_by(violating({{"p", "n1 lost 1 write to x"}})));
   CHECK(claim.is_broken_by(violating({{"p", "n1 lost 1 write to x"}, {"q", "too"}})));
   CHECK_FALSE(claim.is_broken_by(violating({{"p", "n1 repeated 1 write to x"}})));
@@ -148,14 +148,14 @@ TEST_CASE("a failure is identified by its first check and by the wording of its 
 }
 
 TEST_CASE("the message type in a violation survives shrinking") {
-  const Shrunk small = shrunk(first_failure("scenarios/chandy_lamport/figure_47_two_tokens.yaml"));
+  const ShrinkResult small = shrunk(first_failure("scenarios/chandy_lamport/figure_47_two_tokens.yaml"));
   CHECK(small.record.title.find("Token") != std::string::npos);
 }
 
 TEST_CASE("one process finds what two find") {
   const Failing failing = first_failure("scenarios/raft/vote_without_log_check.yaml");
-  const Shrunk one = shrunk(failing, 1);
-  const Shrunk two = shrunk(failing, 2);
+  const ShrinkResult one = shrunk(failing, 1);
+  const ShrinkResult two = shrunk(failing, 2);
   CHECK(resolved_text(one.scenario) == resolved_text(two.scenario));
   CHECK(one.runs == two.runs);
 }
@@ -165,7 +165,7 @@ TEST_CASE("what was known is taken, and found again at once") {
   ShrinkOptions options;
   options.limits = {1, 20'000'000};
   options.known = shrunk(failing).scenario;
-  const auto again = shrink(failing.scenario, room_of(failing.scenario), failing.record, options);
+  const auto again = shrink(failing.scenario, protocol_of(failing.scenario), failing.record, options);
   REQUIRE(again.has_value());
   CHECK(resolved_text(again->scenario) == resolved_text(*options.known));
   CHECK(again->runs < 50);
@@ -175,7 +175,7 @@ TEST_CASE("nothing is found within no events") {
   const Failing failing = first_failure("scenarios/abd/write_without_read.yaml");
   ShrinkOptions options;
   options.limits = {1, 0};
-  CHECK_FALSE(shrink(failing.scenario, room_of(failing.scenario), failing.record, options));
+  CHECK_FALSE(shrink(failing.scenario, protocol_of(failing.scenario), failing.record, options));
 }
 
 TEST_CASE("a run written down asks for the same at the same times") {
@@ -186,11 +186,11 @@ TEST_CASE("a run written down asks for the same at the same times") {
   RunOptions options;
   options.seed = 5;
   options.list_decisions = true;
-  const RunResult result = run_scenario(scenario, room_of(scenario), options);
+  const RunResult result = run_scenario(scenario, protocol_of(scenario), options);
   const Scenario written = explicit_run(scenario, result, Recovery::as_steps);
-  CHECK(written.luck == sim::Luck::none);
+  CHECK(written.randomness == sim::Randomness::none);
   options.seed = 6;
-  const RunResult again = run_scenario(written, room_of(scenario), options);
+  const RunResult again = run_scenario(written, protocol_of(scenario), options);
   REQUIRE(again.history.operations().size() == result.history.operations().size());
   for (std::size_t i = 0; i < result.history.operations().size(); ++i) {
     const checkers::Operation& one = result.history.operations()[i];
@@ -209,7 +209,7 @@ TEST_CASE("a message that is late or lost by an override is so by a fault, too")
       "steps:\n  - {at: 1s, begin: write x = 1}\n"
       "override: {net/c1>n1/Update/1/delay: 9ms, net/c1>n2/Update/1/lost: \"true\","
       " net/c1>n3/Query/1/delay: 500us}\n");
-  const std::vector<LateMessage> late = late_messages(scenario, room_of(scenario));
+  const std::vector<LateMessage> late = late_messages(scenario, protocol_of(scenario));
   REQUIRE(late.size() == 2);
   Scenario aimed = scenario;
   for (const LateMessage& message : late) {
@@ -224,7 +224,7 @@ TEST_CASE("a message that is late or lost by an override is so by a fault, too")
       if (event.kind != sim::EventKind::deliver) return;
       found.push_back(sim::Trace::text(event, names));
     };
-    run_scenario(each, room_of(each), options);
+    run_scenario(each, protocol_of(each), options);
     return found;
   };
   CHECK(arrivals(aimed) == arrivals(scenario));
@@ -243,7 +243,7 @@ faults: [{every: 1s, random: [crash, pause, clock, slow, duplicate, loss, isolat
   read.client = "c1";
   std::uint64_t hash = 0;
   for (std::uint64_t number = 1; number <= 300; ++number) {
-    const Scenario few = few_things(little_world(scenario), room_of(scenario), faults_of(scenario),
+    const Scenario few = few_things(little_world(scenario), protocol_of(scenario), faults_of(scenario),
                                     {read, read, read}, number);
     hash = sim::fold(hash, sim::hash_bytes(resolved_text(few)));
   }

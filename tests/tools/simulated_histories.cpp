@@ -29,10 +29,10 @@ Source source(const std::string& name, const std::string& run, const std::string
               workload + more + "}\n" + times};
 }
 
-std::vector<protocols::Room> all_rooms() {
-  std::vector<protocols::Room> rooms = protocols::registry();
-  rooms.push_back(store_test::room());
-  return rooms;
+std::vector<protocols::ProtocolSpec> all_specs() {
+  std::vector<protocols::ProtocolSpec> specs = protocols::registry();
+  specs.push_back(store_test::spec());
+  return specs;
 }
 
 }  // namespace
@@ -74,13 +74,13 @@ const std::vector<Source>& sources() {
 
 History history_of(const Source& source, std::uint64_t seed) {
   if (source.scenario.empty()) return simulated_object(source.workload, seed);
-  static const std::vector<protocols::Room> rooms = all_rooms();
-  const LoadedScenario loaded = load_scenario_text("simulated.yaml", source.scenario, rooms);
+  static const std::vector<protocols::ProtocolSpec> specs = all_specs();
+  const LoadedScenario loaded = load_scenario_text("simulated.yaml", source.scenario, specs);
   REQUIRE(loaded.scenario.has_value());
   RunOptions options;
   options.seed = seed;
   const RunResult result = run_scenario(
-      *loaded.scenario, *protocols::find_room(rooms, loaded.scenario->protocol), options);
+      *loaded.scenario, *protocols::find_protocol(specs, loaded.scenario->protocol), options);
   REQUIRE_MESSAGE(!result.failure, result.failure->text());
   return result.history;
 }

@@ -41,7 +41,7 @@ struct Lie {
   std::vector<std::string> codes;  ///< at least one must be reported
   std::string model;  ///< empty for the checker's default
   /// Returns the mutated history, or nullopt if the mutation does not apply to `good`.
-  std::optional<History> (*tell)(const History& good, Splitmix& luck);
+  std::optional<History> (*tell)(const History& good, Splitmix& rng);
 };
 const std::vector<Lie>& lies();
 

@@ -59,7 +59,7 @@ void find_planted(const Source& source, const Small& small, std::uint64_t seeds)
   CAPTURE(small.name);
   checkers::CheckOptions options = options_of(source);
   if (!small.model.empty()) options.model = small.model;
-  const checkers::CheckerRow& checker = *checkers::find_checker(small.checker);
+  const checkers::CheckerSpec& checker = *checkers::find_checker(small.checker);
   // Some anomalies are reported but allowed.
   const bool is_forbidden = checker.check(small.history, options).verdict == Verdict::kInvalid;
   for (std::uint64_t seed = 1; seed <= seeds; ++seed) {
@@ -169,7 +169,7 @@ TEST_CASE("no checker gives a false alarm of a simulated history that is right")
       checkers::CheckOptions options = options_of(source);
       options.shrink = false;
       options.steps_max = 100'000;
-      for (const checkers::CheckerRow& checker : checkers::checkers()) {
+      for (const checkers::CheckerSpec& checker : checkers::checkers()) {
         if (!checker.fits(history)) continue;
         if (checker.name == "total-queue" && source.workload != "drained-queue") continue;
         CAPTURE(checker.name);
@@ -194,8 +194,8 @@ TEST_CASE("each lie told in a simulated history is found by name") {
       for (std::uint64_t seed = 1; seed <= std::min<std::uint64_t>(runs_of_each(), 2'000) / 4 + 4;
            ++seed) {
         CAPTURE(seed);
-        Splitmix luck(seed);
-        const std::optional<History> history = lie.tell(history_of(source, seed), luck);
+        Splitmix rng(seed);
+        const std::optional<History> history = lie.tell(history_of(source, seed), rng);
         if (!history) continue;
         ++told;
         checkers::CheckOptions options = options_of(source);

@@ -28,9 +28,9 @@ const Operation* replaced_before(const History& good, const Operation& late) {
   return nullptr;
 }
 
-Forged stale_register(const History& good, Splitmix& luck) {
+Forged stale_register(const History& good, Splitmix& rng) {
   if (some(good, [](const Operation& one) { return one.function == Function::kCas; })) return {};
-  const auto read = any_of_them(good, luck, [&](const Operation& operation) {
+  const auto read = any_of_them(good, rng, [&](const Operation& operation) {
     return is_ok_read(operation) && replaced_before(good, operation) != nullptr;
   });
   if (!read) return {};
@@ -38,14 +38,14 @@ Forged stale_register(const History& good, Splitmix& luck) {
   return with_output(good, *read, [&](ValuePool&, Value) { return old; });
 }
 
-Forged unwritten_register(const History& good, Splitmix& luck) {
-  const auto read = any_of_them(good, luck, is_ok_read);
+Forged unwritten_register(const History& good, Splitmix& rng) {
+  const auto read = any_of_them(good, rng, is_ok_read);
   if (!read) return {};
-  return with_output(good, *read, [](ValuePool&, Value) { return Value::integer(kNobodyWrote); });
+  return with_output(good, *read, [](ValuePool&, Value) { return Value::integer(kValueNeverWritten); });
 }
 
-Forged failed_register(const History& good, Splitmix& luck) {
-  const auto write = any_of_them(good, luck, [&](const Operation& operation) {
+Forged failed_register(const History& good, Splitmix& rng) {
+  const auto write = any_of_them(good, rng, [&](const Operation& operation) {
     return is_ok_write(operation) && some(good, [&](const Operation& read) {
              return is_ok_read(read) && read.key == operation.key && read.output == operation.input;
            });
@@ -54,8 +54,8 @@ Forged failed_register(const History& good, Splitmix& luck) {
   return failed(good, *write);
 }
 
-Forged impossible_cas(const History& good, Splitmix& luck) {
-  const auto cas = any_of_them(good, luck, [&](const Operation& operation) {
+Forged impossible_cas(const History& good, Splitmix& rng) {
+  const auto cas = any_of_them(good, rng, [&](const Operation& operation) {
     if (operation.function != Function::kCas || !operation.is_fail()) return false;
     // The expected value was permanently overwritten before the CAS began.
     return some(good, [&](const Operation& first) {
@@ -73,8 +73,8 @@ Forged impossible_cas(const History& good, Splitmix& luck) {
 }
 
 // Makes a read return nil although its process had already written the key or read a value from it.
-Forged nothing_after(const History& good, Splitmix& luck, bool (*before)(const Operation&)) {
-  const auto read = any_of_them(good, luck, [&](const Operation& operation) {
+Forged nothing_after(const History& good, Splitmix& rng, bool (*before)(const Operation&)) {
+  const auto read = any_of_them(good, rng, [&](const Operation& operation) {
     return is_ok_read(operation) && some(good, [&](const Operation& earlier) {
              const bool knew = before(earlier) &&
                                (earlier.function == Function::kWrite || !earlier.output.is_nil());
@@ -85,11 +85,11 @@ Forged nothing_after(const History& good, Splitmix& luck, bool (*before)(const O
   if (!read) return {};
   return with_output(good, *read, [](ValuePool&, Value) { return Value::nil(); });
 }
-Forged forgets_own_write(const History& good, Splitmix& luck) {
-  return nothing_after(good, luck, &is_ok_write);
+Forged forgets_own_write(const History& good, Splitmix& rng) {
+  return nothing_after(good, rng, &is_ok_write);
 }
-Forged forgets_own_read(const History& good, Splitmix& luck) {
-  return nothing_after(good, luck, &is_ok_read);
+Forged forgets_own_read(const History& good, Splitmix& rng) {
+  return nothing_after(good, rng, &is_ok_read);
 }
 
 // Sets and counters
@@ -99,24 +99,24 @@ bool holds(const History& history, const Operation& read, Value element) {
   return std::ranges::find(inside, element) != inside.end();
 }
 
-std::optional<OperationId> read_of_some(const History& good, Splitmix& luck) {
-  return any_of_them(good, luck, [&](const Operation& operation) {
+std::optional<OperationId> read_of_some(const History& good, Splitmix& rng) {
+  return any_of_them(good, rng, [&](const Operation& operation) {
     return is_ok_read(operation) && !elements(good.values(), operation.output).empty();
   });
 }
 
-Forged alien_element(const History& good, Splitmix& luck) {
-  const auto read = read_of_some(good, luck);
+Forged alien_element(const History& good, Splitmix& rng) {
+  const auto read = read_of_some(good, rng);
   if (!read) return {};
   return with_output(good, *read, [](ValuePool& pool, Value output) {
     auto inside = elements(pool, output);
-    inside.push_back(Value::integer(kNobodyWrote));
+    inside.push_back(Value::integer(kValueNeverWritten));
     return pool.list(inside);
   });
 }
 
-Forged double_element(const History& good, Splitmix& luck) {
-  const auto read = read_of_some(good, luck);
+Forged double_element(const History& good, Splitmix& rng) {
+  const auto read = read_of_some(good, rng);
   if (!read) return {};
   return with_output(good, *read, [](ValuePool& pool, Value output) {
     auto inside = elements(pool, output);
@@ -127,8 +127,8 @@ Forged double_element(const History& good, Splitmix& luck) {
 
 // Removes an element from reads that began after its add completed: from all of them if `for_good`,
 // otherwise from the first only.
-Forged without_element(const History& good, Splitmix& luck, bool for_good) {
-  const auto add = any_of_them(good, luck, [&](const Operation& operation) {
+Forged without_element(const History& good, Splitmix& rng, bool for_good) {
+  const auto add = any_of_them(good, rng, [&](const Operation& operation) {
     const auto later_reads = std::ranges::count_if(good.operations(), [&](const Operation& read) {
       return is_ok_read(read) && read.key == operation.key && precedes(operation, read);
     });
@@ -149,15 +149,15 @@ Forged without_element(const History& good, Splitmix& luck, bool for_good) {
     conclusion.output = pool.list(inside);
   });
 }
-Forged lost_element(const History& good, Splitmix& luck) {
-  return without_element(good, luck, true);
+Forged lost_element(const History& good, Splitmix& rng) {
+  return without_element(good, rng, true);
 }
-Forged stale_element(const History& good, Splitmix& luck) {
-  return without_element(good, luck, false);
+Forged stale_element(const History& good, Splitmix& rng) {
+  return without_element(good, rng, false);
 }
 
-Forged failed_element(const History& good, Splitmix& luck) {
-  const auto add = any_of_them(good, luck, [&](const Operation& operation) {
+Forged failed_element(const History& good, Splitmix& rng) {
+  const auto add = any_of_them(good, rng, [&](const Operation& operation) {
     return operation.is_ok() && operation.function == Function::kAdd &&
            some(good, [&](const Operation& read) { return holds(good, read, operation.input); });
   });
@@ -165,8 +165,8 @@ Forged failed_element(const History& good, Splitmix& luck) {
   return failed(good, *add);
 }
 
-Forged moved_sum(const History& good, Splitmix& luck, std::int64_t by) {
-  const auto read = any_of_them(good, luck, [](const Operation& operation) {
+Forged moved_sum(const History& good, Splitmix& rng, std::int64_t by) {
+  const auto read = any_of_them(good, rng, [](const Operation& operation) {
     return is_ok_read(operation) && operation.output.is_integer();
   });
   if (!read) return {};
@@ -174,16 +174,16 @@ Forged moved_sum(const History& good, Splitmix& luck, std::int64_t by) {
     return Value::integer(output.as_integer() + by);
   });
 }
-Forged too_high(const History& good, Splitmix& luck) { return moved_sum(good, luck, 1'000'000); }
-Forged too_low(const History& good, Splitmix& luck) { return moved_sum(good, luck, -1'000'000); }
+Forged too_high(const History& good, Splitmix& rng) { return moved_sum(good, rng, 1'000'000); }
+Forged too_low(const History& good, Splitmix& rng) { return moved_sum(good, rng, -1'000'000); }
 
 // Bank
 
 // Rewrites the balances in one read of all accounts.
-Forged other_balances(const History& good, Splitmix& luck,
+Forged other_balances(const History& good, Splitmix& rng,
                       const std::function<void(ValuePool&, std::vector<Value>&)>& rewrite) {
   // Skip the first read, from which the checker learns the accounts.
-  const auto read = any_of_them(good, luck, [&](const Operation& operation) {
+  const auto read = any_of_them(good, rng, [&](const Operation& operation) {
     return is_ok_read(operation) && some(good, [&](const Operation& first) {
              return is_ok_read(first) && first.invoke_event < operation.invoke_event;
            });
@@ -200,15 +200,15 @@ Value pair_of(ValuePool& pool, Value account, Value balance) {
   return pool.list(std::vector<Value>{account, balance});
 }
 
-Forged made_money(const History& good, Splitmix& luck) {
-  return other_balances(good, luck, [](ValuePool& pool, std::vector<Value>& pairs) {
+Forged made_money(const History& good, Splitmix& rng) {
+  return other_balances(good, rng, [](ValuePool& pool, std::vector<Value>& pairs) {
     const auto first = elements(pool, pairs[0]);
     pairs[0] = pair_of(pool, first[0], Value::integer(first[1].as_integer() + 1));
   });
 }
 
-Forged debt(const History& good, Splitmix& luck) {
-  return other_balances(good, luck, [](ValuePool& pool, std::vector<Value>& pairs) {
+Forged debt(const History& good, Splitmix& rng) {
+  return other_balances(good, rng, [](ValuePool& pool, std::vector<Value>& pairs) {
     const auto first = elements(pool, pairs[0]);
     const auto second = elements(pool, pairs[1]);
     const std::int64_t both = first[1].as_integer() + second[1].as_integer();
@@ -217,14 +217,14 @@ Forged debt(const History& good, Splitmix& luck) {
   });
 }
 
-Forged no_balance(const History& good, Splitmix& luck) {
-  return other_balances(good, luck, [](ValuePool& pool, std::vector<Value>& pairs) {
+Forged no_balance(const History& good, Splitmix& rng) {
+  return other_balances(good, rng, [](ValuePool& pool, std::vector<Value>& pairs) {
     pairs[0] = pair_of(pool, elements(pool, pairs[0])[0], Value::nil());
   });
 }
 
-Forged alien_account(const History& good, Splitmix& luck) {
-  return other_balances(good, luck, [](ValuePool& pool, std::vector<Value>& pairs) {
+Forged alien_account(const History& good, Splitmix& rng) {
+  return other_balances(good, rng, [](ValuePool& pool, std::vector<Value>& pairs) {
     pairs.push_back(pair_of(pool, pool.string("nobody's"), Value::integer(0)));
   });
 }

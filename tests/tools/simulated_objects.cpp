@@ -40,11 +40,11 @@ class User {
   User(Recording& recording, sim::Node& machine, std::int64_t client)
       : recording_(recording), machine_(machine), client_(client), process_(client) {}
 
-  std::uint64_t luck(std::uint64_t count) { return machine_.draw_below("choice", count); }
+  std::uint64_t random_below(std::uint64_t count) { return machine_.draw_below("choice", count); }
   std::int64_t client() const { return client_; }
   std::int64_t new_value() { return recording_.next_value++; }
   ValuePool& pool() { return recording_.builder.values(); }
-  void rest() { machine_.sleep(1ms * (1 + luck(8))); }
+  void rest() { machine_.sleep(1ms * (1 + random_below(8))); }
 
   Value list(std::vector<Value> elements) { return pool().list(elements); }
   Value word(std::string_view text) { return pool().string(text); }
@@ -87,7 +87,7 @@ Value nothing(const Told&) { return Value::nil(); }
 
 // Inserts a new number or removes one.
 void put_or_take(User& user, const char* put, const char* take, const char* asked) {
-  if (user.luck(2) == 0) {
+  if (user.random_below(2) == 0) {
     const Value value = Value::integer(user.new_value());
     user.perform(put, "q", value, {.function = put, .key = "q", .numbers = {value.as_integer()}},
                  [&](const Told&) { return value; });
@@ -97,7 +97,7 @@ void put_or_take(User& user, const char* put, const char* take, const char* aske
 }
 
 void use_list(User& user) {
-  if (user.luck(2) == 0) {
+  if (user.random_below(2) == 0) {
     const std::int64_t value = user.new_value();
     user.perform("append", "l", Value::integer(value),
                  {.function = "append", .key = "l", .numbers = {value}}, nothing);
@@ -112,8 +112,8 @@ void use_list(User& user) {
 
 // Inserts a new row or reads all rows.
 void insert_or_read_all(User& user) {
-  const std::string table = "t" + std::to_string(user.luck(2));
-  if (user.luck(2) == 0) {
+  const std::string table = "t" + std::to_string(user.random_below(2));
+  if (user.random_below(2) == 0) {
     const std::int64_t value = user.new_value();
     user.perform("write", table, Value::integer(value),
                  {.function = "append", .key = table, .numbers = {value}}, nothing);
@@ -131,7 +131,7 @@ void insert_or_read_all(User& user) {
 void insert_or_look_for_rows(User& user, std::int64_t round) {
   const bool inserts = user.client() == 0;
   const std::int64_t number =
-      1000 + round - (inserts || round < 4 ? 0 : static_cast<std::int64_t>(user.luck(4)));
+      1000 + round - (inserts || round < 4 ? 0 : static_cast<std::int64_t>(user.random_below(4)));
   const Value key = Value::integer(number);
   const std::string table = "rows of " + std::to_string(number);
   if (inserts) {
@@ -145,7 +145,7 @@ void insert_or_look_for_rows(User& user, std::int64_t round) {
 }
 
 void use_texts(User& user) {
-  const std::uint64_t choice = user.luck(3);
+  const std::uint64_t choice = user.random_below(3);
   const std::string text = "t" + std::to_string(user.new_value()) + ";";
   if (choice == 0) {
     user.perform("read", "k", Value::nil(), {.function = "get", .key = "k"},
@@ -183,7 +183,7 @@ void insert_one_of_pair(User& user, std::int64_t round) {
 
 void vote_and_decide(User& user, std::int64_t round) {
   const std::string key = std::to_string(1000 + round);
-  const std::string vote = user.luck(8) == 0 ? "no" : "yes";
+  const std::string vote = user.random_below(8) == 0 ? "no" : "yes";
   user.perform("vote", key, user.word(vote), {.function = "vote", .key = key, .text = vote},
                nothing);
   user.rest();
@@ -218,7 +218,7 @@ void write_once_or_read_two(User& user, std::int64_t round) {
 // Sends a message or polls. Returns false only for a poll that received nothing.
 bool send_or_poll(User& user, bool only_polls) {
   const Value log = Value::integer(3);
-  if (!only_polls && user.luck(2) == 0) {
+  if (!only_polls && user.random_below(2) == 0) {
     const std::int64_t message = user.new_value();
     const auto send = [&](Value what) {
       return user.list({user.list({user.word("send"), log, what})});

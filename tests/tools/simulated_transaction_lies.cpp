@@ -44,7 +44,7 @@ bool stands_alone(const std::vector<Part>& all, const Part& read) {
 }
 
 // Rewrites the result of one random read that satisfies `fits`.
-Forged other_read(const History& good, Splitmix& luck,
+Forged other_read(const History& good, Splitmix& rng,
                   const std::function<bool(const std::vector<Part>&, const Part&)>& fits,
                   const Rewrite& rewrite) {
   const std::vector<Part> all = parts_of(good);
@@ -52,7 +52,7 @@ Forged other_read(const History& good, Splitmix& luck,
   std::ranges::copy_if(all, std::back_inserter(found),
                        [&](const Part& part) { return part.is_read && fits(all, part); });
   if (found.empty()) return {};
-  const Part read = found[luck.below(found.size())];
+  const Part read = found[rng.below(found.size())];
   return with_output(good, read.txn, [&](ValuePool& pool, Value output) {
     auto parts = elements(pool, output);
     auto words = elements(pool, parts[read.at]);
@@ -62,22 +62,22 @@ Forged other_read(const History& good, Splitmix& luck,
   });
 }
 
-Forged garbage_read(const History& good, Splitmix& luck) {
+Forged garbage_read(const History& good, Splitmix& rng) {
   const auto fits = [](const std::vector<Part>& all, const Part& read) {
     return stands_alone(all, read);
   };
-  return other_read(good, luck, fits, [](ValuePool& pool, Value output) {
-    if (output.is_integer()) return Value::integer(kNobodyWrote);
+  return other_read(good, rng, fits, [](ValuePool& pool, Value output) {
+    if (output.is_integer()) return Value::integer(kValueNeverWritten);
     auto inside = elements(pool, output);
-    inside.push_back(Value::integer(kNobodyWrote));
+    inside.push_back(Value::integer(kValueNeverWritten));
     return pool.list(inside);
   });
 }
 
 // Creates an aborted read by failing a transaction whose write was observed.
-Forged aborted_read(const History& good, Splitmix& luck) {
+Forged aborted_read(const History& good, Splitmix& rng) {
   const std::vector<Part> all = parts_of(good);
-  const auto writer = any_of_them(good, luck, [&](const Operation& operation) {
+  const auto writer = any_of_them(good, rng, [&](const Operation& operation) {
     const auto id = static_cast<OperationId>(&operation - good.operations().data());
     return std::ranges::any_of(all, [&](const Part& write) {
       return write.txn == id && !write.is_read && std::ranges::any_of(all, [&](const Part& read) {
@@ -90,7 +90,7 @@ Forged aborted_read(const History& good, Splitmix& luck) {
 }
 
 // Makes a read miss the last list element, whose transaction had already completed.
-Forged stale_list(const History& good, Splitmix& luck) {
+Forged stale_list(const History& good, Splitmix& rng) {
   const auto fits = [&](const std::vector<Part>& all, const Part& read) {
     const auto inside = elements(good.values(), read.value);
     if (inside.empty() || !stands_alone(all, read)) return false;
@@ -99,25 +99,25 @@ Forged stale_list(const History& good, Splitmix& luck) {
              precedes(good.operation(write.txn), good.operation(read.txn));
     });
   };
-  return other_read(good, luck, fits, [](ValuePool& pool, Value output) {
+  return other_read(good, rng, fits, [](ValuePool& pool, Value output) {
     auto inside = elements(pool, output);
     inside.pop_back();
     return inside.empty() ? Value::nil() : pool.list(inside);
   });
 }
 
-Forged doubled_in_list(const History& good, Splitmix& luck) {
+Forged doubled_in_list(const History& good, Splitmix& rng) {
   const auto fits = [&](const std::vector<Part>& all, const Part& read) {
     return !elements(good.values(), read.value).empty() && stands_alone(all, read);
   };
-  return other_read(good, luck, fits, [](ValuePool& pool, Value output) {
+  return other_read(good, rng, fits, [](ValuePool& pool, Value output) {
     auto inside = elements(pool, output);
     inside.push_back(inside.front());
     return pool.list(inside);
   });
 }
 
-Forged swapped_in_list(const History& good, Splitmix& luck) {
+Forged swapped_in_list(const History& good, Splitmix& rng) {
   const auto fits = [&](const std::vector<Part>& all, const Part& read) {
     const auto inside = elements(good.values(), read.value);
     if (inside.size() < 2 || !stands_alone(all, read)) return false;
@@ -125,7 +125,7 @@ Forged swapped_in_list(const History& good, Splitmix& luck) {
       return other.txn != read.txn && other.key == read.key && saw(good, other, inside.back());
     });
   };
-  return other_read(good, luck, fits, [](ValuePool& pool, Value output) {
+  return other_read(good, rng, fits, [](ValuePool& pool, Value output) {
     auto inside = elements(pool, output);
     std::swap(inside.back(), inside[inside.size() - 2]);
     return pool.list(inside);
@@ -133,24 +133,24 @@ Forged swapped_in_list(const History& good, Splitmix& luck) {
 }
 
 // Makes a transaction miss its own earlier append or write.
-Forged forgets_itself(const History& good, Splitmix& luck) {
+Forged forgets_itself(const History& good, Splitmix& rng) {
   const auto fits = [](const std::vector<Part>& all, const Part& read) {
     return std::ranges::any_of(all, [&](const Part& part) {
       return part.txn == read.txn && !part.is_read && part.key == read.key && part.at < read.at;
     });
   };
-  return other_read(good, luck, fits, [](ValuePool&, Value) { return Value::nil(); });
+  return other_read(good, rng, fits, [](ValuePool&, Value) { return Value::nil(); });
 }
 
 // Makes a read return a version that an earlier transaction had read and overwritten.
-Forged stale_register_read(const History& good, Splitmix& luck) {
+Forged stale_register_read(const History& good, Splitmix& rng) {
   const auto fits = [&](const std::vector<Part>& all, const Part& read) {
     return stands_alone(all, read) && std::ranges::any_of(all, [&](const Part& write) {
              return !write.is_read && write.key == read.key &&
                     precedes(good.operation(write.txn), good.operation(read.txn));
            });
   };
-  return other_read(good, luck, fits, [](ValuePool&, Value) { return Value::nil(); });
+  return other_read(good, rng, fits, [](ValuePool&, Value) { return Value::nil(); });
 }
 
 const std::vector<std::string> kMissed = {"TXN003", "TXN005", "TXN010", "TXN018",

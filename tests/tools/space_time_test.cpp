@@ -32,8 +32,8 @@ json data_of(const SpaceTime& space_time) {
   scenario.nodes = {"n1", "n2"};
   RunResult result;
   result.node_names = {"n1", "n2", "c1"};
-  protocols::Room room;
-  return json::parse(space_time.data(scenario, room, result));
+  protocols::ProtocolSpec spec;
+  return json::parse(space_time.data(scenario, spec, result));
 }
 
 TEST_CASE("what only passes a cause on is not drawn, and its effects have that cause") {
@@ -146,7 +146,7 @@ TEST_CASE("of an answer and the next question at one instant, the answer is the 
   space_time.add(2, event_at(1s, note, 0, 1, "Completed"));
   space_time.add(3, event_at(1s, note, 0, 2, "Invoked"));
   space_time.add(4, event_at(1s, send, 0, 3));
-  CHECK(space_time.telling_event()->label == "Completed");
+  CHECK(space_time.key_event()->label == "Completed");
 }
 
 TEST_CASE("messages whose times print alike are all drawn, each in a place of its own") {

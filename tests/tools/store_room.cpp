@@ -141,20 +141,20 @@ class StoreClient : public Client {
 
 }  // namespace
 
-Room room() {
-  Room room;
-  room.name = "store";
-  room.about = "one machine that keeps everything";
-  room.variants = {{"sets", ""}, {"silent", ""}};
-  room.workloads = {"register",    "set",   "broadcast", "counter",    "bank", "list-append",
+ProtocolSpec spec() {
+  ProtocolSpec spec;
+  spec.name = "store";
+  spec.about = "one machine that keeps everything";
+  spec.variants = {{"sets", ""}, {"silent", ""}};
+  spec.workloads = {"register",    "set",   "broadcast", "counter",    "bank", "list-append",
                     "rw-register", "queue", "log",       "unique-ids", "lock", "echo"};
-  room.boot = [](const Cluster& cluster, sim::NodeId) {
+  spec.boot = [](const Cluster& cluster, sim::NodeId) {
     return sim::runs<Store>(cluster.variant == "silent");
   };
-  room.client = [](const Cluster& cluster, sim::Node& machine, int, const ClientOptions& options) {
+  spec.client = [](const Cluster& cluster, sim::Node& machine, int, const ClientOptions& options) {
     return std::make_unique<StoreClient>(machine, cluster, options.timeout);
   };
-  return room;
+  return spec;
 }
 
 }  // namespace store_test

@@ -9,6 +9,6 @@ namespace store_test {
 /// Returns the "store" protocol. Its variants are test aids rather than broken protocols: "sets"
 /// stores sets instead of sums, and "silent" applies its first transaction but never responds to
 /// it.
-ordeal::protocols::Room room();
+ordeal::protocols::ProtocolSpec spec();
 
 }  // namespace store_test

@@ -31,7 +31,7 @@ Scenario scenario(const std::string& workload, const std::string& more = "") {
   const std::string text =
       "sim: 1\nnodes: {count: 1, run: store" + variant +
       "}\ntime: {run: 2s, recover: 1s}\nworkload: {rate: 50/s, kind: " + workload + "}\n" + more;
-  const LoadedScenario loaded = load_scenario_text("test.yaml", text, {store_test::room()});
+  const LoadedScenario loaded = load_scenario_text("test.yaml", text, {store_test::spec()});
   REQUIRE(loaded.scenario.has_value());
   return *loaded.scenario;
 }
@@ -41,7 +41,7 @@ RunResult run(const Scenario& scenario, std::uint64_t seed = 1) {
   RunOptions options;
   options.seed = seed;
   options.keep_events = true;
-  RunResult result = run_scenario(scenario, store_test::room(), options);
+  RunResult result = run_scenario(scenario, store_test::spec(), options);
   REQUIRE_MESSAGE(!result.failure, result.failure->text());
   CHECK(result.operations > 60);
   CHECK(result.operations_ok > 50);
@@ -292,7 +292,7 @@ std::vector<std::string> asked(const RunResult& result, const std::string& machi
 }
 
 TEST_CASE("one client more changes nothing that the others ask") {
-  for (const WorkloadRow& row : workload_table()) {
+  for (const WorkloadSpec& row : workload_table()) {
     CAPTURE(row.name);
     // In these workloads, requests depend on earlier responses: a CAS's expected value, or whether
     // the lock is held.
@@ -312,7 +312,7 @@ TEST_CASE("one client more changes nothing that the others ask") {
 }
 
 TEST_CASE("the checkers that a workload names exist, and find nothing wrong with a good store") {
-  for (const WorkloadRow& row : workload_table()) {
+  for (const WorkloadSpec& row : workload_table()) {
     CAPTURE(row.name);
     if (row.checkers.empty()) continue;  // the client checks an echo itself
     for (const std::string_view name : row.checkers) {
@@ -336,25 +336,25 @@ std::string lint(const std::string& workload, const std::string& checker) {
       load_scenario_text("test.yaml",
                          "sim: 1\nnodes: {count: 1, run: store" + variant +
                              "}\nworkload: {kind: " + workload + "}\ncheck: [" + checker + "]\n",
-                         {store_test::room()});
+                         {store_test::spec()});
   return loaded.diagnostics.empty() ? "" : loaded.diagnostics.front().message;
 }
 
 TEST_CASE("before a run it is known which checkers cannot judge it, of every pair") {
-  for (const WorkloadRow& row : workload_table()) {
+  for (const WorkloadSpec& row : workload_table()) {
     CAPTURE(row.name);
     if (row.checkers.empty()) continue;
     const std::string workload(row.name);
     const Scenario plain = scenario(workload);
     const RunResult result = run(plain);
     std::size_t judging = 0;
-    for (const checkers::CheckerRow& checker : checkers::checkers()) {
+    for (const checkers::CheckerSpec& checker : checkers::checkers()) {
       CAPTURE(checker.name);
       Check check;
       check.name = checker.name;
       const std::string told = lint(workload, check.name);
-      checkers::Judge judge(result.history, check_options_of(check, plain.workload));
-      CHECK(told.empty() == (judge.ask(checker).verdict == checkers::Verdict::kValid));
+      checkers::HistoryChecker history_checker(result.history, check_options_of(check, plain.workload));
+      CHECK(told.empty() == (history_checker.ask(checker).verdict == checkers::Verdict::kValid));
       if (told.empty()) ++judging;
       if (told.empty()) continue;
       CHECK(told.starts_with(check.name + " cannot judge the workload " + workload + ": "));
@@ -375,7 +375,7 @@ TEST_CASE("without operations nobody asks for anything but to open the bank") {
   RunOptions options;
   options.seed = 3;
   Scenario quiet = scenario("bank, operations: 0, final_reads: none");
-  const RunResult result = run_scenario(quiet, store_test::room(), options);
+  const RunResult result = run_scenario(quiet, store_test::spec(), options);
   CHECK(result.operations == 0);
   CHECK(result.event_count < 15);
 }

@@ -65,12 +65,12 @@ bool has_unread(const Descriptor& pipe) {
 
 // Runs in the child between fork and exec, so it must not allocate.
 [[noreturn]] void become(char* const* command, char* const* environment,
-                         const std::array<int, 3>& standard, int failure, pid_t parent,
+                         const std::array<int, 3>& stdio_fds, int failure, pid_t parent,
                          const char* folder) {
   ::prctl(PR_SET_PDEATHSIG, SIGKILL);
   if (::getppid() != parent) ::_exit(1);  // the parent has already died
   ::setpgid(0, 0);  // only the parent handles Ctrl-C
-  for (int i = 0; i < 3; ++i) ::dup2(standard[static_cast<std::size_t>(i)], i);
+  for (int i = 0; i < 3; ++i) ::dup2(stdio_fds[static_cast<std::size_t>(i)], i);
   for (const int signal : {SIGINT, SIGTERM, SIGHUP, SIGPIPE}) ::signal(signal, SIG_DFL);
   sigset_t none;
   ::sigemptyset(&none);
@@ -141,7 +141,7 @@ void Child::write_line(std::string line) {
 // Polls with exponential backoff. A program that has just written is usually almost done, so it is
 // polled again immediately. The timeout is measured in the program's CPU time and in the number of
 // polls, never in wall-clock time, because both processes make slow progress on a loaded machine.
-Activity Child::settle(std::chrono::nanoseconds patience, std::chrono::nanoseconds once_written) {
+Activity Child::settle(std::chrono::nanoseconds settle_timeout, std::chrono::nanoseconds once_written) {
   constexpr auto kFirstPause = microseconds(30);
   constexpr auto kLongestPause = microseconds(1'000);
   constexpr int kLooksAtOnce = 3;
@@ -164,8 +164,8 @@ Activity Child::settle(std::chrono::nanoseconds patience, std::chrono::nanosecon
     const std::chrono::nanoseconds now = threads_->time_used();
     if (!used) used = now;
     if (!written && read_.find('\n', taken_) != std::string::npos) written = now;
-    if (now - *used >= patience || (written && now - *written >= once_written)) return activity;
-    if (looked >= 2 * patience) return activity;
+    if (now - *used >= settle_timeout || (written && now - *written >= once_written)) return activity;
+    if (looked >= 2 * settle_timeout) return activity;
   }
 }
 
@@ -242,9 +242,9 @@ bool Child::take_line(std::string& line) {
 
 std::string Child::ending() const {
   const int code = WIFEXITED(status_) ? WEXITSTATUS(status_) : 0;
-  const bool tells_signal = code > 128 && code <= 128 + SIGSYS;  // shells exit with 128 + signal
-  if (WIFEXITED(status_) && !tells_signal) return "exit code " + std::to_string(code);
-  const int signal = tells_signal ? code - 128 : WTERMSIG(status_);
+  const bool encodes_signal = code > 128 && code <= 128 + SIGSYS;  // shells exit with 128 + signal
+  if (WIFEXITED(status_) && !encodes_signal) return "exit code " + std::to_string(code);
+  const int signal = encodes_signal ? code - 128 : WTERMSIG(status_);
   return "signal " + std::to_string(signal) + " (" + ::strsignal(signal) + ")";
 }
 

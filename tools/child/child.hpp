@@ -35,10 +35,10 @@ class Child {
   /// Reads the program's output until the program is idle (`rests`), waits for a timer (`dozes`),
   /// or exits. After `rests`, all of its earlier output has been read.
   ///
-  /// Returns `works` if the program is still busy after `patience` of CPU time, or `once_written`
+  /// Returns `works` if the program is still busy after `settle_timeout` of CPU time, or `once_written`
   /// of CPU time after it wrote a line. Also stops reading once 16 MiB are buffered. A program
   /// suspended by `stop_at_output()` counts as `works`.
-  Activity settle(std::chrono::nanoseconds patience,
+  Activity settle(std::chrono::nanoseconds settle_timeout,
                   std::chrono::nanoseconds once_written = std::chrono::milliseconds(100));
   /// Waits up to `wait` for output, then samples the program's activity once and reads the
   /// available output.

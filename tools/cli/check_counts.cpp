@@ -32,7 +32,7 @@ std::string CheckCounts::line() const {
   return text;
 }
 
-std::uint64_t CheckCounts::judged_or_not() const {
+std::uint64_t CheckCounts::total_files() const {
   return valid_ + invalid_ + unknown_ + refused_ + unreadable_ + absent_;
 }
 

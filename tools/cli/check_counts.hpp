@@ -16,7 +16,7 @@ class CheckCounts {
   std::string line() const;
   /// Returns the number of files added, including unreadable and missing files but not skipped
   /// files.
-  std::uint64_t judged_or_not() const;
+  std::uint64_t total_files() const;
   bool has_unread() const { return unreadable_ + absent_ > 0; }
   /// Returns the exit code for all files. A violation takes precedence over every other outcome,
   /// and an unreadable or missing file prevents success.

@@ -58,7 +58,7 @@ checkers::Report no_checker_fits(const checkers::History& history) {
 // This costs about as much as the check itself, so long histories are skipped; they need
 // `--verify`.
 std::optional<checkers::Certification> order_for_picture(const CheckedFile& file,
-                                                         checkers::Judge& judge) {
+                                                         checkers::HistoryChecker& history_checker) {
   constexpr std::size_t kOperationsMax = 10'000;
   const checkers::Report& report = file.reports.back();
   const bool has_order = std::ranges::any_of(
@@ -67,7 +67,7 @@ std::optional<checkers::Certification> order_for_picture(const CheckedFile& file
       file.history->operations().size() > kOperationsMax) {
     return std::nullopt;
   }
-  return certify(judge, report);
+  return certify(history_checker, report);
 }
 
 // Returns `history` without its indeterminate (info) operations, as if they never took effect.
@@ -90,40 +90,40 @@ void record_info(const std::string& info, checkers::Report& report) {
 
 // Certifies `report` unless the time limit has expired, so that the certificate does not delay the
 // verdict.
-checkers::Certification certify_in_time(checkers::Judge& judge, const checkers::Report& report) {
-  if (!checkers::is_stopped()) return certify(judge, report);
+checkers::Certification certify_in_time(checkers::HistoryChecker& history_checker, const checkers::Report& report) {
+  if (!checkers::is_stopped()) return certify(history_checker, report);
   checkers::Certification none;
   none.verification.why = "the time ran out";
   return none;
 }
 
-void judge(CheckedFile& file, const CheckRequest& request, checkers::CheckOptions options) {
-  checkers::Judge judge(*file.history, std::move(options));
-  std::vector<const checkers::CheckerRow*> rows;
+void history_checker(CheckedFile& file, const CheckRequest& request, checkers::CheckOptions options) {
+  checkers::HistoryChecker history_checker(*file.history, std::move(options));
+  std::vector<const checkers::CheckerSpec*> rows;
   for (const std::string& name : request.checkers) rows.push_back(checkers::find_checker(name));
   if (rows.empty()) rows.push_back(checkers::checker_that_fits(*file.history));
-  for (const checkers::CheckerRow* row : rows) {
+  for (const checkers::CheckerSpec* row : rows) {
     if (row != nullptr) {
       log_info("checking ", file.history->operations().size(), " operations with ", row->name);
     }
-    file.reports.push_back(row == nullptr ? no_checker_fits(*file.history) : judge.ask(*row));
+    file.reports.push_back(row == nullptr ? no_checker_fits(*file.history) : history_checker.ask(*row));
     suggest_function_flags(*file.history, file.reports.back());
-    if (row != nullptr && !request.missing) suggest_missing_value(judge, *row, file.reports.back());
-    if (row != nullptr && file.format != "jsonl") tell_readings(judge, *row, file.reports.back());
-    if (file.format == "operations") tell_missing_times(judge, file.reports.back());
+    if (row != nullptr && !request.missing) suggest_missing_value(history_checker, *row, file.reports.back());
+    if (row != nullptr && file.format != "jsonl") report_readings(history_checker, *row, file.reports.back());
+    if (file.format == "operations") report_missing_times(history_checker, file.reports.back());
     const bool is_guess =
-        row != nullptr && withhold_guessed_verdict(judge, *row, file.reports.back());
+        row != nullptr && withhold_guessed_verdict(history_checker, *row, file.reports.back());
     record_info(request.info, file.reports.back());
     if (request.verify) {
-      file.certifications.push_back(certify_in_time(judge, file.reports.back()));
+      file.certifications.push_back(certify_in_time(history_checker, file.reports.back()));
     }
-    if (request.picture) file.orders.push_back(order_for_picture(file, judge));
-    if (request.border && !is_guess) complete_border(judge, *request.border, file.reports.back());
+    if (request.picture) file.orders.push_back(order_for_picture(file, history_checker));
+    if (request.border && !is_guess) complete_border(history_checker, *request.border, file.reports.back());
   }
 }
 
 // `stream` is null if the input is a directory of logs.
-CheckedFile read_and_judge(const CheckInput& input, const CheckRequest& request,
+CheckedFile read_and_check(const CheckInput& input, const CheckRequest& request,
                            std::istream* stream) {
   std::optional<checkers::StopWhen> time_is_up;
   if (request.time) {
@@ -174,7 +174,7 @@ CheckedFile check_read_file(const CheckInput& input, const CheckRequest& request
   for (const auto& [name, value] : request.switches) {
     checkers::set_switch(name, value, options.semantics);
   }
-  judge(file, request, options);
+  history_checker(file, request, options);
   return file;
 }
 
@@ -190,11 +190,11 @@ bool CheckedFile::has_refused_certificate() const {
   });
 }
 
-CheckedFile check_file(const CheckInput& input, const CheckRequest& request, Surroundings& around) {
-  if (input.name == "-") return read_and_judge(input, request, &around.in);
-  if (!input.logs.empty()) return read_and_judge(input, request, nullptr);
+CheckedFile check_file(const CheckInput& input, const CheckRequest& request, Environment& env) {
+  if (input.name == "-") return read_and_check(input, request, &env.in);
+  if (!input.logs.empty()) return read_and_check(input, request, nullptr);
   std::ifstream stream(input.name, std::ios::binary);
-  if (stream) return read_and_judge(input, request, &stream);
+  if (stream) return read_and_check(input, request, &stream);
   CheckedFile file;
   file.name = input.name;
   file.outcome = CheckedFile::Outcome::absent;

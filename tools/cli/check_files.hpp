@@ -27,7 +27,7 @@ struct CheckRequest {
   std::vector<std::string> initial;  ///< arguments of `--initial`
   std::optional<std::string> missing;                         ///< the argument of --missing
   checkers::FunctionNames functions;                          ///< from --function
-  /// The given flags that only some checkers read, without dashes; see CheckerRow::options.
+  /// The given flags that only some checkers read, without dashes; see CheckerSpec::options.
   std::vector<std::string> checker_flags;
   /// Limits the search for the strongest satisfied and weakest violated consistency models. If
   /// unset, there is no search.
@@ -43,8 +43,8 @@ struct CheckRequest {
 struct CheckedFile {
   /// `absent`: the file could not be opened. `passed_over`: the file was found by scanning a
   /// directory and is not a history.
-  enum class Outcome { judged, unreadable, absent, passed_over };
-  Outcome outcome = Outcome::judged;
+  enum class Outcome { evaluated, unreadable, absent, passed_over };
+  Outcome outcome = Outcome::evaluated;
   std::string name;  ///< as given; "stdin" for "-"
   std::string format;  ///< the format it was parsed as
   checkers::ReadError error;  ///< set if unreadable
@@ -69,6 +69,6 @@ CheckedFile check_read_file(const CheckInput& input, const CheckRequest& request
                             checkers::HistoryFile read);
 /// Reads and checks `input`; the name "-" means stdin. Read errors are reported in the result's
 /// `outcome`.
-CheckedFile check_file(const CheckInput& input, const CheckRequest& request, Surroundings& around);
+CheckedFile check_file(const CheckInput& input, const CheckRequest& request, Environment& env);
 
 }  // namespace ordeal::tools

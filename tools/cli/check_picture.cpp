@@ -41,7 +41,7 @@ WrittenPicture write_picture(const CheckedFile& file, const std::string& place) 
   }
   PictureSize size;
   WrittenPicture written;
-  written.error = write_whole_file(place, picture_page(picture, size));
+  written.error = write_file_atomically(place, picture_page(picture, size));
   written.line =
       "  picture  " + place + "   " +
       (size.drawn == size.all ? counted(size.all, "operation")

@@ -21,7 +21,7 @@ struct WrittenPicture {
 };
 
 /// Writes the diagram of `file` to the path `place`.
-/// REQUIRES: `file.outcome` is `judged`.
+/// REQUIRES: `file.outcome` is `evaluated`.
 WrittenPicture write_picture(const CheckedFile& file, const std::string& place);
 
 }  // namespace ordeal::tools

@@ -44,24 +44,24 @@ std::size_t reads_of_nothing(const checkers::History& history) {
 }
 
 // Returns the verdict under other `semantics`, or unknown if the check exceeds a small step budget.
-Verdict verdict_if(checkers::Judge& judge, const checkers::CheckerRow& checker,
+Verdict verdict_if(checkers::HistoryChecker& history_checker, const checkers::CheckerSpec& checker,
                    const checkers::Semantics& semantics) {
-  checkers::CheckOptions options = judge.options();
+  checkers::CheckOptions options = history_checker.options();
   options.semantics = semantics;
   options.shrink = false;
   options.keep_order = false;
   options.steps_max = std::min(options.steps_max, kStepsOfOtherReading);
-  return checker.check(judge.history(), options).verdict;
+  return checker.check(history_checker.history(), options).verdict;
 }
 
-void tell_nil_reads(checkers::Judge& judge, const checkers::CheckerRow& checker,
+void report_nil_reads(checkers::HistoryChecker& history_checker, const checkers::CheckerSpec& checker,
                     checkers::Report& report) {
-  const std::size_t count = reads_of_nothing(judge.history());
+  const std::size_t count = reads_of_nothing(history_checker.history());
   if (count == 0 || report.verdict == Verdict::kUnknown || checkers::is_stopped()) return;
-  checkers::Semantics semantics = judge.options().semantics;
+  checkers::Semantics semantics = history_checker.options().semantics;
   const bool is_nothing = semantics.nil_read == NilRead::kNothingThere;
   semantics.nil_read = is_nothing ? NilRead::kMatchesAnything : NilRead::kNothingThere;
-  const Verdict other = verdict_if(judge, checker, semantics);
+  const Verdict other = verdict_if(history_checker, checker, semantics);
   if (other == Verdict::kUnknown || other == report.verdict) return;
   const std::string found =
       counted(count, "read") + " found nothing where something had been written: ";
@@ -77,25 +77,25 @@ void tell_nil_reads(checkers::Judge& judge, const checkers::CheckerRow& checker,
 
 // Warns if the history would be valid with failed writes treated as indeterminate. Many recorders
 // report a timeout as a failure.
-void tell_failed(checkers::Judge& judge, const checkers::CheckerRow& checker,
+void report_failed(checkers::HistoryChecker& history_checker, const checkers::CheckerSpec& checker,
                  checkers::Report& report) {
-  const auto& all = judge.history().operations();
+  const auto& all = history_checker.history().operations();
   const auto wrote_in_vain = [](const checkers::Operation& operation) {
     return operation.is_fail() && operation.function != checkers::Function::kRead;
   };
-  checkers::Semantics semantics = judge.options().semantics;
+  checkers::Semantics semantics = history_checker.options().semantics;
   const bool may_matter = report.verdict == Verdict::kInvalid &&
                           semantics.fail == checkers::FailMeaning::kNeverHappened &&
                           std::ranges::any_of(all, wrote_in_vain) && !checkers::is_stopped();
   if (!may_matter) return;
   semantics.fail = checkers::FailMeaning::kInDoubt;
-  if (verdict_if(judge, checker, semantics) != Verdict::kValid) return;
+  if (verdict_if(history_checker, checker, semantics) != Verdict::kValid) return;
   report.warnings.push_back({kRestsOnReading,
                              "valid if what failed may have happened all the same, as after a "
                              "timeout (--fail in-doubt)"});
 }
 
-void tell_initial_values(checkers::Report& report) {
+void report_initial_values(checkers::Report& report) {
   constexpr std::array kUnwritten = {checkers::kUnwrittenValue, checkers::kUnwrittenRegister};
   const bool is_unwritten = std::ranges::find(kUnwritten, report.code) != kUnwritten.end() ||
                             std::ranges::any_of(report.anomalies, [](const auto& anomaly) {
@@ -111,13 +111,13 @@ void tell_initial_values(checkers::Report& report) {
 
 // Returns whether a valid history is valid only with the initial values that its reader guessed,
 // and adds a warning if so.
-bool needs_guessed_initial(checkers::Judge& judge, const checkers::CheckerRow& checker,
+bool needs_guessed_initial(checkers::HistoryChecker& history_checker, const checkers::CheckerSpec& checker,
                            checkers::Report& report) {
-  checkers::Semantics semantics = judge.options().semantics;
-  if (semantics.is_initial_told || semantics.initial_of_keys == nullptr) return false;
-  const std::string guess = checkers::initial_text(semantics, judge.history());
+  checkers::Semantics semantics = history_checker.options().semantics;
+  if (semantics.is_initial_specified || semantics.initial_of_keys == nullptr) return false;
+  const std::string guess = checkers::initial_text(semantics, history_checker.history());
   semantics.initial_of_keys = nullptr;
-  if (verdict_if(judge, checker, semantics) == Verdict::kValid) return false;
+  if (verdict_if(history_checker, checker, semantics) == Verdict::kValid) return false;
   report.warnings.push_back(
       {kRestsOnReading,
        "reads returned values that no operation had written. The history is valid only if the keys "
@@ -130,12 +130,12 @@ bool needs_guessed_initial(checkers::Judge& judge, const checkers::CheckerRow& c
 
 // Without --total, the bank checker verifies only that reads agree with each other. Adds a warning
 // about that, and returns whether there was just one read, so that nothing was verified.
-bool needs_guessed_total(const checkers::Judge& judge, checkers::Report& report) {
-  if (report.checker != "bank" || judge.options().total) return false;
+bool needs_guessed_total(const checkers::HistoryChecker& history_checker, checkers::Report& report) {
+  if (report.checker != "bank" || history_checker.options().total) return false;
   const auto has_balances = [](const checkers::Operation& operation) {
     return operation.function == checkers::Function::kRead && operation.output.is_list();
   };
-  const bool is_single = std::ranges::count_if(judge.history().operations(), has_balances) < 2;
+  const bool is_single = std::ranges::count_if(history_checker.history().operations(), has_balances) < 2;
   report.warnings.push_back(
       {kRestsOnReading,
        std::string(is_single ? "the total was taken from the only read, so it was not checked"
@@ -174,28 +174,28 @@ void set_initial(const std::vector<std::string>& words, checkers::History& histo
   }
   const bool has_own = !history.initial_values().by_key.empty();
   semantics.initial_of_keys = has_own ? &history.initial_values() : nullptr;
-  semantics.is_initial_told = true;
+  semantics.is_initial_specified = true;
 }
 
-void tell_missing_times(const checkers::Judge& judge, checkers::Report& report) {
-  if (report.verdict != Verdict::kValid || judge.history().has_real_time()) return;
+void report_missing_times(const checkers::HistoryChecker& history_checker, checkers::Report& report) {
+  if (report.verdict != Verdict::kValid || history_checker.history().has_real_time()) return;
   report.warnings.push_back({kRestsOnReading,
                              "valid as far as each client by itself goes: the file has no times of "
                              "calls and returns, so nobody can tell whether a read was stale"});
 }
 
-void tell_readings(checkers::Judge& judge, const checkers::CheckerRow& checker,
+void report_readings(checkers::HistoryChecker& history_checker, const checkers::CheckerSpec& checker,
                    checkers::Report& report) {
   if (!report.refusal.empty()) return;
-  tell_nil_reads(judge, checker, report);
-  tell_failed(judge, checker, report);
-  tell_initial_values(report);
+  report_nil_reads(history_checker, checker, report);
+  report_failed(history_checker, checker, report);
+  report_initial_values(report);
 }
 
-bool withhold_guessed_verdict(checkers::Judge& judge, const checkers::CheckerRow& checker,
+bool withhold_guessed_verdict(checkers::HistoryChecker& history_checker, const checkers::CheckerSpec& checker,
                               checkers::Report& report) {
   if (report.verdict != Verdict::kValid) return false;
-  if (!needs_guessed_initial(judge, checker, report) && !needs_guessed_total(judge, report)) {
+  if (!needs_guessed_initial(history_checker, checker, report) && !needs_guessed_total(history_checker, report)) {
     return false;
   }
   report.verdict = Verdict::kUnknown;

@@ -27,17 +27,17 @@ bool may_hold_something(const std::string& model);
 
 /// Adds a warning to a valid report if the history has no invocation and completion times, because
 /// real-time anomalies such as stale reads were then not checked.
-void tell_missing_times(const checkers::Judge& judge, checkers::Report& report);
+void report_missing_times(const checkers::HistoryChecker& history_checker, checkers::Report& report);
 
 /// Adds a warning to `report` if the verdict would change under another interpretation of nil
 /// reads, failed operations or initial values, or if `--initial` could explain the anomaly. May
 /// rerun the checker.
-void tell_readings(checkers::Judge& judge, const checkers::CheckerRow& checker,
+void report_readings(checkers::HistoryChecker& history_checker, const checkers::CheckerSpec& checker,
                    checkers::Report& report);
 
 /// Changes a valid verdict to unknown if it depends on an initial state that was guessed from the
 /// history, and adds a warning that names the flag to pass. Returns whether it changed the verdict.
-bool withhold_guessed_verdict(checkers::Judge& judge, const checkers::CheckerRow& checker,
+bool withhold_guessed_verdict(checkers::HistoryChecker& history_checker, const checkers::CheckerSpec& checker,
                               checkers::Report& report);
 
 }  // namespace ordeal::tools

@@ -12,44 +12,44 @@ namespace ordeal::tools {
 
 using Outcome = CheckedFile::Outcome;
 
-CheckSession::CheckSession(const CheckWords& words, bool many, Surroundings& around)
-    : around_(around),
+CheckSession::CheckSession(const CheckArgs& words, bool many, Environment& env)
+    : env_(env),
       many_(many),
       json_(words.json),
-      style_(style_for(around, words.color.value_or("auto"), around.out_is_terminal)),
-      err_style_(style_for(around, words.color.value_or("auto"), around.err_is_terminal)) {}
+      style_(style_for(env, words.color.value_or("auto"), env.out_is_terminal)),
+      err_style_(style_for(env, words.color.value_or("auto"), env.err_is_terminal)) {}
 
 void CheckSession::show(const CheckedFile& file) {
   counts_.add(file);
   if (file.outcome == Outcome::passed_over) return;
-  if (file.outcome != Outcome::judged) return tell_unreadable(file);
+  if (file.outcome != Outcome::evaluated) return report_unreadable(file);
   for (std::size_t i = 0; i < file.reports.size(); ++i) {
     const checkers::Report& report = file.reports[i];
     const auto* proof = i < file.certifications.size() ? &file.certifications[i] : nullptr;
     if (json_) {
       checks_.push_back(check_json(file.name, file.format, *file.history, report, proof));
     } else if (many_) {
-      around_.out << for_terminal(style_,
+      env_.out << for_terminal(style_,
                                   check_line(style_, file.name, *file.history, report, proof));
     } else {
-      around_.out << for_terminal(
+      env_.out << for_terminal(
           style_, check_page(style_, file.name, file.format, *file.history, report, proof));
     }
   }
 }
 
 void CheckSession::draw(const CheckedFile& file, const std::string& place) {
-  if (file.outcome != Outcome::judged) return;
+  if (file.outcome != Outcome::evaluated) return;
   const WrittenPicture written = write_picture(file, place);
   if (!written.error.empty()) {
     is_output_lost_ = true;
-    return complain(written.error);
+    return print_error(written.error);
   }
-  if (!json_) around_.out << for_terminal(style_, '\n' + written.line);
+  if (!json_) env_.out << for_terminal(style_, '\n' + written.line);
 }
 
 ExitCode CheckSession::finish() {
-  if (counts_.judged_or_not() == 0) complain("there is no history below what was named");
+  if (counts_.total_files() == 0) print_error("there is no history below what was named");
   if (json_) {
     const bool one = !many_ && checks_.size() == 1;
     if (one || !checks_.empty() || !unreadable_.empty() || many_) {
@@ -59,29 +59,29 @@ ExitCode CheckSession::finish() {
                                        {"checks", checks_},
                                        {"unreadable", unreadable_},
                                        {"counts", counts_.line()}};
-      around_.out << document.dump(2, ' ', false, Json::error_handler_t::replace) << '\n';
+      env_.out << document.dump(2, ' ', false, Json::error_handler_t::replace) << '\n';
     }
   } else if (many_ || !counts_.has_unread()) {
-    around_.out << listed_line("", counts_.line());
+    env_.out << listed_line("", counts_.line());
   }
-  around_.out << std::flush;
+  env_.out << std::flush;
   const ExitCode exit = counts_.exit();
   return is_output_lost_ && exit == ExitCode::ok ? ExitCode::output_lost : exit;
 }
 
-void CheckSession::tell_unreadable(const CheckedFile& file) {
+void CheckSession::report_unreadable(const CheckedFile& file) {
   const bool is_absent = file.outcome == Outcome::absent;
   Json row = {{"file", file.name}, {"error", is_absent ? "cannot read it" : file.error.message}};
   if (file.error.line > 0) row["line"] = file.error.line;
   if (file.error.column > 0) row["column"] = file.error.column;
   if (file.error.byte) row["byte"] = *file.error.byte;
   unreadable_.push_back(std::move(row));
-  if (is_absent) return complain("cannot read " + file.name);
-  complain(file.name + (file.error.line == 0 ? ": " : ":") + file.error.text());
+  if (is_absent) return print_error("cannot read " + file.name);
+  print_error(file.name + (file.error.line == 0 ? ": " : ":") + file.error.text());
 }
 
-void CheckSession::complain(const std::string& text) {
-  around_.err << err_style_.painted(Tint::bad, "error:") << ' ' << without_line_feeds(text) << '\n';
+void CheckSession::print_error(const std::string& text) {
+  env_.err << err_style_.painted(Tint::bad, "error:") << ' ' << without_line_feeds(text) << '\n';
 }
 
 }  // namespace ordeal::tools

@@ -16,7 +16,7 @@ namespace ordeal::tools {
 class CheckSession {
  public:
   /// If `many` is true, prints one line per result instead of a full report.
-  CheckSession(const CheckWords& words, bool many, Surroundings& around);
+  CheckSession(const CheckArgs& words, bool many, Environment& env);
 
   /// Counts `file` and prints its results or read error. JSON output is buffered until `finish()`.
   void show(const CheckedFile& file);
@@ -27,10 +27,10 @@ class CheckSession {
   ExitCode finish();
 
  private:
-  void tell_unreadable(const CheckedFile& file);
-  void complain(const std::string& text);
+  void report_unreadable(const CheckedFile& file);
+  void print_error(const std::string& text);
 
-  Surroundings& around_;
+  Environment& env_;
   bool many_;
   bool json_;
   Style style_;

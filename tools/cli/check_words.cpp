@@ -14,7 +14,7 @@ namespace ordeal::tools {
 namespace {
 
 // Adds the flags that choose among conventions for transactions on read-write registers.
-void add_conventions_of_registers(CheckWords& words, CommandLine& line) {
+void add_conventions_of_registers(CheckArgs& words, CommandLine& line) {
   line.add({"--sessions", "MEANING",
             "of rw-register, the order of a process: bind-every-level, or "
             "bind-causal-and-session-levels; default: the format's"},
@@ -32,7 +32,7 @@ void add_conventions_of_registers(CheckWords& words, CommandLine& line) {
 }
 
 // Adds the flags that choose how a history is interpreted where conventions differ between tools.
-void add_conventions(CheckWords& words, CommandLine& line) {
+void add_conventions(CheckArgs& words, CommandLine& line) {
   line.add({"--initial", "VALUE",
             "of every key: nil, 0, a text; of one: KEY=VALUE; or unknown: what was first read of "
             "each. May be given several times; default: the format's"},
@@ -65,7 +65,7 @@ void add_conventions(CheckWords& words, CommandLine& line) {
   add_conventions_of_registers(words, line);
 }
 
-void add_places(CheckWords& words, CommandLine& line) {
+void add_places(CheckArgs& words, CommandLine& line) {
   line.add({"--picture", "OUT.html",
             "draws a single history and its verdicts: one page that needs no network"},
            words.picture);
@@ -74,7 +74,7 @@ void add_places(CheckWords& words, CommandLine& line) {
   line.add({"--color", "WHEN", "auto, always or never"}, words.color);
 }
 
-void add_budgets(CheckWords& words, CommandLine& line) {
+void add_budgets(CheckArgs& words, CommandLine& line) {
   line.add({"--budget", "STEPS", "of the search, per key: 200M, or 1000 per operation if more"},
            words.budget);
   line.add({"--memory", "BYTES", "of the search, per key: 1G"}, words.memory);
@@ -86,7 +86,7 @@ void add_budgets(CheckWords& words, CommandLine& line) {
 
 }  // namespace
 
-void add_semantic_flags(CheckWords& words, CommandLine& line) {
+void add_semantic_flags(CheckArgs& words, CommandLine& line) {
   line.add({"--missing", "VALUE",
             "the value that a read returns for a key that does not exist, such as Go's '' or 0; "
             "default: nil"},
@@ -96,7 +96,7 @@ void add_semantic_flags(CheckWords& words, CommandLine& line) {
            words.total);
 }
 
-CommandLine check_command_line(CheckWords& words) {
+CommandLine check_command_line(CheckArgs& words) {
   CommandLine line(
       "check", "check FILE... [--checker NAME]... [flags]",
       "judges recorded histories, whoever recorded them. A FILE may be a folder: all "
@@ -137,20 +137,20 @@ CommandLine check_command_line(CheckWords& words) {
 
 namespace {
 
-Words format_names() {
-  Words names;
+Args format_names() {
+  Args names;
   for (const checkers::HistoryFormat& row : checkers::history_formats())
     names.emplace_back(row.name);
   return names;
 }
 
-std::optional<UsageError> check_names(const CheckWords& words) {
-  Words known;
-  Words models;
+std::optional<UsageError> check_names(const CheckArgs& words) {
+  Args known;
+  Args models;
   for (const checkers::CheckerAlias& alias : checkers::checker_aliases()) {
     known.emplace_back(alias.name);
   }
-  for (const checkers::CheckerRow& row : checkers::checkers()) {
+  for (const checkers::CheckerSpec& row : checkers::checkers()) {
     known.emplace_back(row.name);
     const bool asked = std::ranges::any_of(words.checkers, [&](const std::string& name) {
       return checkers::find_checker(name) == &row;
@@ -165,7 +165,7 @@ std::optional<UsageError> check_names(const CheckWords& words) {
     if (auto error = check_choice("--checker", name, known)) return error;
   }
   if (words.model) {
-    const checkers::ModelRow* row = checkers::find_model(*words.model);
+    const checkers::ModelSpec* row = checkers::find_model(*words.model);
     const bool is_alias = row != nullptr && std::ranges::find(models, row->name) != models.end();
     if (!is_alias && !models.empty()) {
       if (auto error = check_choice("--model", *words.model, models)) return error;
@@ -181,7 +181,7 @@ std::optional<UsageError> check_names(const CheckWords& words) {
   return check_color(words.color.value_or("auto"));
 }
 
-std::optional<UsageError> read_info(const CheckWords& words, CheckRequest& request) {
+std::optional<UsageError> read_info(const CheckArgs& words, CheckRequest& request) {
   if (words.info) {
     if (auto error = check_choice("--info", *words.info, {"in-doubt", "never-happened"})) {
       return error;
@@ -199,7 +199,7 @@ std::optional<std::uint64_t> parse_bytes(std::string text) {
   for (const auto& [name, shift] : {std::pair{"KiB", 10}, {"MiB", 20}, {"GiB", 30}}) {
     if (!text.ends_with(name)) continue;
     std::uint64_t number = 0;
-    if (!parse_whole(std::string_view(text).substr(0, text.size() - 3), number)) return {};
+    if (!parse_unsigned(std::string_view(text).substr(0, text.size() - 3), number)) return {};
     if (number >> (64 - shift) != 0) return {};
     return number << shift;
   }
@@ -207,7 +207,7 @@ std::optional<std::uint64_t> parse_bytes(std::string text) {
   return parse_count(text);
 }
 
-std::optional<UsageError> read_budgets(const CheckWords& words, CheckRequest& request) {
+std::optional<UsageError> read_budgets(const CheckArgs& words, CheckRequest& request) {
   if (words.budget) {
     const auto steps = parse_count(*words.budget);
     if (!steps || *steps == 0) {
@@ -238,7 +238,7 @@ std::optional<UsageError> read_budgets(const CheckWords& words, CheckRequest& re
   return std::nullopt;
 }
 
-std::optional<UsageError> read_translation_flags(const CheckWords& words, CheckRequest& request) {
+std::optional<UsageError> read_translation_flags(const CheckArgs& words, CheckRequest& request) {
   request.missing = words.missing;
   const auto without_colon = [](const std::string& name) {
     return name.substr(name.starts_with(':') ? 1 : 0);
@@ -260,7 +260,7 @@ std::optional<UsageError> read_translation_flags(const CheckWords& words, CheckR
 
 // Lists the given flags that only some checkers read, and rejects one that no named checker reads.
 // Without --checker that is known only after the files are read.
-std::optional<UsageError> check_flag_effects(const CheckWords& words, CheckRequest& request) {
+std::optional<UsageError> check_flag_effects(const CheckArgs& words, CheckRequest& request) {
   const std::pair<const char*, bool> flags[] = {
       {"model", words.model.has_value()},     {"initial", !words.initial.empty()},
       {"missing", words.missing.has_value()}, {"total", words.total.has_value()},
@@ -276,7 +276,7 @@ std::optional<UsageError> check_flag_effects(const CheckWords& words, CheckReque
 
 }  // namespace
 
-std::optional<UsageError> read_check_words(const CheckWords& words, CheckRequest& request) {
+std::optional<UsageError> read_check_words(const CheckArgs& words, CheckRequest& request) {
   if (auto error = check_names(words)) return error;
   request.checkers = words.checkers;
   request.format = words.format.value_or("");
@@ -297,7 +297,7 @@ std::optional<UsageError> read_check_words(const CheckWords& words, CheckRequest
       {"linearizable-keys", &words.linearizable_keys}};
   for (const auto& [name, word] : switches) {
     if (!*word) continue;
-    Words meanings;
+    Args meanings;
     for (const std::string_view meaning : checkers::switch_values(name)) {
       meanings.emplace_back(meaning);
     }

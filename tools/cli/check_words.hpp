@@ -12,8 +12,8 @@
 namespace ordeal::tools {
 
 /// The arguments of `sim check` as typed, before validation.
-struct CheckWords {
-  Words files, checkers, initial, functions;
+struct CheckArgs {
+  Args files, checkers, initial, functions;
   std::optional<std::string> model, format, budget, memory, time, color, picture, runs_dir;
   std::optional<std::string> fail, info, failed_cas, nil_read, negative_balance, total;
   std::optional<std::string> failed_adds, duplicates, unseen_messages, missing;
@@ -24,12 +24,12 @@ struct CheckWords {
 };
 
 /// Declares the flags that say what a history means, for other commands that check histories.
-void add_semantic_flags(CheckWords& words, CommandLine& line);
+void add_semantic_flags(CheckArgs& words, CommandLine& line);
 
 /// Returns the command-line definition. Parsing it stores the arguments in `words`.
-CommandLine check_command_line(CheckWords& words);
+CommandLine check_command_line(CheckArgs& words);
 
 /// Validates `words` and fills `request`. Returns the first error, if any.
-std::optional<UsageError> read_check_words(const CheckWords& words, CheckRequest& request);
+std::optional<UsageError> read_check_words(const CheckArgs& words, CheckRequest& request);
 
 }  // namespace ordeal::tools

@@ -21,15 +21,15 @@ namespace {
 
 // Returns the path of the guide's first chapter, in the installed files or else relative to the
 // source tree.
-std::string guide(const Surroundings& around) {
-  const std::filesystem::path chapter = find_shared(around, "guide/01_first_run.md");
+std::string guide(const Environment& env) {
+  const std::filesystem::path chapter = find_shared(env, "guide/01_first_run.md");
   if (!chapter.empty()) return chapter.string();
   return "docs/guide/01_first_run.md";
 }
 
 // Returns the short (twelve-line) help: a description, three commands to try, and groups of
 // subcommands.
-std::string greeting(const Surroundings& around) {
+std::string greeting(const Environment& env) {
   std::string out = hanging("", "sim " + sim_version() +
                                     ": puts distributed protocols through ordeals that can be "
                                     "repeated.") +
@@ -46,12 +46,12 @@ std::string greeting(const Surroundings& around) {
          hanging("CI        ", "run --for 2m --junit OUT.xml, check") +
          hanging("Tools     ", "lint, list, version") +
          hanging("Help      ", as_typed("help") + ", " + as_typed("help VERB")) +
-         hanging("Learn     ", guide(around));
+         hanging("Learn     ", guide(env));
 }
 
-std::string full_help(const Surroundings& around) {
-  std::string out = greeting(around) + "\nVerbs:\n";
-  for (const CommandRow& command : commands()) {
+std::string full_help(const Environment& env) {
+  std::string out = greeting(env) + "\nVerbs:\n";
+  for (const CommandSpec& command : commands()) {
     out += hanging("  " + padded(std::string(command.verb), 10), command.about);
   }
   return out + '\n' +
@@ -62,82 +62,82 @@ std::string full_help(const Surroundings& around) {
          '\n' + hanging("Exit codes: ", exit_codes_text());
 }
 
-const CommandRow* find_command(const std::string& verb) {
+const CommandSpec* find_command(const std::string& verb) {
   const auto row = std::find_if(commands().begin(), commands().end(),
-                                [&](const CommandRow& command) { return command.verb == verb; });
+                                [&](const CommandSpec& command) { return command.verb == verb; });
   return row == commands().end() ? nullptr : &*row;
 }
 
-ExitCode unknown_verb(const std::string& word, Surroundings& around) {
+ExitCode unknown_verb(const std::string& word, Environment& env) {
   std::vector<std::string> verbs = {"help"};
   std::string all;
-  for (const CommandRow& command : commands()) {
+  for (const CommandSpec& command : commands()) {
     verbs.emplace_back(command.verb);
     all += (all.empty() ? "" : ", ") + std::string(command.verb);
   }
-  const Style style = style_for(around, "auto", around.err_is_terminal);
+  const Style style = style_for(env, "auto", env.err_is_terminal);
   if (const auto error = unicode_dash_error({word})) {
-    return tell_usage_error(*error, as_typed("VERB ..."), style, around);
+    return report_usage_error(*error, as_typed("VERB ..."), style, env);
   }
   const std::string meant = probably_meant(word, verbs);
   const bool is_flag = word.starts_with("-");
-  return tell_usage_error({is_flag ? "CLI001" : "CLI002",
+  return report_usage_error({is_flag ? "CLI001" : "CLI002",
                            (is_flag ? "unknown flag \"" : "unknown verb \"") + word + '"' +
                                (meant.empty() ? "; the verbs are " + all : did_you_mean(meant))},
-                          as_typed("VERB ..."), style, around);
+                          as_typed("VERB ..."), style, env);
 }
 
 // Implements `sim help` and `sim help VERB`.
-ExitCode help(const std::vector<std::string>& arguments, const std::vector<protocols::Room>& rooms,
-              Surroundings& around) {
+ExitCode help(const std::vector<std::string>& arguments, const std::vector<protocols::ProtocolSpec>& specs,
+              Environment& env) {
   if (arguments.size() > 1) {
-    return tell_usage_error({"CLI005", "unexpected argument \"" + arguments[1] + '"'},
+    return report_usage_error({"CLI005", "unexpected argument \"" + arguments[1] + '"'},
                             as_typed("help [VERB]"),
-                            style_for(around, "auto", around.err_is_terminal), around);
+                            style_for(env, "auto", env.err_is_terminal), env);
   }
   if (arguments.empty()) {
-    around.out << for_terminal(style_for(around, "never", false), full_help(around));
+    env.out << for_terminal(style_for(env, "never", false), full_help(env));
     return ExitCode::ok;
   }
-  const CommandRow* command = find_command(arguments[0]);
-  if (command == nullptr) return unknown_verb(arguments[0], around);
-  return command->run({"--help"}, rooms, around);
+  const CommandSpec* command = find_command(arguments[0]);
+  if (command == nullptr) return unknown_verb(arguments[0], env);
+  return command->run({"--help"}, specs, env);
 }
 
 ExitCode dispatch(const std::vector<std::string>& arguments,
-                  const std::vector<protocols::Room>& rooms, Surroundings& around) {
-  const Style plain = style_for(around, "never", false);
+                  const std::vector<protocols::ProtocolSpec>& specs, Environment& env) {
+  const Style plain = style_for(env, "never", false);
   if (arguments.empty() || arguments[0] == "-h") {
-    around.out << for_terminal(plain, greeting(around));
+    env.out << for_terminal(plain, greeting(env));
     return ExitCode::ok;
   }
   const std::string& verb = arguments[0];
   const bool alone = arguments.size() == 1;
-  if (verb == "--help" && alone) return help({}, rooms, around);
-  if (verb == "help") return help({arguments.begin() + 1, arguments.end()}, rooms, around);
-  if (verb == "--reference" && alone) return around.out << reference_page(), ExitCode::ok;
+  if (verb == "--help" && alone) return help({}, specs, env);
+  if (verb == "help") return help({arguments.begin() + 1, arguments.end()}, specs, env);
+  if (verb == "--reference" && alone) return env.out << reference_page(), ExitCode::ok;
   if (arguments == std::vector<std::string>{"--reference", "atlas"}) {
-    return around.out << atlas_page(), ExitCode::ok;
+    return env.out << atlas_page(), ExitCode::ok;
   }
-  if (verb == "--version" && alone) return cmd_version({}, rooms, around);
+  if (verb == "--version" && alone) return cmd_version({}, specs, env);
   if ((verb == "-v" || verb == "-vv" || verb == "--verbose") && !alone &&
       find_command(arguments[1]) != nullptr) {  // `sim -v run` means `sim run -v`
     std::vector<std::string> swapped = arguments;
     std::swap(swapped[0], swapped[1]);
-    return dispatch(swapped, rooms, around);
+    return dispatch(swapped, specs, env);
   }
-  const CommandRow* command = find_command(verb);
-  if (command == nullptr) return unknown_verb(verb, around);
-  return command->run({arguments.begin() + 1, arguments.end()}, rooms, around);
+  const CommandSpec* command = find_command(verb);
+  if (command == nullptr) return unknown_verb(verb, env);
+  return command->run({arguments.begin() + 1, arguments.end()}, specs, env);
 }
 
 }  // namespace
 
-int run_cli(const std::vector<std::string>& arguments, const std::vector<protocols::Room>& rooms,
-            Surroundings& unescaped) {
+int run_cli(const std::vector<std::string>& arguments, const std::vector<protocols::ProtocolSpec>& specs,
+            Environment& unescaped) {
   EscapingStream out(unescaped.out);
   EscapingStream err(unescaped.err);
-  Surroundings around{unescaped.in,
+  Environment env{unescaped.in,
                       out,
                       err,
                       unescaped.out_is_terminal,
@@ -145,37 +145,37 @@ int run_cli(const std::vector<std::string>& arguments, const std::vector<protoco
                       unescaped.variable,
                       unescaped.shared,
                       unescaped.terminal};
-  terminal() = around.terminal;
+  terminal() = env.terminal;
   set_log_level(LogLevel::kOff);
-  std::vector<protocols::Room> all_rooms = rooms;
-  all_rooms.push_back(exec_room());
+  std::vector<protocols::ProtocolSpec> all_specs = specs;
+  all_specs.push_back(exec_protocol());
   try {
-    const ExitCode exit = dispatch(arguments, all_rooms, around);
-    around.out << std::flush;
-    if (around.out) return static_cast<int>(exit);
+    const ExitCode exit = dispatch(arguments, all_specs, env);
+    env.out << std::flush;
+    if (env.out) return static_cast<int>(exit);
     if (RunWatch::interrupted() == SIGPIPE) return static_cast<int>(ExitCode::reader_left);
-    around.err << "error[SIM002]: the output could not be written in full\n";
+    env.err << "error[SIM002]: the output could not be written in full\n";
     return static_cast<int>(exit == ExitCode::ok ? ExitCode::output_lost : exit);
   } catch (const std::exception& error) {
     std::string command = terminal().program;
     for (const std::string& argument : arguments) command += ' ' + shell_word(argument);
-    around.err << "error[SIM001]: this is a bug in sim, not in what you gave it: " << error.what()
+    env.err << "error[SIM001]: this is a bug in sim, not in what you gave it: " << error.what()
                << "\n  sim " << sim_version() << ", " << compiler_text() << ", " << build_text()
                << "\n  " << command << '\n';
     return static_cast<int>(ExitCode::bug);
   }
 }
 
-int run_cli(int argc, char** argv, const std::vector<protocols::Room>& rooms) {
-  Surroundings around = process_surroundings();
+int run_cli(int argc, char** argv, const std::vector<protocols::ProtocolSpec>& specs) {
+  Environment env = process_environment();
   // The `./dev` script invokes sim by a long path and passes the name the user typed in
   // `SIM_PROGRAM`.
-  if (around.has("SIM_PROGRAM")) {
-    around.terminal.program = *around.variable("SIM_PROGRAM");
+  if (env.has("SIM_PROGRAM")) {
+    env.terminal.program = *env.variable("SIM_PROGRAM");
   } else if (argc > 0) {
-    around.terminal.program = shell_word(argv[0]);
+    env.terminal.program = shell_word(argv[0]);
   }
-  return run_cli(std::vector<std::string>(argv + std::min(argc, 1), argv + argc), rooms, around);
+  return run_cli(std::vector<std::string>(argv + std::min(argc, 1), argv + argc), specs, env);
 }
 
 }  // namespace ordeal::tools

@@ -3,7 +3,7 @@
 // protocols and get the same command line:
 //
 //   int main(int argc, char** argv) {
-//     std::vector<ordeal::protocols::Room> rooms = ordeal::protocols::registry();
+//     std::vector<ordeal::protocols::ProtocolSpec> rooms = ordeal::protocols::registry();
 //     rooms.push_back(my_room());
 //     return ordeal::tools::run_cli(argc, argv, rooms);
 //   }
@@ -18,11 +18,11 @@ namespace ordeal::tools {
 
 /// Runs the command line and returns its exit code (see exit_code.hpp). Results go to stdout,
 /// everything else to stderr.
-int run_cli(int argc, char** argv, const std::vector<protocols::Room>& rooms);
+int run_cli(int argc, char** argv, const std::vector<protocols::ProtocolSpec>& specs);
 
 /// As above, with the streams and environment supplied by the caller, for tests. `arguments`
 /// excludes the program name.
-int run_cli(const std::vector<std::string>& arguments, const std::vector<protocols::Room>& rooms,
-            Surroundings& around);
+int run_cli(const std::vector<std::string>& arguments, const std::vector<protocols::ProtocolSpec>& specs,
+            Environment& env);
 
 }  // namespace ordeal::tools

@@ -14,24 +14,24 @@ namespace {
 
 // Replaces run references in `words.files`, such as "@last", with the paths of their history files.
 // If a reference has no saved run, prints an error, sets `exit` and returns false.
-bool name_histories(CheckWords& words, const Rooms& rooms, Surroundings& around, ExitCode& exit) {
+bool name_histories(CheckArgs& words, const ProtocolSpecs& specs, Environment& env, ExitCode& exit) {
   exit = ExitCode::not_found;
   for (std::string& word : words.files) {
     const auto named =
-        named_file(word, runs_folder(words.runs_dir, around), "history.jsonl", around);
+        named_file(word, runs_folder(words.runs_dir, env), "history.jsonl", env);
     if (!named) return false;
     if (!named->seed) {
       word = named->file;
       continue;
     }
-    const auto run = referenced_run(word, words.runs_dir, words.color.value_or("auto"), rooms,
-                                    around, exit);  // the reference is FILE@SEED
+    const auto run = referenced_run(word, words.runs_dir, words.color.value_or("auto"), specs,
+                                    env, exit);  // the reference is FILE@SEED
     if (!run) return false;
     if (!run->stored) {
       const std::string command =
           as_typed("run " + shell_word(named->file) + " --seed " + std::to_string(run->seed));
-      const Style style = style_for(around, "auto", around.err_is_terminal);
-      around.err << listed_line(style.painted(Tint::bad, "error[RUN001]:") + ' ',
+      const Style style = style_for(env, "auto", env.err_is_terminal);
+      env.err << listed_line(style.painted(Tint::bad, "error[RUN001]:") + ' ',
                                 "no run of " + word + " is kept; " + command + " makes one");
       exit = ExitCode::not_found;
       return false;
@@ -43,34 +43,34 @@ bool name_histories(CheckWords& words, const Rooms& rooms, Surroundings& around,
 
 }  // namespace
 
-ExitCode cmd_check(const Words& arguments, const Rooms& rooms, Surroundings& around) {
-  CheckWords words;
+ExitCode cmd_check(const Args& arguments, const ProtocolSpecs& specs, Environment& env) {
+  CheckArgs words;
   CommandLine line = check_command_line(words);
   ExitCode exit = ExitCode::ok;
-  if (!read_arguments(line, arguments, around, exit)) return exit;
-  const Style style = style_for(around, "auto", around.err_is_terminal);
+  if (!read_arguments(line, arguments, env, exit)) return exit;
+  const Style style = style_for(env, "auto", env.err_is_terminal);
   CheckRequest request;
   if (const auto error = read_check_words(words, request)) {
-    return tell_usage_error(*error, line.usage(), style, around);
+    return report_usage_error(*error, line.usage(), style, env);
   }
-  if (!name_histories(words, rooms, around, exit)) return exit;
+  if (!name_histories(words, specs, env, exit)) return exit;
   const std::vector<CheckInput> inputs = check_inputs(words.files, request.format);
   const bool many = inputs.size() != 1 || inputs.front().is_found;
   if (words.picture) {
     if (const auto error = check_picture_words(*words.picture, inputs, many)) {
-      return tell_usage_error(*error, line.usage(), style, around);
+      return report_usage_error(*error, line.usage(), style, env);
     }
     request.picture = true;
   }
   if (words.border || !many) request.border.emplace();
   if (words.border) request.border = checkers::kWholeBorder;
-  CheckSession session(words, many, around);
+  CheckSession session(words, many, env);
   FlagEffects effects;
   for (const CheckInput& input : inputs) {
-    const CheckedFile file = check_file(input, request, around);
+    const CheckedFile file = check_file(input, request, env);
     effects.add_file(file);
     if (const auto error = many ? std::nullopt : effects.error(request)) {
-      return tell_usage_error(*error, line.usage(), style, around);
+      return report_usage_error(*error, line.usage(), style, env);
     }
     session.show(file);
     if (words.picture) session.draw(file, *words.picture);
@@ -79,12 +79,12 @@ ExitCode cmd_check(const Words& arguments, const Rooms& rooms, Surroundings& aro
   // Of many files, only the last one settles whether a flag had an effect.
   const auto error = effects.error(request);
   if (!error) return exit;
-  const ExitCode usage = tell_usage_error(*error, line.usage(), style, around);
+  const ExitCode usage = report_usage_error(*error, line.usage(), style, env);
   return exit == ExitCode::violation ? exit : usage;
 }
 
 std::string check_help() {
-  CheckWords words;
+  CheckArgs words;
   return check_command_line(words).help();
 }
 

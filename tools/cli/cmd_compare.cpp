@@ -14,7 +14,7 @@
 namespace ordeal::tools {
 namespace {
 
-CommandLine compare_command_line(RunWords& words) {
+CommandLine compare_command_line(RunArgs& words) {
   CommandLine line(
       "compare", "compare A [B] [flags]",
       "puts two runs side by side: what differs in their scenarios, what came of it in numbers, "
@@ -48,10 +48,10 @@ struct Side {
   const Scenario& scenario() const { return asked.scenario.scenario; }
 };
 
-std::optional<Side> side_of(const std::string& reference, const Words& sets, const RunFlags& flags,
-                            const Rooms& rooms, Surroundings& around, ExitCode& exit) {
+std::optional<Side> side_of(const std::string& reference, const Args& sets, const RunFlags& flags,
+                            const ProtocolSpecs& specs, Environment& env, ExitCode& exit) {
   const auto run =
-      referenced_run(reference, flags.runs_dir, flags.color, rooms, around, exit, sets);
+      referenced_run(reference, flags.runs_dir, flags.color, specs, env, exit, sets);
   if (!run) return std::nullopt;
   std::string name = shell_word(reference);
   for (const std::string& set : sets) name += " --set " + shell_word(set);
@@ -86,48 +86,48 @@ std::string page_of(const Sides& sides, const std::array<MeasuredRun, 2>& runs,
                    "", "");
 }
 
-ExitCode compare_runs(const Sides& sides, const RunFlags& flags, Surroundings& around) {
+ExitCode compare_runs(const Sides& sides, const RunFlags& flags, Environment& env) {
   const auto run = [](const Side& side) {
     sim::StackPool stacks(side.scenario().stack_size);
     return measure(side.asked.scenario, side.asked.seed, stacks);
   };
   const std::array<MeasuredRun, 2> runs = {run(sides[0]), run(sides[1])};
   const auto chained = [&](std::size_t i) {
-    return ChainedRun{sides[i].scenario(), *sides[i].asked.scenario.room, sides[i].asked.seed,
+    return ChainedRun{sides[i].scenario(), *sides[i].asked.scenario.spec, sides[i].asked.seed,
                       runs[i].chain};
   };
-  const std::optional<Parting> parting = find_parting(chained(0), chained(1));
+  const std::optional<Divergence> found_divergence = find_divergence(chained(0), chained(1));
   if (const int signal = RunWatch::interrupted()) return interrupted_by(signal);
   for (std::size_t i = 0; i < runs.size(); ++i) {
-    warn_of_another_trace(sides[i].asked, runs[i].run.result.digest, around);
+    warn_of_another_trace(sides[i].asked, runs[i].run.result.digest, env);
   }
   const auto before = [&](const Style& style) {
     return head_text("A", sides[0], verdict_text(style, sides[0], runs[0].run.record)) +
            head_text("B", sides[1], verdict_text(style, sides[1], runs[1].run.record)) +
            differences_text(style, differences_of(sides[0].scenario(), sides[1].scenario()));
   };
-  const std::string after = parting_text(parting, runs[0].chain.size());
-  const Style style = style_for(around, flags.color, around.out_is_terminal);
+  const std::string after = describe_divergence(found_divergence, runs[0].chain.size());
+  const Style style = style_for(env, flags.color, env.out_is_terminal);
   const std::string numbers = numbers_text(
       "  In numbers:", compared({runs[0].run.record.numbers}, {runs[1].run.record.numbers}), 1);
-  around.out << for_terminal(style, before(style) + numbers + after) << std::flush;
+  env.out << for_terminal(style, before(style) + numbers + after) << std::flush;
   if (!flags.picture) return ExitCode::ok;
   const Style plain{.color = false, .unicode = true};
   const std::string problem =
-      write_whole_file(*flags.picture, page_of(sides, runs, before(plain), after));
+      write_file_atomically(*flags.picture, page_of(sides, runs, before(plain), after));
   if (problem.empty()) return ExitCode::ok;
-  around.err << listed_line("error: ", problem);
+  env.err << listed_line("error: ", problem);
   return ExitCode::output_lost;
 }
 
-ExitCode compare_seeds(const Sides& sides, const RunFlags& flags, Surroundings& around) {
+ExitCode compare_seeds(const Sides& sides, const RunFlags& flags, Environment& env) {
   const SeedRange seeds = flags.seeds->range;
-  const Style style = style_for(around, flags.color, around.out_is_terminal);
+  const Style style = style_for(env, flags.color, env.out_is_terminal);
   std::string text;
   std::array<std::vector<std::vector<Number>>, 2> numbers;
   for (std::size_t i = 0; i < sides.size(); ++i) {
     const auto begin = std::chrono::steady_clock::now();
-    auto measured = measure_seeds(sides[i].asked.scenario, seeds, flags, around);
+    auto measured = measure_seeds(sides[i].asked.scenario, seeds, flags, env);
     if (!measured) return interrupted_by(RunWatch::interrupted());
     const std::chrono::nanoseconds wall = std::chrono::steady_clock::now() - begin;
     text +=
@@ -136,11 +136,11 @@ ExitCode compare_seeds(const Sides& sides, const RunFlags& flags, Surroundings& 
   }
   text += differences_text(style, differences_of(sides[0].scenario(), sides[1].scenario()));
   text += numbers_text("  Medians:", compared(numbers[0], numbers[1]), numbers[0].size());
-  around.out << for_terminal(style, text) << std::flush;
+  env.out << for_terminal(style, text) << std::flush;
   return ExitCode::ok;
 }
 
-std::optional<UsageError> contradiction_in(const RunWords& words) {
+std::optional<UsageError> contradiction_in(const RunArgs& words) {
   if (words.files.size() == 1 && words.sets.empty()) {
     return UsageError{"CLI008",
                       "nothing to compare it with: name another run, or --set what B has "
@@ -154,31 +154,31 @@ std::optional<UsageError> contradiction_in(const RunWords& words) {
 
 }  // namespace
 
-ExitCode cmd_compare(const Words& arguments, const Rooms& rooms, Surroundings& around) {
-  RunWords words;
+ExitCode cmd_compare(const Args& arguments, const ProtocolSpecs& specs, Environment& env) {
+  RunArgs words;
   CommandLine line = compare_command_line(words);
   ExitCode exit = ExitCode::ok;
-  if (!read_arguments(line, arguments, around, exit)) return exit;
-  const auto read = read_run_flags(words, around);
+  if (!read_arguments(line, arguments, env, exit)) return exit;
+  const auto read = read_run_flags(words, env);
   const auto* wrong = std::get_if<UsageError>(&read);
   const auto error = wrong != nullptr ? std::optional(*wrong) : contradiction_in(words);
   if (error) {
-    const Style style = style_for(around, "auto", around.err_is_terminal);
-    return tell_usage_error(*error, line.usage(), style, around);
+    const Style style = style_for(env, "auto", env.err_is_terminal);
+    return report_usage_error(*error, line.usage(), style, env);
   }
   const RunFlags& flags = std::get<RunFlags>(read);
-  const auto a = side_of(words.files.front(), {}, flags, rooms, around, exit);
+  const auto a = side_of(words.files.front(), {}, flags, specs, env, exit);
   if (!a) return exit;
-  const auto b = side_of(words.files.back(), words.sets, flags, rooms, around, exit);
+  const auto b = side_of(words.files.back(), words.sets, flags, specs, env, exit);
   if (!b) return exit;
   RunWatch::forget_interrupt();
   const RunWatch watch(&end_spinning);
-  return words.seeds ? compare_seeds({*a, *b}, flags, around)
-                     : compare_runs({*a, *b}, flags, around);
+  return words.seeds ? compare_seeds({*a, *b}, flags, env)
+                     : compare_runs({*a, *b}, flags, env);
 }
 
 std::string compare_help() {
-  RunWords words;
+  RunArgs words;
   return compare_command_line(words).help();
 }
 

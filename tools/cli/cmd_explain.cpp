@@ -18,7 +18,7 @@ namespace {
 
 constexpr std::uint64_t kContinuedEvents = 1'000'000;  // per resume point; at most about 1 s
 
-CommandLine explain_command_line(ReferenceWords& words) {
+CommandLine explain_command_line(ReferenceArgs& words) {
   CommandLine line(
       "explain", "explain REF [flags]",
       "says why a run fails: what it takes, what came of it, and the moment after which "
@@ -48,7 +48,7 @@ std::string since_when_text(const Style& style, const ReferencedRun& asked) {
                           .what = check.code == "PRP001" ? check.name : check.code};
   const std::uint64_t tries = kContinuedEvents / std::max<std::uint64_t>(result.event_count, 1);
   const auto bound = find_bound_to_come(
-      ready.scenario, *ready.room, options, claim, broken_at(result),
+      ready.scenario, *ready.spec, options, claim, broken_at(result),
       {static_cast<int>(std::clamp<std::uint64_t>(tries, 20, 100)), processors(), 10});
   return bound ? '\n' + bound_text(style, *bound, result) : "";
 }
@@ -56,14 +56,14 @@ std::string since_when_text(const Style& style, const ReferencedRun& asked) {
 // Returns the report of the minimal counterexample in `found.file`, including the point after which
 // the original run was certain to fail.
 std::string page_of(const Style& style, const SmallFile& found, const ReferencedRun& asked) {
-  const protocols::Room& room = *asked.scenario.room;
-  const LoadedScenario loaded = load_scenario(found.file, {room});
+  const protocols::ProtocolSpec& spec = *asked.scenario.spec;
+  const LoadedScenario loaded = load_scenario(found.file, {spec});
   sim::require(loaded.scenario.has_value(), "a scenario that sim writes can be read");
-  const ReadyScenario ready{found.file, *loaded.scenario, &room};
+  const ReadyScenario ready{found.file, *loaded.scenario, &spec};
   sim::StackPool stacks(ready.scenario.stack_size);
-  const RunWish wish{ready.scenario.seeds.first, {}, false, false};
-  FinishedRun run = perform(ready, wish, stacks);
-  find_causes(ready, wish, run, stacks);
+  const PerformOptions requested{ready.scenario.seeds.first, {}, false, false};
+  FinishedRun run = perform(ready, requested, stacks);
+  find_causes(ready, requested, run, stacks);
   return run_page({style,
                    ready.scenario,
                    run.result,
@@ -76,22 +76,22 @@ std::string page_of(const Style& style, const SmallFile& found, const Referenced
 
 }  // namespace
 
-ExitCode cmd_explain(const Words& arguments, const Rooms& rooms, Surroundings& around) {
-  ReferenceWords words;
+ExitCode cmd_explain(const Args& arguments, const ProtocolSpecs& specs, Environment& env) {
+  ReferenceArgs words;
   CommandLine line = explain_command_line(words);
   ExitCode exit = ExitCode::ok;
-  const auto run = read_reference(line, words, arguments, rooms, around, exit);
+  const auto run = read_reference(line, words, arguments, specs, env, exit);
   if (!run) return exit;
   RunWatch::forget_interrupt();
   const RunWatch watch(&end_spinning);
-  const auto found = find_small_file(*run, words.reference(), "", around, exit);
-  const Style style = style_for(around, words.color.value_or("auto"), around.out_is_terminal);
-  if (found) around.out << for_terminal(style, page_of(style, *found, *run));
+  const auto found = find_small_file(*run, words.reference(), "", env, exit);
+  const Style style = style_for(env, words.color.value_or("auto"), env.out_is_terminal);
+  if (found) env.out << for_terminal(style, page_of(style, *found, *run));
   return exit;
 }
 
 std::string explain_help() {
-  ReferenceWords words;
+  ReferenceArgs words;
   return explain_command_line(words).help();
 }
 

@@ -11,18 +11,18 @@
 namespace ordeal::tools {
 namespace {
 
-struct ExportWords : ReferenceWords {
+struct ExportArgs : ReferenceArgs {
   std::optional<std::string> to;
   std::optional<std::string> output;
 };
 
-Words names_of_formats() {
-  Words names;
+Args names_of_formats() {
+  Args names;
   for (const ExportFormat& format : export_formats()) names.emplace_back(format.name);
   return names;
 }
 
-CommandLine export_command_line(ExportWords& words) {
+CommandLine export_command_line(ExportArgs& words) {
   CommandLine line("export", "export REF --to FORMAT [flags]",
                    "writes a run in the format of another tool.",
                    {{"export @last --to perfetto --output run.json", "for ui.perfetto.dev"},
@@ -40,7 +40,7 @@ CommandLine export_command_line(ExportWords& words) {
 
 // Sets `found` to the format whose name uniquely starts with the `--to` argument, or returns a
 // usage error.
-std::optional<UsageError> find_format(const ExportWords& words, const ExportFormat*& found) {
+std::optional<UsageError> find_format(const ExportArgs& words, const ExportFormat*& found) {
   if (!words.to) {
     return UsageError{"CLI008", "--to is missing: the formats are " + listed(names_of_formats())};
   }
@@ -56,44 +56,44 @@ std::optional<UsageError> find_format(const ExportWords& words, const ExportForm
 
 }  // namespace
 
-ExitCode cmd_export(const Words& arguments, const Rooms& rooms, Surroundings& around) {
-  ExportWords words;
+ExitCode cmd_export(const Args& arguments, const ProtocolSpecs& specs, Environment& env) {
+  ExportArgs words;
   CommandLine line = export_command_line(words);
   ExitCode exit = ExitCode::ok;
   const ExportFormat* format = nullptr;
-  const auto run = read_reference(line, words, arguments, rooms, around, exit,
+  const auto run = read_reference(line, words, arguments, specs, env, exit,
                                   [&] { return find_format(words, format); });
   if (!run) return exit;
   RunWatch::forget_interrupt();
   const RunWatch watch(&end_spinning);
   const ReadyScenario& ready = run->scenario;
   sim::StackPool stacks(ready.scenario.stack_size);
-  const RunWish wish{run->seed, {}, false, false};
-  const RunResult result = perform(ready, wish, stacks).result;
+  const PerformOptions requested{run->seed, {}, false, false};
+  const RunResult result = perform(ready, requested, stacks).result;
   if (const int signal = RunWatch::interrupted()) return interrupted_by(signal);
   if (format->is_of_clients && result.history.operations().empty()) {
-    return tell_usage_error({"CLI006", "--to " + std::string(format->name) +
+    return report_usage_error({"CLI006", "--to " + std::string(format->name) +
                                            " writes what clients did, and in this run they did "
                                            "nothing"},
-                            line.usage(), style_for(around, "auto", around.err_is_terminal),
-                            around);
+                            line.usage(), style_for(env, "auto", env.err_is_terminal),
+                            env);
   }
-  warn_of_another_trace(*run, result.digest, around);
+  warn_of_another_trace(*run, result.digest, env);
   const auto write = [&](std::ostream& out) -> std::string {
-    const auto retell = [&](const OnEvent& on_event) { retrace(ready, wish, on_event, stacks); };
+    const auto retell = [&](const OnEvent& on_event) { retrace(ready, requested, on_event, stacks); };
     format->write({ready.scenario, result, retell}, out);
     return RunWatch::interrupted() ? "interrupted" : "";
   };
   const std::string problem =
-      words.output ? write_whole_file(*words.output, write) : write(around.out);
+      words.output ? write_file_atomically(*words.output, write) : write(env.out);
   if (const int signal = RunWatch::interrupted()) return interrupted_by(signal);
   if (problem.empty()) return ExitCode::ok;
-  around.err << listed_line("error: ", problem);
+  env.err << listed_line("error: ", problem);
   return ExitCode::output_lost;
 }
 
 std::string export_help() {
-  ExportWords words;
+  ExportArgs words;
   return export_command_line(words).help();
 }
 

@@ -15,11 +15,11 @@
 namespace ordeal::tools {
 namespace {
 
-struct KeepWords : ReferenceWords {
+struct KeepArgs : ReferenceArgs {
   std::optional<std::string> to;
 };
 
-CommandLine keep_command_line(KeepWords& words) {
+CommandLine keep_command_line(KeepArgs& words) {
   CommandLine line("keep", "keep REF [flags]",
                    "keeps a failure: writes a scenario that fails by itself, to be committed.",
                    {{"keep @last", "the run that was kept last"},
@@ -42,8 +42,8 @@ std::string today() {
 
 // Returns the minimal counterexample that `sim shrink` saved in the run's directory, or else the
 // run's own scenario with its seed. Empty, with `exit` set, if the saved file is invalid.
-std::optional<ReadyScenario> smallest_of(const ReferencedRun& run, const Rooms& rooms,
-                                         const std::string& color, Surroundings& around,
+std::optional<ReadyScenario> smallest_of(const ReferencedRun& run, const ProtocolSpecs& specs,
+                                         const std::string& color, Environment& env,
                                          ExitCode& exit) {
   ReadyScenario ready = run.scenario;
   ready.scenario.seeds = {run.seed, run.seed};
@@ -52,42 +52,42 @@ std::optional<ReadyScenario> smallest_of(const ReferencedRun& run, const Rooms& 
   std::error_code ignored;
   if (small.empty() || !std::filesystem::exists(small, ignored)) return ready;
   const ReadyScenarios read =
-      read_scenarios({small.string()}, {}, rooms, around, color, "nothing was kept");
+      read_scenarios({small.string()}, {}, specs, env, color, "nothing was kept");
   exit = read.exit;
   return read.scenarios.empty() ? std::nullopt : std::optional(read.scenarios.front());
 }
 
-ExitCode tell_nothing_failed(const std::string& reference, Surroundings& around) {
-  const Style style = style_for(around, "auto", around.err_is_terminal);
-  around.err << listed_line(style.painted(Tint::bad, "error[RUN002]:") + ' ',
+ExitCode report_nothing_failed(const std::string& reference, Environment& env) {
+  const Style style = style_for(env, "auto", env.err_is_terminal);
+  env.err << listed_line(style.painted(Tint::bad, "error[RUN002]:") + ' ',
                             reference + " does not fail: there is nothing to keep");
   return ExitCode::usage;
 }
 
-ExitCode tell(const KeptRegression& kept, const Scenario& regression, const Style& style,
-              Surroundings& around) {
+ExitCode print_outcome(const KeptRegression& kept, const Scenario& regression, const Style& style,
+              Environment& env) {
   if (!kept.error.empty()) {
-    around.err << listed_line(style.painted(Tint::bad, "error:") + ' ', kept.error);
+    env.err << listed_line(style.painted(Tint::bad, "error:") + ' ', kept.error);
     return ExitCode::output_lost;
   }
   std::string page = hanging(
       "", (kept.was_there ? "this run is kept already: " : "kept as ") + kept.file.string());
   page += hanging("  guards against ", regression.about);
   page += command_lines("  " + padded("replay", 9), as_typed("run " + shell_word(kept.file)));
-  around.out << for_terminal(style, page) << std::flush;
+  env.out << for_terminal(style, page) << std::flush;
   return ExitCode::ok;
 }
 
 }  // namespace
 
-ExitCode cmd_keep(const Words& arguments, const Rooms& rooms, Surroundings& around) {
-  KeepWords words;
+ExitCode cmd_keep(const Args& arguments, const ProtocolSpecs& specs, Environment& env) {
+  KeepArgs words;
   CommandLine line = keep_command_line(words);
   ExitCode exit = ExitCode::ok;
-  const auto run = read_reference(line, words, arguments, rooms, around, exit);
+  const auto run = read_reference(line, words, arguments, specs, env, exit);
   if (!run) return exit;
   const std::string color = words.color.value_or("auto");
-  auto ready = smallest_of(*run, rooms, color, around, exit);
+  auto ready = smallest_of(*run, specs, color, env, exit);
   if (!ready) return exit;
   RunWatch::forget_interrupt();
   const RunWatch watch(&end_spinning);
@@ -98,15 +98,15 @@ ExitCode cmd_keep(const Words& arguments, const Rooms& rooms, Surroundings& arou
   };
   const auto regression = new_regression(Scenario(ready->scenario), run_first);
   if (const int signal = RunWatch::interrupted()) return interrupted_by(signal);
-  if (!regression) return tell_nothing_failed(words.reference(), around);
+  if (!regression) return report_nothing_failed(words.reference(), env);
   const std::string since = "Kept " + today() + " with sim " + sim_version() + ", of " +
                             run->scenario.scenario.name + '@' + std::to_string(run->seed) + '.';
-  return tell(keep_regression(words.to.value_or("regressions"), *regression, since, *ready->room),
-              *regression, style_for(around, color, around.out_is_terminal), around);
+  return print_outcome(keep_regression(words.to.value_or("regressions"), *regression, since, *ready->spec),
+              *regression, style_for(env, color, env.out_is_terminal), env);
 }
 
 std::string keep_help() {
-  KeepWords words;
+  KeepArgs words;
   return keep_command_line(words).help();
 }
 

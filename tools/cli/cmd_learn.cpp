@@ -19,8 +19,8 @@ namespace {
 
 namespace fs = std::filesystem;
 
-struct LearnWords {
-  Words numbers;
+struct LearnArgs {
+  Args numbers;
   std::optional<std::string> language;
   std::optional<std::string> folder;
   std::optional<std::string> grade;
@@ -29,7 +29,7 @@ struct LearnWords {
   bool hint = false;
 };
 
-CommandLine learn_command_line(LearnWords& words) {
+CommandLine learn_command_line(LearnArgs& words) {
   CommandLine line("learn", "learn [N] [flags]",
                    "lists the exercises; makes a folder for the Nth, or checks what is in it.",
                    {{"learn", "which there are"},
@@ -52,22 +52,22 @@ CommandLine learn_command_line(LearnWords& words) {
 // The context and actions of one `sim learn` invocation.
 class Lesson {
  public:
-  Lesson(const LearnWords& words, const Rooms& rooms, Surroundings& around, fs::path course)
+  Lesson(const LearnArgs& words, const ProtocolSpecs& specs, Environment& env, fs::path course)
       : words_(words),
-        rooms_(rooms),
-        around_(around),
+        specs_(specs),
+        env_(env),
         course_(std::move(course)),
-        style_(style_for(around, "auto", around.out_is_terminal)) {}
+        style_(style_for(env, "auto", env.out_is_terminal)) {}
 
   ExitCode list() {
     for (const fs::path& folder : exercise_folders(course_)) {
       const auto exercise = read(folder);
       if (!exercise) return ExitCode::invalid_file;
       const std::string number = std::to_string(exercise->number());
-      around_.out << padded(number, 4) << style_.painted(Tint::strong, exercise->title) << '\n'
+      env_.out << padded(number, 4) << style_.painted(Tint::strong, exercise->title) << '\n'
                   << hanging("    ", exercise->question);
     }
-    around_.out << "\nBegin with: " << as_typed("learn 1") << '\n';
+    env_.out << "\nBegin with: " << as_typed("learn 1") << '\n';
     return ExitCode::ok;
   }
 
@@ -77,21 +77,21 @@ class Lesson {
       if (!exercise) return ExitCode::invalid_file;
       if (static_cast<std::uint64_t>(exercise->number()) == number) return study(*exercise);
     }
-    return tell(ExitCode::not_found, "there is no exercise " + std::to_string(number) + "; " +
+    return print_outcome(ExitCode::not_found, "there is no exercise " + std::to_string(number) + "; " +
                                          as_typed("learn") + " lists them");
   }
 
  private:
-  ExitCode tell(ExitCode exit, const std::string& problem) {
-    const Style style = style_for(around_, "auto", around_.err_is_terminal);
-    around_.err << listed_line(style.painted(Tint::bad, "error:") + ' ', problem);
+  ExitCode print_outcome(ExitCode exit, const std::string& problem) {
+    const Style style = style_for(env_, "auto", env_.err_is_terminal);
+    env_.err << listed_line(style.painted(Tint::bad, "error:") + ' ', problem);
     return exit;
   }
 
   std::optional<Exercise> read(const fs::path& folder) {
     std::vector<Diagnostic> diagnostics;
     const auto exercise = read_exercise(folder, diagnostics);
-    for (const Diagnostic& diagnostic : diagnostics) around_.err << render(diagnostic, false);
+    for (const Diagnostic& diagnostic : diagnostics) env_.err << render(diagnostic, false);
     return exercise;
   }
 
@@ -104,19 +104,19 @@ class Lesson {
   }
 
   ExitCode begin(const Exercise& exercise, const fs::path& folder) {
-    Classroom classroom{rooms_, around_};
-    classroom.language = words_.language.value_or(classroom.language);
+    CourseContext course_context{specs_, env_};
+    course_context.language = words_.language.value_or(course_context.language);
     const auto languages = course_languages();
-    if (std::ranges::find(languages, classroom.language, &CourseLanguage::name) ==
+    if (std::ranges::find(languages, course_context.language, &CourseLanguage::name) ==
         languages.end()) {
-      return tell(ExitCode::usage, "the course has python and cpp, and no " + classroom.language);
+      return print_outcome(ExitCode::usage, "the course has python and cpp, and no " + course_context.language);
     }
     FolderDraft draft(folder);
-    const std::string file = add_handout(draft, exercise, classroom);
+    const std::string file = add_handout(draft, exercise, course_context);
     if (!draft.publish()) {
-      return tell(ExitCode::output_lost, folder.string() + "/ was not made: " + draft.error());
+      return print_outcome(ExitCode::output_lost, folder.string() + "/ was not made: " + draft.error());
     }
-    around_.out << "made " << folder.string() << "/: read README.md there, work in " << file
+    env_.out << "made " << folder.string() << "/: read README.md there, work in " << file
                 << ", and ask " << as_typed("learn " + std::to_string(exercise.number()))
                 << " again\n";
     return ExitCode::ok;
@@ -124,24 +124,24 @@ class Lesson {
 
   // Runs the exercise's checks in order and stops at the first failure.
   ExitCode check(const Exercise& exercise, const fs::path& folder) {
-    around_.out << exercise.number() << ". " << style_.painted(Tint::strong, exercise.title)
+    env_.out << exercise.number() << ". " << style_.painted(Tint::strong, exercise.title)
                 << "\n\n";
-    const Classroom classroom{rooms_, around_, {}, nullptr, words_.seeds, {}};
-    const AnswerCheck judge = find_exercise_kind(exercise.kind)->open(exercise, folder, classroom);
+    const CourseContext course_context{specs_, env_, {}, nullptr, words_.seeds, {}};
+    const AnswerCheck evaluate = find_exercise_kind(exercise.kind)->open(exercise, folder, course_context);
     std::size_t passed = 0;
     for (const ExerciseCheck& each : exercise.checks) {
-      const CheckedPart part = judge(each);
+      const CheckedPart part = evaluate(each);
       if (const int signal = RunWatch::interrupted()) return interrupted_by(signal);
       if (part.is_passed) {
         ++passed;
-        around_.out << "  " << style_.painted(Tint::good, style_.tick()) << ' '
+        env_.out << "  " << style_.painted(Tint::good, style_.tick()) << ' '
                     << padded(each.name, width_of(exercise)) << each.about << '\n';
         continue;
       }
-      tell_failure(exercise, part, folder);
+      report_failure(exercise, part, folder);
       return end(exercise, passed);
     }
-    around_.out << "\nAll of it works." << next_text(exercise) << "\n\n";
+    env_.out << "\nAll of it works." << next_text(exercise) << "\n\n";
     return end(exercise, passed);
   }
 
@@ -156,9 +156,9 @@ class Lesson {
   ExitCode end(const Exercise& exercise, std::size_t passed) {
     const std::size_t failed = passed < exercise.checks.size() ? 1 : 0;
     const std::size_t skipped = exercise.checks.size() - passed - failed;
-    around_.out << passed << " passed, " << failed << " failed";
-    if (skipped > 0) around_.out << ", " << skipped << " skipped";
-    around_.out << '\n';
+    env_.out << passed << " passed, " << failed << " failed";
+    if (skipped > 0) env_.out << ", " << skipped << " skipped";
+    env_.out << '\n';
     return failed == 0 ? ExitCode::ok : ExitCode::violation;
   }
 
@@ -168,36 +168,36 @@ class Lesson {
     return width + 2;
   }
 
-  void tell_failure(const Exercise& exercise, const CheckedPart& part, const fs::path& folder) {
+  void report_failure(const Exercise& exercise, const CheckedPart& part, const fs::path& folder) {
     const ExerciseCheck& check = *part.check;
-    around_.out << "  " << style_.painted(Tint::bad, style_.cross()) << ' '
+    env_.out << "  " << style_.painted(Tint::bad, style_.cross()) << ' '
                 << padded(check.name, width_of(exercise)) << check.about << "\n\n"
                 << hanging("    ", part.title);
     std::istringstream story(part.story);
-    for (std::string line; std::getline(story, line);) around_.out << hanging("    ", line);
-    if (!part.next.empty()) around_.out << '\n';
+    for (std::string line; std::getline(story, line);) env_.out << hanging("    ", line);
+    if (!part.next.empty()) env_.out << '\n';
     for (const NextCommand& next : part.next) {
-      around_.out << "  " << padded(next.purpose, 9) << next.command << '\n';
+      env_.out << "  " << padded(next.purpose, 9) << next.command << '\n';
     }
     if (words_.hint) {
-      tell_hint(check, folder);
+      report_hint(check, folder);
     } else if (!check.hints.empty()) {
-      around_.out << "  stuck?   add --hint\n";
+      env_.out << "  stuck?   add --hint\n";
     }
-    around_.out << '\n';
+    env_.out << '\n';
   }
 
   // Prints one more hint than last time. The count is stored in a file in the student's directory.
-  void tell_hint(const ExerciseCheck& check, const fs::path& folder) {
+  void report_hint(const ExerciseCheck& check, const fs::path& folder) {
     const fs::path file = folder / (".hints_" + check.name);
     std::uint64_t given = 0;
     const std::string before = text_of_file(file);
-    parse_whole(before.substr(0, before.find('\n')), given);
+    parse_unsigned(before.substr(0, before.find('\n')), given);
     given = std::min<std::uint64_t>(given + 1, check.hints.size());
-    write_whole_file(file.string(), std::to_string(given) + '\n');
-    around_.out << '\n';
+    write_file_atomically(file.string(), std::to_string(given) + '\n');
+    env_.out << '\n';
     for (std::uint64_t i = 0; i < given; ++i) {
-      around_.out << hanging("  hint " + std::to_string(i + 1) + "   ", check.hints[i]);
+      env_.out << hanging("  hint " + std::to_string(i + 1) + "   ", check.hints[i]);
     }
   }
 
@@ -205,7 +205,7 @@ class Lesson {
   ExitCode grade(const Exercise& exercise, const fs::path& folder) {
     std::error_code ignored;
     if (!fs::is_directory(folder, ignored)) {
-      return tell(ExitCode::not_found, "there is no folder " + folder.string());
+      return print_outcome(ExitCode::not_found, "there is no folder " + folder.string());
     }
     // Hide the parent directory too: it may contain other students' submissions.
     std::vector<fs::path> hidden = {course_, fs::canonical(folder).parent_path()};
@@ -213,76 +213,76 @@ class Lesson {
     std::optional<Sandbox> sandbox;
     if (exercise.kind == "program") sandbox.emplace(hidden);
     if (sandbox && !sandbox->warning().empty()) {
-      around_.err << hanging("warning: ", sandbox->warning());
+      env_.err << hanging("warning: ", sandbox->warning());
     }
-    const Classroom classroom{rooms_,       around_,    {}, sandbox ? &*sandbox : nullptr,
+    const CourseContext course_context{specs_,       env_,    {}, sandbox ? &*sandbox : nullptr,
                               words_.seeds, words_.salt};
     const std::optional<std::string> refusal = reason_to_refuse(folder);
-    const AnswerCheck judge =
+    const AnswerCheck evaluate =
         refusal ? fail_every_check("the submission is refused: " + *refusal, "")
-                : find_exercise_kind(exercise.kind)->open(exercise, folder, classroom);
+                : find_exercise_kind(exercise.kind)->open(exercise, folder, course_context);
     std::vector<CheckedPart> parts;
     for (const ExerciseCheck& each : exercise.checks) {
-      parts.push_back(judge(each));
+      parts.push_back(evaluate(each));
       if (const int signal = RunWatch::interrupted()) return interrupted_by(signal);
     }
     const auto text = grade_text(*words_.grade, exercise, parts);
-    if (!text) return tell(ExitCode::usage, "--grade is plain, junit or gradescope");
-    around_.out << *text;
+    if (!text) return print_outcome(ExitCode::usage, "--grade is plain, junit or gradescope");
+    env_.out << *text;
     return std::ranges::all_of(parts, &CheckedPart::is_passed) ? ExitCode::ok : ExitCode::violation;
   }
 
-  const LearnWords& words_;
-  const Rooms& rooms_;
-  Surroundings& around_;
+  const LearnArgs& words_;
+  const ProtocolSpecs& specs_;
+  Environment& env_;
   const fs::path course_;
   const Style style_;
 };
 
 }  // namespace
 
-ExitCode cmd_learn(const Words& arguments, const Rooms& rooms, Surroundings& around) {
-  LearnWords words;
+ExitCode cmd_learn(const Args& arguments, const ProtocolSpecs& specs, Environment& env) {
+  LearnArgs words;
   CommandLine line = learn_command_line(words);
   ExitCode exit = ExitCode::ok;
-  if (!read_arguments(line, arguments, around, exit)) return exit;
-  const Style style = style_for(around, "auto", around.err_is_terminal);
-  const fs::path course = find_shared(around, "exercises");
+  if (!read_arguments(line, arguments, env, exit)) return exit;
+  const Style style = style_for(env, "auto", env.err_is_terminal);
+  const fs::path course = find_shared(env, "exercises");
   if (course.empty()) {
-    around.err << style.painted(Tint::bad, "error:") << " no exercises came with this program\n";
+    env.err << style.painted(Tint::bad, "error:") << " no exercises came with this program\n";
     return ExitCode::not_found;
   }
   std::error_code ignored;
   if (words.salt && (!fs::is_regular_file(*words.salt, ignored) || fs::is_empty(*words.salt))) {
-    around.err << style.painted(Tint::bad, "error:") << " there is no salt in " << *words.salt
+    env.err << style.painted(Tint::bad, "error:") << " there is no salt in " << *words.salt
                << ": it is a file with some random text\n";
     return ExitCode::not_found;
   }
   if (words.seeds) {
     const std::optional<SeedRange> seeds = parse_seeds(*words.seeds);
     if (!seeds || (seeds->last == 0 && words.seeds->find('.') == std::string::npos)) {
-      return tell_usage_error(
+      return report_usage_error(
           {"CLI006", "--seeds takes a range such as 1..200, not \"" + *words.seeds + '"'},
-          line.usage(), style, around);
+          line.usage(), style, env);
     }
   }
   RunWatch::forget_interrupt();
   // Disable the wall-clock stall limit. Submissions have their own limits, which do not depend on
   // machine load.
   const RunWatch watch(&end_spinning, nullptr, std::numeric_limits<int>::max());
-  Lesson lesson(words, rooms, around, course);
+  Lesson lesson(words, specs, env, course);
   if (words.numbers.empty()) return lesson.list();
   std::uint64_t number = 0;
-  if (!parse_whole(words.numbers.front(), number)) {
-    return tell_usage_error(
+  if (!parse_unsigned(words.numbers.front(), number)) {
+    return report_usage_error(
         {"CLI006", "an exercise has a number, and \"" + words.numbers.front() + "\" is none"},
-        line.usage(), style, around);
+        line.usage(), style, env);
   }
   return lesson.study(number);
 }
 
 std::string learn_help() {
-  LearnWords words;
+  LearnArgs words;
   return learn_command_line(words).help();
 }
 

@@ -10,15 +10,15 @@
 namespace ordeal::tools {
 namespace {
 
-struct LintWords {
-  Words files;
-  Words sets;
+struct LintArgs {
+  Args files;
+  Args sets;
   std::optional<std::string> runs_dir;
   std::optional<std::string> color;
   bool json = false;
 };
 
-CommandLine lint_command_line(LintWords& words) {
+CommandLine lint_command_line(LintArgs& words) {
   CommandLine line("lint", "lint FILE... [flags]",
                    "reads scenarios without running them, and tells everything that is wrong.",
                    {{"lint scenarios/raft", "all of a folder"},
@@ -62,13 +62,13 @@ void take(const LoadedScenario& loaded, LintCount& count) {
 }
 
 LintCount lint_all(const NamedScenarios& named, const std::vector<SetOption>& sets,
-                   const Rooms& rooms, Surroundings& around) {
+                   const ProtocolSpecs& specs, Environment& env) {
   LintCount count;
   for (const NamedFile& each : named.files) {
-    take(load_scenario(each.file, rooms, sets, around.shared), count);
+    take(load_scenario(each.file, specs, sets, env.shared), count);
   }
   for (const std::string& folder : named.empty_folders) {
-    around.err << listed_line("warning: ", empty_folder_text(folder));
+    env.err << listed_line("warning: ", empty_folder_text(folder));
     count.exit = worse(count.exit, ExitCode::inconclusive);
   }
   return count;
@@ -76,43 +76,43 @@ LintCount lint_all(const NamedScenarios& named, const std::vector<SetOption>& se
 
 }  // namespace
 
-ExitCode cmd_lint(const Words& arguments, const Rooms& rooms, Surroundings& around) {
-  LintWords words;
+ExitCode cmd_lint(const Args& arguments, const ProtocolSpecs& specs, Environment& env) {
+  LintArgs words;
   CommandLine line = lint_command_line(words);
   ExitCode exit = ExitCode::ok;
-  if (!read_arguments(line, arguments, around, exit)) return exit;
-  const Style plain = style_for(around, "auto", around.err_is_terminal);
+  if (!read_arguments(line, arguments, env, exit)) return exit;
+  const Style plain = style_for(env, "auto", env.err_is_terminal);
   const std::string color = words.color.value_or("auto");
   if (const auto error = check_color(color)) {
-    return tell_usage_error(*error, line.usage(), plain, around);
+    return report_usage_error(*error, line.usage(), plain, env);
   }
   std::vector<SetOption> sets;
   if (const auto error = read_sets(words.sets, sets)) {
-    return tell_usage_error(*error, line.usage(), plain, around);
+    return report_usage_error(*error, line.usage(), plain, env);
   }
-  const auto named = named_scenarios(words.files, runs_folder(words.runs_dir, around), around);
+  const auto named = named_scenarios(words.files, runs_folder(words.runs_dir, env), env);
   if (!named) return ExitCode::not_found;
-  const LintCount count = lint_all(*named, sets, permitted_protocols(rooms, around), around);
+  const LintCount count = lint_all(*named, sets, permitted_protocols(specs, env), env);
   if (words.json) {
     Json document = {{"format", "sim-lint"}, {"version", 1}, {"diagnostics", Json::array()}};
     for (const Diagnostic& each : count.all)
       document["diagnostics"].push_back(diagnostic_json(each));
     document["passed"] = count.good;
     document["failed"] = count.bad;
-    around.out << document.dump(2, ' ', false, Json::error_handler_t::replace) << '\n';
+    env.out << document.dump(2, ' ', false, Json::error_handler_t::replace) << '\n';
     return count.exit;
   }
-  const Style style = style_for(around, color, around.out_is_terminal);
+  const Style style = style_for(env, color, env.out_is_terminal);
   for (const Diagnostic& each : count.all) {
-    around.out << for_terminal(style, render(each, style.color)) << '\n';
+    env.out << for_terminal(style, render(each, style.color)) << '\n';
   }
-  if (!count.all.empty()) around.out << summary_text(count.all, count.left_out) << '\n';
-  around.out << counts_line(count.good, count.bad, 0) << std::flush;
+  if (!count.all.empty()) env.out << summary_text(count.all, count.left_out) << '\n';
+  env.out << counts_line(count.good, count.bad, 0) << std::flush;
   return count.exit;
 }
 
 std::string lint_help() {
-  LintWords words;
+  LintArgs words;
   return lint_command_line(words).help();
 }
 

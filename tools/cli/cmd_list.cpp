@@ -31,18 +31,18 @@ struct Entry {
 };
 using Entries = std::vector<Entry>;
 
-struct ListWords {
-  Words what;
+struct ListArgs {
+  Args what;
   bool json = false;
 };
 
-const Words& list_names() {
-  static const Words names = {"scenarios", "protocols", "workloads", "faults",  "steps",
+const Args& list_names() {
+  static const Args names = {"scenarios", "protocols", "workloads", "faults",  "steps",
                               "checkers",  "models",    "lattice",   "formats", "codes"};
   return names;
 }
 
-CommandLine list_command_line(ListWords& words) {
+CommandLine list_command_line(ListArgs& words) {
   CommandLine line(
       "list", "list WHAT [NAME [NAME] | FOLDER]",
       "says what there is of " + listed(list_names()) + '.',
@@ -63,37 +63,37 @@ std::string first_sentence(const std::string& about) {
   return end == std::string::npos ? about : about.substr(0, end + 1);
 }
 
-Entry entry_of(const std::string& name, const std::filesystem::path& file, const Rooms& rooms) {
-  const LoadedScenario loaded = load_scenario(file, rooms);
+Entry entry_of(const std::string& name, const std::filesystem::path& file, const ProtocolSpecs& specs) {
+  const LoadedScenario loaded = load_scenario(file, specs);
   return {name, loaded.scenario ? first_sentence(loaded.scenario->about)
                                 : "(not readable: " + as_typed("lint") + ")"};
 }
 
 // Lists the scenarios under `folder` (default: `scenarios`) by path, followed by the bundled
 // scenarios under the names that `sim run` accepts.
-Entries scenarios_in(const std::string& folder, const Words& shared, const Rooms& rooms) {
+Entries scenarios_in(const std::string& folder, const Args& shared, const ProtocolSpecs& specs) {
   namespace fs = std::filesystem;
   const fs::path here = folder.empty() ? "scenarios" : folder;
   Entries entries;
-  for (const fs::path& file : scenarios_below(here)) entries.push_back(entry_of(file, file, rooms));
+  for (const fs::path& file : scenarios_below(here)) entries.push_back(entry_of(file, file, specs));
   for (const std::string& each : shared) {
     const fs::path scenarios = fs::path(each) / "scenarios";
     std::error_code ignored;
     if (fs::equivalent(scenarios / folder, here, ignored)) continue;
     for (const fs::path& file : scenarios_below(scenarios / folder)) {
-      entries.push_back(entry_of(name_below(file, scenarios), file, rooms));
+      entries.push_back(entry_of(name_below(file, scenarios), file, specs));
     }
   }
   return entries;
 }
 
 // Lists a protocol's settings with their defaults and allowed values.
-Entry settings_of(const protocols::Room& room) {
+Entry settings_of(const protocols::ProtocolSpec& spec) {
   Entry settings{"settings", "what nodes.settings may say, and what it says if it does not"};
-  for (const protocols::SettingRow& row : room.settings) {
+  for (const protocols::SettingSpec& row : spec.settings) {
     const bool is_choice = row.kind.find('|') != std::string::npos;
     settings.parts.push_back(
-        {row.name + ": " + row.standard,
+        {row.name + ": " + row.default_value,
          row.about + (is_choice ? " (" + listed(choices_of(row.kind)) + ")" : "")});
   }
   return settings;
@@ -101,48 +101,48 @@ Entry settings_of(const protocols::Room& room) {
 
 // Appends the operator commands, messages, failpoints and roles that script steps and
 // event-triggered faults can refer to.
-void add_words_of_scripts(const protocols::Room& room, Entry& entry) {
-  for (const protocols::CommandRow& command : room.commands) {
+void add_words_of_scripts(const protocols::ProtocolSpec& spec, Entry& entry) {
+  for (const protocols::CommandSpec& command : spec.commands) {
     entry.parts.push_back({"operator: " + command.name, command.about});
   }
-  if (!room.messages.empty()) entry.parts.push_back({"messages", listed(room.messages)});
-  if (!room.marks.empty()) entry.parts.push_back({"marks", listed(room.marks)});
-  if (room.roles && !room.roles->empty()) {
-    entry.parts.push_back({"roles", listed(*room.roles)});
+  if (!spec.messages.empty()) entry.parts.push_back({"messages", listed(spec.messages)});
+  if (!spec.failpoints.empty()) entry.parts.push_back({"marks", listed(spec.failpoints)});
+  if (spec.roles && !spec.roles->empty()) {
+    entry.parts.push_back({"roles", listed(*spec.roles)});
   }
 }
 
-Entries protocols_of(const Rooms& rooms) {
+Entries protocols_of(const ProtocolSpecs& specs) {
   Entries entries;
-  for (const protocols::Room& room : rooms) {
-    Entry entry{room.name, room.about + (room.paper.empty() ? "" : " (" + room.paper + ')')};
-    for (const protocols::VariantRow& variant : room.variants) {
+  for (const protocols::ProtocolSpec& spec : specs) {
+    Entry entry{spec.name, spec.about + (spec.paper.empty() ? "" : " (" + spec.paper + ')')};
+    for (const protocols::VariantSpec& variant : spec.variants) {
       entry.parts.push_back({variant.name, variant.about});
     }
-    if (!room.settings.empty()) entry.parts.push_back(settings_of(room));
-    if (room.serves_with) {
+    if (!spec.settings.empty()) entry.parts.push_back(settings_of(spec));
+    if (spec.serves_with) {
       constexpr std::size_t kNodes = 5;
       entry.parts.push_back(
-          {"promises", "to serve while " + std::to_string(room.serves_with({}, kNodes)) + " of " +
+          {"promises", "to serve while " + std::to_string(spec.serves_with({}, kNodes)) + " of " +
                            std::to_string(kNodes) + " nodes are whole" +
-                           (room.leader_condition ? ", unless a leader has a gray failure" : "")});
+                           (spec.leader_condition ? ", unless a leader has a gray failure" : "")});
     }
-    add_words_of_scripts(room, entry);
+    add_words_of_scripts(spec, entry);
     entries.push_back(std::move(entry));
   }
   return entries;
 }
 
 // Describes a workload and the parameters that a scenario can set.
-Entry entry_of(const WorkloadRow& row) {
+Entry entry_of(const WorkloadSpec& row) {
   Entry entry{std::string(row.name),
               std::string(row.about) + " (" + std::string(row.records) + ")"};
-  for (const NumberRow& number : row.numbers) {
-    entry.parts.push_back({std::string(number.name) + ": " + std::to_string(number.standard),
+  for (const NumberSpec& number : row.numbers) {
+    entry.parts.push_back({std::string(number.name) + ": " + std::to_string(number.default_value),
                            std::string(number.about)});
   }
   std::string mix;
-  for (const MixRow& part : row.mix) {
+  for (const MixSpec& part : row.mix) {
     mix += (mix.empty() ? "" : ", ") + std::string(part.name) + ": " +
            std::to_string(part.percent) + "%";
   }
@@ -153,7 +153,7 @@ Entry entry_of(const WorkloadRow& row) {
 // Lists the supported consistency models, each with the weaker models that it directly implies.
 Entries lattice_entries() {
   Entries entries;
-  for (const checkers::LatticeRow& row : checkers::lattice()) {
+  for (const checkers::LatticeSpec& row : checkers::lattice()) {
     Entry entry{std::string(row.name), std::string(row.about)};
     std::string implied;
     for (const std::string_view weaker : row.implies) {
@@ -165,23 +165,23 @@ Entries lattice_entries() {
   return entries;
 }
 
-Entries entries_of(const std::string& what, const Rooms& rooms) {
+Entries entries_of(const std::string& what, const ProtocolSpecs& specs) {
   Entries entries;
-  if (what == "protocols") return protocols_of(rooms);
+  if (what == "protocols") return protocols_of(specs);
   if (what == "workloads") {
-    for (const WorkloadRow& row : workload_table()) entries.push_back(entry_of(row));
+    for (const WorkloadSpec& row : workload_table()) entries.push_back(entry_of(row));
   } else if (what == "faults") {
-    for (const sim::FaultRow& row : sim::fault_table()) {
+    for (const sim::FaultSpec& row : sim::fault_table()) {
       entries.push_back(
           {std::string(row.kind), std::string(row.about), {{"example", std::string(row.example)}}});
     }
   } else if (what == "steps") {
-    for (const StepRow& row : step_table()) {
+    for (const StepSpec& row : step_table()) {
       entries.push_back(
           {std::string(row.word), std::string(row.about), {{"example", std::string(row.example)}}});
     }
   } else if (what == "checkers") {
-    for (const checkers::CheckerRow& row : checkers::checkers()) {
+    for (const checkers::CheckerSpec& row : checkers::checkers()) {
       entries.push_back({std::string(row.name), std::string(row.about)});
     }
   } else if (what == "lattice") {
@@ -191,7 +191,7 @@ Entries entries_of(const std::string& what, const Rooms& rooms) {
       entries.push_back({std::string(row.name), std::string(row.about)});
     }
   } else if (what == "models") {
-    for (const checkers::ModelRow& row : checkers::linearizability_models()) {
+    for (const checkers::ModelSpec& row : checkers::linearizability_models()) {
       entries.push_back({std::string(row.name), std::string(row.about)});
     }
   } else {
@@ -229,7 +229,7 @@ Json entries_json(const Entries& entries) {
 
 // Reduces `entries` to the entry called `name`, or returns an error if there is none.
 std::optional<UsageError> pick(const std::string& what, const std::string& name, Entries& entries) {
-  Words names;
+  Args names;
   for (const Entry& entry : entries) names.push_back(entry.name);
   const auto found = std::find(names.begin(), names.end(), name);
   if (found != names.end()) {
@@ -242,7 +242,7 @@ std::optional<UsageError> pick(const std::string& what, const std::string& name,
 }
 
 // Returns an error if the requested list does not exist or was given too many names.
-std::optional<UsageError> problem_with(const Words& asked) {
+std::optional<UsageError> problem_with(const Args& asked) {
   const std::string& what = asked.front();
   if (std::find(list_names().begin(), list_names().end(), what) == list_names().end()) {
     const std::string meant = probably_meant(what, list_names());
@@ -253,63 +253,63 @@ std::optional<UsageError> problem_with(const Words& asked) {
 }
 
 // Prints the difference between two consistency models, which may be given by their aliases.
-std::optional<UsageError> tell_difference(const ListWords& words, Surroundings& around) {
+std::optional<UsageError> report_difference(const ListArgs& words, Environment& env) {
   const std::string from(checkers::registered_name(words.what[1]));
   const std::string to(checkers::registered_name(words.what[2]));
   for (const std::string& name : {from, to}) {
     Entries entries = lattice_entries();
     if (const auto error = pick("lattice", name, entries)) return error;
   }
-  const Style style = style_for(around, "never", false);
-  around.out << (words.json ? Json({{"lattice", difference_json(from, to)}}).dump(2) + '\n'
+  const Style style = style_for(env, "never", false);
+  env.out << (words.json ? Json({{"lattice", difference_json(from, to)}}).dump(2) + '\n'
                             : for_terminal(style, difference_text(style, from, to)));
   return std::nullopt;
 }
 
 }  // namespace
 
-ExitCode cmd_list(const Words& arguments, const Rooms& rooms, Surroundings& around) {
-  ListWords words;
+ExitCode cmd_list(const Args& arguments, const ProtocolSpecs& specs, Environment& env) {
+  ListArgs words;
   CommandLine line = list_command_line(words);
   ExitCode exit = ExitCode::ok;
-  if (!read_arguments(line, arguments, around, exit)) return exit;
-  const Style style = style_for(around, "auto", around.err_is_terminal);
+  if (!read_arguments(line, arguments, env, exit)) return exit;
+  const Style style = style_for(env, "auto", env.err_is_terminal);
   std::optional<UsageError> error = problem_with(words.what);
   const bool are_two = !error && words.what.size() == 3;
-  if (are_two) error = tell_difference(words, around);
-  if (error) return tell_usage_error(*error, line.usage(), style, around);
+  if (are_two) error = report_difference(words, env);
+  if (error) return report_usage_error(*error, line.usage(), style, env);
   if (are_two) return ExitCode::ok;
   const std::string& what = words.what.front();
   const bool has_second = words.what.size() == 2;
   Entries entries;
   if (what == "scenarios") {
     const std::string folder = has_second ? words.what[1] : "";
-    entries = scenarios_in(folder, around.shared, rooms);
+    entries = scenarios_in(folder, env.shared, specs);
     if (entries.empty()) {
-      around.err << style.painted(Tint::bad, "error:") << " there is no scenario in "
+      env.err << style.painted(Tint::bad, "error:") << " there is no scenario in "
                  << (has_second ? folder : "scenarios") << ", and none came with sim\n";
       return ExitCode::not_found;
     }
   } else {
-    entries = entries_of(what, rooms);
+    entries = entries_of(what, specs);
     if (has_second) {
       if (what == "lattice") words.what[1] = checkers::registered_name(words.what[1]);
       error = pick(what, words.what[1], entries);
-      if (error) return tell_usage_error(*error, line.usage(), style, around);
+      if (error) return report_usage_error(*error, line.usage(), style, env);
     }
   }
   if (words.json) {
-    around.out << Json({{what, entries_json(entries)}}).dump(2) << '\n';
+    env.out << Json({{what, entries_json(entries)}}).dump(2) << '\n';
     return ExitCode::ok;
   }
   std::string out;
   print(entries, 0, out);
-  around.out << for_terminal(style_for(around, "never", false), out);
+  env.out << for_terminal(style_for(env, "never", false), out);
   return ExitCode::ok;
 }
 
 std::string list_help() {
-  ListWords words;
+  ListArgs words;
   return list_command_line(words).help();
 }
 

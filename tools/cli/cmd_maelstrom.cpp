@@ -11,8 +11,8 @@ namespace {
 
 struct MaelstromFlags {
   MaelstromTest test;
-  Words positionals;
-  Words ignored;
+  Args positionals;
+  Args ignored;
   bool is_ignored = false;
   std::optional<std::string> test_count, seed, runs_dir;
 };
@@ -30,7 +30,7 @@ void add_cluster(MaelstromTest& test, CommandLine& line) {
            test.concurrency);
 }
 
-void add_surroundings(MaelstromTest& test, CommandLine& line) {
+void add_environment(MaelstromTest& test, CommandLine& line) {
   line.add({"--nemesis", "FAULTS", "partition, kill, pause"}, test.nemesis);
   line.add({"--nemesis-interval", "SECONDS", "between faults, in the mean; default: 10"},
            test.nemesis_interval);
@@ -52,7 +52,7 @@ CommandLine maelstrom_command_line(MaelstromFlags& flags) {
   line.add_positionals("test", flags.positionals, 1, 0);
   MaelstromTest& test = flags.test;
   add_cluster(test, line);
-  add_surroundings(test, line);
+  add_environment(test, line);
   line.add({"--key-count", "N", "keys that are asked for at once"}, test.key_count);
   line.add({"--max-txn-length", "N", "parts of a transaction at most"}, test.max_txn_length);
   line.add({"--availability", "SHARE", "total, or the share of time in which clients are served"},
@@ -80,12 +80,12 @@ std::optional<UsageError> objection(const MaelstromFlags& flags) {
 
 }  // namespace
 
-ExitCode cmd_maelstrom(const Words& arguments, const Rooms& rooms, Surroundings& around) {
+ExitCode cmd_maelstrom(const Args& arguments, const ProtocolSpecs& specs, Environment& env) {
   MaelstromFlags flags;
   CommandLine line = maelstrom_command_line(flags);
   ExitCode exit = ExitCode::ok;
-  if (!read_arguments(line, arguments, around, exit)) return exit;
-  const Style style = style_for(around, "auto", around.err_is_terminal);
+  if (!read_arguments(line, arguments, env, exit)) return exit;
+  const Style style = style_for(env, "auto", env.err_is_terminal);
   std::optional<UsageError> error = objection(flags);
   std::string problem;
   std::string scenario;
@@ -94,20 +94,20 @@ ExitCode cmd_maelstrom(const Words& arguments, const Rooms& rooms, Surroundings&
     scenario = scenario_of(flags.test, problem);
     if (!problem.empty()) error = UsageError{"CLI006", problem};
   }
-  if (error) return tell_usage_error(*error, line.usage(), style, around);
-  const std::filesystem::path runs = runs_folder(flags.runs_dir, around);
+  if (error) return report_usage_error(*error, line.usage(), style, env);
+  const std::filesystem::path runs = runs_folder(flags.runs_dir, env);
   const std::filesystem::path file =
       runs / "maelstrom" / (flags.test.workload.value_or("lin-kv") + ".yaml");
   std::error_code ignored;  // the write below reports a clearer error
   std::filesystem::create_directories(file.parent_path(), ignored);
-  if (const std::string failed = write_whole_file(file, scenario); !failed.empty()) {
-    around.err << "error[SIM002]: " << failed << '\n';
+  if (const std::string failed = write_file_atomically(file, scenario); !failed.empty()) {
+    env.err << "error[SIM002]: " << failed << '\n';
     return ExitCode::output_lost;
   }
-  Words run = {file.string(), "--runs-dir", runs.string()};
+  Args run = {file.string(), "--runs-dir", runs.string()};
   if (flags.seed) run.insert(run.end(), {"--seed", *flags.seed});
   if (flags.test_count) run.insert(run.end(), {"--seeds", "1.." + *flags.test_count});
-  return cmd_run(run, rooms, around);
+  return cmd_run(run, specs, env);
 }
 
 std::string maelstrom_help() {

@@ -11,13 +11,13 @@ namespace {
 
 namespace fs = std::filesystem;
 
-struct NewWords {
-  Words names;
+struct NewArgs {
+  Args names;
   std::optional<std::string> from;
   std::optional<std::string> language;
 };
 
-CommandLine new_command_line(NewWords& words) {
+CommandLine new_command_line(NewArgs& words) {
   CommandLine line("new", "new NAME [flags]",
                    "makes a project for a protocol of your own: a program with every command of "
                    "sim, a protocol of twenty lines with a bug, and scenarios that find it.",
@@ -63,26 +63,26 @@ void copy_python(const fs::path& shared, const std::string& name, FolderDraft& d
 }
 
 // Copies a built-in protocol and its scenarios, moving the code into a new namespace.
-void copy_room(const fs::path& shared, const std::string& room, const std::string& name,
+void copy_protocol(const fs::path& shared, const std::string& protocol_name, const std::string& name,
                FolderDraft& draft) {
-  Renames renames = {{"#include \"protocols/" + room + "/", "#include \""},
-                     {"protocols::" + room, "protocols::" + name},
-                     {"room.name = \"" + room + '"', "room.name = \"" + name + '"'}};
+  Renames renames = {{"#include \"protocols/" + protocol_name + "/", "#include \""},
+                     {"protocols::" + protocol_name, "protocols::" + name},
+                     {"spec.name = \"" + protocol_name + '"', "spec.name = \"" + name + '"'}};
   for (const char* folder : {"sim/", "protocols/"}) {
     renames.emplace_back(std::string("#include \"") + folder,
                          std::string("#include \"ordeal/") + folder);
   }
-  copy_into(draft, shared / "protocols" / room, "src", renames);
-  copy_into(draft, shared / "scenarios" / room, "scenarios", {{"run: " + room, "run: " + name}});
+  copy_into(draft, shared / "protocols" / protocol_name, "src", renames);
+  copy_into(draft, shared / "scenarios" / protocol_name, "scenarios", {{"run: " + protocol_name, "run: " + name}});
   copy_into(draft, shared / "example/keeper/CMakeLists.txt", "CMakeLists.txt", {{"keeper", name}});
   write_into(draft, "src/main.cpp",
-             "#include \"ordeal/tools/cli/cli.hpp\"\n#include \"room.hpp\"\n\n"
+             "#include \"ordeal/tools/cli/cli.hpp\"\n#include \"spec.hpp\"\n\n"
              "int main(int argc, char** argv) {\n"
              "  return ordeal::tools::run_cli(argc, argv, {ordeal::protocols::" +
-                 name + "::room()});\n}\n");
+                 name + "::spec()});\n}\n");
 }
 
-std::optional<UsageError> check(const NewWords& words, const fs::path& shared) {
+std::optional<UsageError> check(const NewArgs& words, const fs::path& shared) {
   const std::string& name = words.names.front();
   if (!is_name(name)) {
     return UsageError{"CLI006", '"' + name +
@@ -96,12 +96,12 @@ std::optional<UsageError> check(const NewWords& words, const fs::path& shared) {
                                     : "--language takes cpp or python, not \"" + language + '"'};
   }
   std::error_code ignored;
-  if (!words.from || fs::exists(shared / "protocols" / *words.from / "room.cpp", ignored)) {
+  if (!words.from || fs::exists(shared / "protocols" / *words.from / "spec.cpp", ignored)) {
     return std::nullopt;
   }
   std::vector<std::string> known;
   for (const auto& entry : fs::directory_iterator(shared / "protocols", ignored)) {
-    if (fs::exists(entry.path() / "room.cpp", ignored)) known.push_back(entry.path().filename());
+    if (fs::exists(entry.path() / "spec.cpp", ignored)) known.push_back(entry.path().filename());
   }
   std::sort(known.begin(), known.end());
   return UsageError{"CLI006", "sim has no protocol \"" + *words.from + "\" to copy" +
@@ -110,20 +110,20 @@ std::optional<UsageError> check(const NewWords& words, const fs::path& shared) {
 
 }  // namespace
 
-ExitCode cmd_new(const Words& arguments, const Rooms& /*rooms*/, Surroundings& around) {
-  NewWords words;
+ExitCode cmd_new(const Args& arguments, const ProtocolSpecs& /*rooms*/, Environment& env) {
+  NewArgs words;
   CommandLine line = new_command_line(words);
   ExitCode exit = ExitCode::ok;
-  if (!read_arguments(line, arguments, around, exit)) return exit;
-  const Style style = style_for(around, "auto", around.err_is_terminal);
+  if (!read_arguments(line, arguments, env, exit)) return exit;
+  const Style style = style_for(env, "auto", env.err_is_terminal);
   const std::string error = style.painted(Tint::bad, "error:") + ' ';
-  const fs::path shared = find_shared(around, "example/keeper").parent_path().parent_path();
+  const fs::path shared = find_shared(env, "example/keeper").parent_path().parent_path();
   if (shared.empty()) {
-    around.err << error << "the example that is copied did not come with this program\n";
+    env.err << error << "the example that is copied did not come with this program\n";
     return ExitCode::not_found;
   }
   if (const auto wrong = check(words, shared)) {
-    return tell_usage_error(*wrong, line.usage(), style, around);
+    return report_usage_error(*wrong, line.usage(), style, env);
   }
   const std::string& name = words.names.front();
   FolderDraft draft{fs::path(name)};
@@ -132,27 +132,27 @@ ExitCode cmd_new(const Words& arguments, const Rooms& /*rooms*/, Surroundings& a
   const bool is_python = words.language == "python";
   if (draft.error().empty()) {
     if (words.from) {
-      copy_room(shared, *words.from, name, draft);
+      copy_protocol(shared, *words.from, name, draft);
     } else {
       (is_python ? copy_python : copy_example)(shared, name, draft);
     }
   }
   if (!draft.error().empty() || !draft.publish()) {
-    around.err << listed_line(error, name + "/ was not made: " + draft.error());
+    env.err << listed_line(error, name + "/ was not made: " + draft.error());
     return ExitCode::output_lost;
   }
-  around.out << "made " << name << "/; what comes next:\n  cd " << name << '\n';
+  env.out << "made " << name << "/; what comes next:\n  cd " << name << '\n';
   if (is_python) {
-    around.out << "  sim run " << name << ".yaml\n";
+    env.out << "  sim run " << name << ".yaml\n";
   } else {
-    around.out << "  cmake -B build && cmake --build build\n  ./build/" << name
+    env.out << "  cmake -B build && cmake --build build\n  ./build/" << name
                << " run scenarios\n";
   }
   return ExitCode::ok;
 }
 
 std::string new_help() {
-  NewWords words;
+  NewArgs words;
   return new_command_line(words).help();
 }
 

@@ -17,11 +17,11 @@
 namespace ordeal::tools {
 namespace {
 
-struct OpenWords : ReferenceWords {
+struct OpenArgs : ReferenceArgs {
   std::optional<std::string> output;
 };
 
-CommandLine open_command_line(OpenWords& words) {
+CommandLine open_command_line(OpenArgs& words) {
   CommandLine line("open", "open REF [flags]",
                    "makes a run's picture, a page with all that happened, and opens it in the "
                    "browser where there is one.",
@@ -34,7 +34,7 @@ CommandLine open_command_line(OpenWords& words) {
   return line;
 }
 
-std::string place_of(const OpenWords& words, const ReferencedRun& run) {
+std::string place_of(const OpenArgs& words, const ReferencedRun& run) {
   if (words.output) return *words.output;
   if (run.stored) return (run.stored->folder / kPictureFile).string();
   return run.scenario.scenario.name + '_' + std::to_string(run.seed) + ".html";
@@ -42,18 +42,18 @@ std::string place_of(const OpenWords& words, const ReferencedRun& run) {
 
 // For a violation, tries to find a minimal counterexample. If the scenario has no randomness, and
 // so is already reduced, instead marks the necessary faults in `run.record` and returns nullopt.
-std::optional<Shrunk> find_need(const ReadyScenario& ready, FinishedRun& run,
+std::optional<ShrinkResult> find_need(const ReadyScenario& ready, FinishedRun& run,
                                 sim::StackPool& stacks) {
   if (run.result.verdict != RunVerdict::violation || RunWatch::interrupted()) return {};
-  if (ready.scenario.luck == sim::Luck::drawn) {
-    return quick_small_run(alone(ready.scenario, run.result.seed, {}), *ready.room, run.record);
+  if (ready.scenario.randomness == sim::Randomness::drawn) {
+    return quick_small_run(alone(ready.scenario, run.result.seed, {}), *ready.spec, run.record);
   }
   if (run.result.faults.size() > kBlamedFaultsMax) return {};
   RunOptions options;
   options.seed = run.result.seed;
   options.stacks = &stacks;
   options.on_world = RunWatch::hook();
-  const std::vector<Blame> blames = blame_faults(ready.scenario, *ready.room, run.result, options);
+  const std::vector<FaultAttribution> blames = blame_faults(ready.scenario, *ready.spec, run.result, options);
   for (std::size_t i = 0; i < blames.size(); ++i) run.record.faults[i].needed = blames[i].needed;
   return {};
 }
@@ -62,24 +62,24 @@ std::optional<Shrunk> find_need(const ReadyScenario& ready, FinishedRun& run,
 std::string picture_of(const ReferencedRun& asked) {
   const ReadyScenario& ready = asked.scenario;
   sim::StackPool stacks(ready.scenario.stack_size);
-  const RunWish wish{asked.seed, {}, false, false};
-  FinishedRun run = perform(ready, wish, stacks);
-  find_causes(ready, wish, run, stacks);
+  const PerformOptions requested{asked.seed, {}, false, false};
+  FinishedRun run = perform(ready, requested, stacks);
+  find_causes(ready, requested, run, stacks);
   find_borders(ready, run);
-  const std::optional<Shrunk> small = find_need(ready, run, stacks);
-  const TracedRun traced_run = traced(ready, wish, run.result, stacks);
+  const std::optional<ShrinkResult> small = find_need(ready, run, stacks);
+  const TracedRun traced_run = traced(ready, requested, run.result, stacks);
   const Style plain{.color = false, .unicode = true};
   const std::string again =
       as_typed("run " + shell_word(ready.file) + " --seed " + std::to_string(asked.seed));
-  return run_picture({ready.scenario, *ready.room, run.result, run.record, traced_run.space_time,
+  return run_picture({ready.scenario, *ready.spec, run.result, run.record, traced_run.space_time,
                       again, run_page({plain, ready.scenario, run.result, run.record, {}, {}, ""}),
                       small ? &*small : nullptr, traced_run.counts});
 }
 
 // Opens `file` with `xdg-open` if there is a graphical desktop and stdout is a terminal.
-void show_in_browser(const std::string& file, const Surroundings& around) {
-  const bool has_desktop = around.has("DISPLAY") || around.has("WAYLAND_DISPLAY");
-  if (!has_desktop || !around.out_is_terminal) return;
+void show_in_browser(const std::string& file, const Environment& env) {
+  const bool has_desktop = env.has("DISPLAY") || env.has("WAYLAND_DISPLAY");
+  if (!has_desktop || !env.out_is_terminal) return;
   std::string program = "xdg-open", argument = file;
   char* const arguments[] = {program.data(), argument.data(), nullptr};
   pid_t process = 0;
@@ -91,28 +91,28 @@ void show_in_browser(const std::string& file, const Surroundings& around) {
 
 }  // namespace
 
-ExitCode cmd_open(const Words& arguments, const Rooms& rooms, Surroundings& around) {
-  OpenWords words;
+ExitCode cmd_open(const Args& arguments, const ProtocolSpecs& specs, Environment& env) {
+  OpenArgs words;
   CommandLine line = open_command_line(words);
   ExitCode exit = ExitCode::ok;
-  const auto run = read_reference(line, words, arguments, rooms, around, exit);
+  const auto run = read_reference(line, words, arguments, specs, env, exit);
   if (!run) return exit;
   RunWatch::forget_interrupt();
   const RunWatch watch(&end_spinning);
   const std::string picture = picture_of(*run);
   if (const int signal = RunWatch::interrupted()) return interrupted_by(signal);
   const std::string file = place_of(words, *run);
-  if (const std::string problem = write_whole_file(file, picture); !problem.empty()) {
-    around.err << listed_line("error: ", problem);
+  if (const std::string problem = write_file_atomically(file, picture); !problem.empty()) {
+    env.err << listed_line("error: ", problem);
     return ExitCode::output_lost;
   }
-  around.out << file << '\n' << std::flush;
-  show_in_browser(file, around);
+  env.out << file << '\n' << std::flush;
+  show_in_browser(file, env);
   return ExitCode::ok;
 }
 
 std::string open_help() {
-  OpenWords words;
+  OpenArgs words;
   return open_command_line(words).help();
 }
 

@@ -63,12 +63,12 @@ void withdraw_unsupported_verdict(const Recording& recording, checkers::Report& 
 
 class RecordSession {
  public:
-  RecordSession(const RecordWords& words, RecordRequest request, Surroundings& around)
+  RecordSession(const RecordArgs& words, RecordRequest request, Environment& env)
       : words_(words),
         request_(std::move(request)),
-        around_(around),
-        style_(style_for(around, words.color.value_or("auto"), around.out_is_terminal)),
-        err_style_(style_for(around, words.color.value_or("auto"), around.err_is_terminal)) {}
+        env_(env),
+        style_(style_for(env, words.color.value_or("auto"), env.out_is_terminal)),
+        err_style_(style_for(env, words.color.value_or("auto"), env.err_is_terminal)) {}
 
   ExitCode run() {
     std::error_code error;
@@ -78,13 +78,13 @@ class RecordSession {
       create_new_folder(request_.folder, error);
     }
     if (error) {
-      complain("cannot make the folder " + request_.folder + ": " + error.message());
+      print_error("cannot make the folder " + request_.folder + ": " + error.message());
       return ExitCode::output_lost;
     }
     for (std::size_t i = 0; i < request_.holds.size(); ++i) {
       const std::string file = request_.plan_of(i).file;
       if (!std::filesystem::exists(file, error)) continue;
-      complain(file + " is there already: name another folder with --output");
+      print_error(file + " is there already: name another folder with --output");
       return ExitCode::usage;
     }
     const ExitCode exit = request_.holds.size() == 1 ? record_once() : record_each();
@@ -99,16 +99,16 @@ class RecordSession {
     if (latest_.history.history) {
       std::string text = recording_text(latest_.history, latest_.silence);
       if (latest_.retried > 0) text += hanging("  retried ", counted(latest_.retried, "operation"));
-      around_.out << for_terminal(style_, text + '\n');
+      env_.out << for_terminal(style_, text + '\n');
     }
-    return show(judge(plan.file));
+    return show(evaluate(plan.file));
   }
 
   // Prints the same report as `sim check` would for `file`, and returns its exit code.
   ExitCode show(const CheckedFile& file) {
-    CheckWords words;
+    CheckArgs words;
     words.color = words_.color;
-    CheckSession session(words, false, around_);
+    CheckSession session(words, false, env_);
     session.show(file);
     if (words_.picture) session.draw(file, *words_.picture);
     return session.finish();
@@ -121,28 +121,28 @@ class RecordSession {
     bool is_complete = true;
     for (std::size_t i = 0; i < request_.holds.size() && latest_.signal == 0 && is_complete; ++i) {
       const RecordingPlan plan = request_.plan_of(i);
-      around_.err << "the fault is held for " << request_.holds[i] << '\n';
+      env_.err << "the fault is held for " << request_.holds[i] << '\n';
       is_complete = make(plan);
       if (!is_complete) break;
       is_complete = !latest_.is_server_lost;
-      const CheckedFile file = judge(plan.file);
+      const CheckedFile file = evaluate(plan.file);
       counts.add(file);
-      if (file.outcome != CheckedFile::Outcome::judged) return show(file);
+      if (file.outcome != CheckedFile::Outcome::evaluated) return show(file);
       rows.push_back(row_of(request_.holds[i], file));
       const bool is_first = violation.empty() && file.verdict() == checkers::Verdict::kInvalid;
       if (is_first) violation = plan.file;
       if (words_.picture && (is_first || i == 0)) draw(file);
     }
     if (rows.empty()) return ExitCode::inconclusive;
-    around_.out << for_terminal(style_, sweep_table(rows, request_.patiences) + '\n');
+    env_.out << for_terminal(style_, sweep_table(rows, request_.timeout_count) + '\n');
     if (!violation.empty()) {
-      around_.out << command_lines("  why  ", recheck_command(violation, request_.check));
+      env_.out << command_lines("  why  ", recheck_command(violation, request_.check));
     }
-    around_.out << listed_line("", counts.line());
+    env_.out << listed_line("", counts.line());
     return is_complete ? counts.exit() : worse(counts.exit(), ExitCode::inconclusive);
   }
 
-  CheckedFile judge(const std::string& file) {
+  CheckedFile evaluate(const std::string& file) {
     CheckRequest request = request_.check;
     request.picture = words_.picture.has_value();
     if (request_.holds.size() == 1) request.border.emplace();
@@ -160,25 +160,25 @@ class RecordSession {
       verdict += "  " + report.code + ' ' + report.title.substr(0, report.title.find(':'));
     }
     return {hold, verdict, history.operations().size(), latest_.silence,
-            harms_by_patience(history, request_.plan.clients, request_.patiences.size())};
+            lost_writes_by_timeout(history, request_.plan.clients, request_.timeout_count.size())};
   }
 
   void draw(const CheckedFile& file) {
     const WrittenPicture written = write_picture(file, *words_.picture);
-    if (!written.error.empty()) complain(written.error);
+    if (!written.error.empty()) print_error(written.error);
   }
 
   // Makes one recording. Prints an error and returns false if there is no usable history to check.
   bool make(RecordingPlan plan) {
-    if (around_.err_is_terminal) {
+    if (env_.err_is_terminal) {
       plan.on_progress = [this](std::int64_t time_ns, std::uint64_t operations) {
-        around_.err << erase_line() << simulated_text(time_ns) << "  "
+        env_.err << erase_line() << simulated_text(time_ns) << "  "
                     << counted(operations, "operation") << std::flush;
       };
     }
     latest_ = record(plan);
-    if (around_.err_is_terminal) around_.err << erase_line() << std::flush;
-    tell(latest_);
+    if (env_.err_is_terminal) env_.err << erase_line() << std::flush;
+    print_outcome(latest_);
     if (latest_.operations == 0) {  // clean up, e.g. after a mistyped command
       std::error_code ignored;
       std::filesystem::remove(plan.file, ignored);
@@ -188,9 +188,9 @@ class RecordSession {
   }
 
   // Prints the recording's errors and warnings to stderr.
-  void tell(const Recording& recording) {
-    if (!recording.error.empty()) complain(recording.error);
-    for (const std::string& failure : recording.fault_failures) complain(failure);
+  void print_outcome(const Recording& recording) {
+    if (!recording.error.empty()) print_error(recording.error);
+    for (const std::string& failure : recording.fault_failures) print_error(failure);
     for (const std::string& warning : recording.warnings) warn(warning);
     if (request_.plan.retries > 0 && recording.retried == 0 && recording.error.empty()) {
       warn("--retries had no effect: no operation had an unknown outcome");
@@ -209,18 +209,18 @@ class RecordSession {
       warn("clients answered " + counted(count, "time") + ": " + line);
     }
     if (recording.error.empty() && recording.oddities.empty()) return;
-    for (const std::string& line : recording.complaints)
-      around_.err << "  stderr: " << line << '\n';
+    for (const std::string& line : recording.stderr_lines)
+      env_.err << "  stderr: " << line << '\n';
   }
 
-  void complain(const std::string& text) {
-    around_.err << listed_line(err_style_.painted(Tint::bad, "error:") + ' ', text);
+  void print_error(const std::string& text) {
+    env_.err << listed_line(err_style_.painted(Tint::bad, "error:") + ' ', text);
   }
-  void warn(const std::string& text) { around_.err << listed_line("warning: ", text); }
+  void warn(const std::string& text) { env_.err << listed_line("warning: ", text); }
 
-  const RecordWords& words_;
+  const RecordArgs& words_;
   RecordRequest request_;
-  Surroundings& around_;
+  Environment& env_;
   Style style_;
   Style err_style_;
   Recording latest_;
@@ -228,23 +228,23 @@ class RecordSession {
 
 }  // namespace
 
-ExitCode cmd_record(const Words& arguments, const Rooms& /*rooms*/, Surroundings& around) {
-  RecordWords words;
+ExitCode cmd_record(const Args& arguments, const ProtocolSpecs& /*rooms*/, Environment& env) {
+  RecordArgs words;
   CommandLine line = record_command_line(words);
   const auto dashes = std::ranges::find(arguments, "--");
   if (dashes != arguments.end()) words.command.assign(dashes + 1, arguments.end());
   ExitCode exit = ExitCode::ok;
-  if (!read_arguments(line, {arguments.begin(), dashes}, around, exit)) return exit;
+  if (!read_arguments(line, {arguments.begin(), dashes}, env, exit)) return exit;
   RecordRequest request;
   if (const auto error = read_record_words(words, request)) {
-    const Style style = style_for(around, "auto", around.err_is_terminal);
-    return tell_usage_error(*error, line.usage(), style, around);
+    const Style style = style_for(env, "auto", env.err_is_terminal);
+    return report_usage_error(*error, line.usage(), style, env);
   }
-  return RecordSession(words, std::move(request), around).run();
+  return RecordSession(words, std::move(request), env).run();
 }
 
 std::string record_help() {
-  RecordWords words;
+  RecordArgs words;
   return record_command_line(words).help();
 }
 

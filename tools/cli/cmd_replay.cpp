@@ -17,11 +17,11 @@
 namespace ordeal::tools {
 namespace {
 
-struct ReplayWords : ReferenceWords {
+struct ReplayArgs : ReferenceArgs {
   bool json = false;
 };
 
-CommandLine replay_command_line(ReplayWords& words) {
+CommandLine replay_command_line(ReplayArgs& words) {
   CommandLine line("replay", "replay REF [flags]",
                    "makes a run again and compares it, event by event, with what was kept of it.",
                    {{"replay quiet_cluster@1", "the kept run of that scenario and seed"},
@@ -49,14 +49,14 @@ Comparison compare_with_stored(const ReadyScenario& ready, const StoredRun& stor
   Comparison comparison;
   comparison.name = stored.scenario + '@' + std::to_string(stored.seed);
   comparison.stored_digest = stored.digest;
-  const RunWish wish{stored.seed, {}, false, false};
+  const PerformOptions requested{stored.seed, {}, false, false};
   std::ifstream file(stored.events_file(), std::ios::binary);
   if (file) {
     EventsComparison events(file);
-    comparison.now = perform(ready, wish, stacks, std::bind_front(&EventsComparison::add, &events));
+    comparison.now = perform(ready, requested, stacks, std::bind_front(&EventsComparison::add, &events));
     comparison.difference = events.finish();
   } else {
-    comparison.now = perform(ready, wish, stacks);
+    comparison.now = perform(ready, requested, stacks);
     if (!comparison.is_identical()) {
       comparison.remark = "where they part is not known: its events were not kept";
     }
@@ -73,9 +73,9 @@ Comparison compare_two_runs(const ReferencedRun& run) {
   sim::StackPool stacks(ready.scenario.stack_size);
   Comparison comparison;
   comparison.name = ready.scenario.name + '@' + std::to_string(seed);
-  const RunWish wish{seed, {}, false, false};
-  comparison.now = perform(ready, wish, stacks);
-  comparison.stored_digest = retrace(ready, wish, nullptr, stacks);
+  const PerformOptions requested{seed, {}, false, false};
+  comparison.now = perform(ready, requested, stacks);
+  comparison.stored_digest = retrace(ready, requested, nullptr, stacks);
   comparison.remark = "no run of it is kept; it was run twice";
   if (run.is_other_kept) {
     comparison.remark = "the run that is kept as " + comparison.name +
@@ -123,43 +123,43 @@ Json comparison_json(const Comparison& comparison) {
   return json;
 }
 
-ExitCode tell(const Comparison& comparison, const ReadyScenario& ready, const ReplayWords& words,
-              Surroundings& around) {
+ExitCode print_outcome(const Comparison& comparison, const ReadyScenario& ready, const ReplayArgs& words,
+              Environment& env) {
   const bool identical = comparison.is_identical();
   if (words.json) {
-    around.out << comparison_json(comparison).dump(2, ' ', false, Json::error_handler_t::replace)
+    env.out << comparison_json(comparison).dump(2, ' ', false, Json::error_handler_t::replace)
                << '\n';
   } else {
-    const Style style = style_for(around, words.color.value_or("auto"), around.out_is_terminal);
+    const Style style = style_for(env, words.color.value_or("auto"), env.out_is_terminal);
     std::string page = header_text(style, ready.scenario, comparison.now.record);
     if (!comparison.now.record.title.empty()) {
       const std::string& code = comparison.now.record.code;
       page += hanging("  " + (code.empty() ? "" : code + ": "), comparison.now.record.title);
     }
     page += comparison_text(style, comparison);
-    around.out << for_terminal(style, page) << counts_line(identical, !identical, 0) << std::flush;
+    env.out << for_terminal(style, page) << counts_line(identical, !identical, 0) << std::flush;
   }
   return identical ? ExitCode::ok : ExitCode::broken;
 }
 
 }  // namespace
 
-ExitCode cmd_replay(const Words& arguments, const Rooms& rooms, Surroundings& around) {
-  ReplayWords words;
+ExitCode cmd_replay(const Args& arguments, const ProtocolSpecs& specs, Environment& env) {
+  ReplayArgs words;
   CommandLine line = replay_command_line(words);
   ExitCode exit = ExitCode::ok;
-  const auto run = read_reference(line, words, arguments, rooms, around, exit);
+  const auto run = read_reference(line, words, arguments, specs, env, exit);
   if (!run) return exit;
   RunWatch::forget_interrupt();
   const RunWatch watch(&end_spinning);
   const Comparison comparison =
       run->stored ? compare_with_stored(run->scenario, *run->stored) : compare_two_runs(*run);
   if (const int signal = RunWatch::interrupted()) return interrupted_by(signal);
-  return tell(comparison, run->scenario, words, around);
+  return print_outcome(comparison, run->scenario, words, env);
 }
 
 std::string replay_help() {
-  ReplayWords words;
+  ReplayArgs words;
   return replay_command_line(words).help();
 }
 

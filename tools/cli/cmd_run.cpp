@@ -15,11 +15,11 @@ namespace ordeal::tools {
 namespace {
 
 ReadyScenarios read_named(const std::vector<NamedFile>& named, const RunFlags& flags,
-                          const Rooms& rooms, Surroundings& around) {
-  Words files;
+                          const ProtocolSpecs& specs, Environment& env) {
+  Args files;
   for (const NamedFile& each : named) files.push_back(each.file);
   ReadyScenarios ready =
-      read_scenarios(files, flags.sets, rooms, around, flags.color, "nothing was run");
+      read_scenarios(files, flags.sets, specs, env, flags.color, "nothing was run");
   for (std::size_t i = 0; i < ready.scenarios.size(); ++i) {
     if (named[i].seed) ready.scenarios[i].scenario.seeds = {*named[i].seed, *named[i].seed};
   }
@@ -33,19 +33,19 @@ bool has_search_budget(const Check& check) {
 
 // Returns false, and prints an error, if --budget is given and no check of any scenario reads it.
 bool is_budget_used(const RunFlags& flags, const std::vector<ReadyScenario>& scenarios,
-                    Surroundings& around) {
+                    Environment& env) {
   const auto searches = [](const ReadyScenario& ready) {
     return std::ranges::any_of(ready.scenario.checks, has_search_budget);
   };
   if (!flags.budget || std::ranges::any_of(scenarios, searches)) return true;
-  tell_usage_error({"CLI007",
+  report_usage_error({"CLI007",
                     "--budget has no effect: it applies to checkers that search, such as "
                     "linearizable and serializable. Remove the flag"},
-                   "", style_for(around, "auto", around.err_is_terminal), around);
+                   "", style_for(env, "auto", env.err_is_terminal), env);
   return false;
 }
 
-void tell_checkers(const RunFlags& flags, std::vector<ReadyScenario>& scenarios) {
+void apply_checker_flags(const RunFlags& flags, std::vector<ReadyScenario>& scenarios) {
   for (ReadyScenario& ready : scenarios) {
     for (Check& check : ready.scenario.checks) {
       if (flags.budget && has_search_budget(check)) check.budget = *flags.budget;
@@ -55,9 +55,9 @@ void tell_checkers(const RunFlags& flags, std::vector<ReadyScenario>& scenarios)
   }
 }
 
-void tell_settings(const RunFlags& flags, const ReadyScenario& ready, const SeedChoice& seeds,
-                   Surroundings& around) {
-  around.err << listed_line(
+void report_settings(const RunFlags& flags, const ReadyScenario& ready, const SeedChoice& seeds,
+                   Environment& env) {
+  env.err << listed_line(
       ready.scenario.name + ": ",
       seeds_text(seeds.range) + " (" + seeds.source + "), " + std::to_string(flags.jobs) +
           (flags.jobs == 1 ? " process (" : " processes (") + flags.jobs_source + "), runs in " +
@@ -94,12 +94,12 @@ class TimeShares {
 };
 
 // Returns the largest stall limit among `scenarios`, in seconds.
-int patience_with(const RunFlags& flags, const std::vector<ReadyScenario>& scenarios) {
-  int patience = flags.stall_seconds;
+int stall_timeout_for(const RunFlags& flags, const std::vector<ReadyScenario>& scenarios) {
+  int stall_timeout = flags.stall_seconds;
   for (const ReadyScenario& ready : scenarios) {
-    patience = std::max(patience, flags.stall_limit(ready.scenario));
+    stall_timeout = std::max(stall_timeout, flags.stall_limit(ready.scenario));
   }
-  return patience;
+  return stall_timeout;
 }
 
 // Runs the part of the scenario's seeds selected by `--shard`.
@@ -108,19 +108,19 @@ void run_share(RunSession& session, const ReadyScenario& ready) {
   if (share) run_all_seeds(session, ready, {*share, "--shard"});
 }
 
-ExitCode run_scenarios(const RunFlags& flags, const Words& arguments,
-                       std::vector<ReadyScenario>& scenarios, const Words& empty_folders,
-                       Surroundings& around) {
-  if (!is_budget_used(flags, scenarios, around)) return ExitCode::usage;
-  tell_checkers(flags, scenarios);
-  RunSession session(flags, arguments, around);
-  for (const std::string& folder : empty_folders) session.tell_empty(folder);
+ExitCode run_scenarios(const RunFlags& flags, const Args& arguments,
+                       std::vector<ReadyScenario>& scenarios, const Args& empty_folders,
+                       Environment& env) {
+  if (!is_budget_used(flags, scenarios, env)) return ExitCode::usage;
+  apply_checker_flags(flags, scenarios);
+  RunSession session(flags, arguments, env);
+  for (const std::string& folder : empty_folders) session.report_empty(folder);
   if (const std::string problem = session.find_results(); !problem.empty()) {
-    around.err << listed_line("error: ", problem);
+    env.err << listed_line("error: ", problem);
     return ExitCode::invalid_file;
   }
   RunWatch::forget_interrupt();
-  const RunWatch watch(&report_sudden_end, &show_live_line, patience_with(flags, scenarios));
+  const RunWatch watch(&report_sudden_end, &show_live_line, stall_timeout_for(flags, scenarios));
   TimeShares shares(flags, scenarios);
   for (const ReadyScenario& ready : scenarios) {
     SeedChoice seeds = flags.seeds_for(ready.scenario);
@@ -131,8 +131,8 @@ ExitCode run_scenarios(const RunFlags& flags, const Words& arguments,
       session.skip(ready, is_search || flags.time ? 1 : seed_count(seeds.range));
       continue;
     }
-    if (is_logged(LogLevel::kInfo)) tell_settings(flags, ready, seeds, around);
-    const LiveLine live(around, flags.progress, is_one ? &ready.scenario : nullptr);
+    if (is_logged(LogLevel::kInfo)) report_settings(flags, ready, seeds, env);
+    const LiveLine live(env, flags.progress, is_one ? &ready.scenario : nullptr);
     if (flags.shard) {
       run_share(session, ready);
     } else if (flags.replays(ready.scenario)) {
@@ -149,34 +149,34 @@ ExitCode run_scenarios(const RunFlags& flags, const Words& arguments,
 
 }  // namespace
 
-ExitCode cmd_run(const Words& arguments, const Rooms& rooms, Surroundings& around) {
-  RunWords words;
+ExitCode cmd_run(const Args& arguments, const ProtocolSpecs& specs, Environment& env) {
+  RunArgs words;
   CommandLine line = run_command_line(words);
   ExitCode exit = ExitCode::ok;
-  if (!read_arguments(line, arguments, around, exit)) return exit;
-  const auto read = read_run_flags(words, around);
-  const Style style = style_for(around, "auto", around.err_is_terminal);
+  if (!read_arguments(line, arguments, env, exit)) return exit;
+  const auto read = read_run_flags(words, env);
+  const Style style = style_for(env, "auto", env.err_is_terminal);
   if (const auto* error = std::get_if<UsageError>(&read)) {
-    return tell_usage_error(*error, line.usage(), style, around);
+    return report_usage_error(*error, line.usage(), style, env);
   }
   const RunFlags& flags = std::get<RunFlags>(read);
-  const auto named = named_scenarios(flags.files, flags.runs_dir, around);
+  const auto named = named_scenarios(flags.files, flags.runs_dir, env);
   if (!named) return ExitCode::not_found;
-  ReadyScenarios ready = read_named(named->files, flags, rooms, around);
+  ReadyScenarios ready = read_named(named->files, flags, specs, env);
   if (ready.exit != ExitCode::ok) return ready.exit;
   for (const ReadyScenario& each : ready.scenarios) {
     const SeedRange range = flags.seeds_for(each.scenario).range;
     if (!flags.decisions || range.first == range.last) continue;
-    return tell_usage_error({"CLI007", "--decisions lists one run: choose it with --seed N"},
-                            line.usage(), style, around);
+    return report_usage_error({"CLI007", "--decisions lists one run: choose it with --seed N"},
+                            line.usage(), style, env);
   }
-  Words full = {"sim", "run"};
+  Args full = {"sim", "run"};
   full.insert(full.end(), arguments.begin(), arguments.end());
-  return run_scenarios(flags, full, ready.scenarios, named->empty_folders, around);
+  return run_scenarios(flags, full, ready.scenarios, named->empty_folders, env);
 }
 
 std::string run_help() {
-  RunWords words;
+  RunArgs words;
   return run_command_line(words).help();
 }
 

@@ -9,11 +9,11 @@
 namespace ordeal::tools {
 namespace {
 
-struct ShrinkWords : ReferenceWords {
+struct ShrinkArgs : ReferenceArgs {
   std::optional<std::string> output;
 };
 
-CommandLine shrink_command_line(ShrinkWords& words) {
+CommandLine shrink_command_line(ShrinkArgs& words) {
   CommandLine line("shrink", "shrink REF [flags]",
                    "finds the smallest run that breaks the same claim in the same way, and writes "
                    "it as a scenario without luck.",
@@ -34,23 +34,23 @@ std::string text_of(const SmallFile& found, const std::string& reference) {
 
 }  // namespace
 
-ExitCode cmd_shrink(const Words& arguments, const Rooms& rooms, Surroundings& around) {
-  ShrinkWords words;
+ExitCode cmd_shrink(const Args& arguments, const ProtocolSpecs& specs, Environment& env) {
+  ShrinkArgs words;
   CommandLine line = shrink_command_line(words);
   ExitCode exit = ExitCode::ok;
-  const auto run = read_reference(line, words, arguments, rooms, around, exit);
+  const auto run = read_reference(line, words, arguments, specs, env, exit);
   if (!run) return exit;
   RunWatch::forget_interrupt();
   const RunWatch watch(&end_spinning);
   const std::string& reference = words.reference();
-  const auto found = find_small_file(*run, reference, words.output.value_or(""), around, exit);
-  const Style style = style_for(around, words.color.value_or("auto"), around.out_is_terminal);
-  if (found) around.out << for_terminal(style, text_of(*found, reference));
+  const auto found = find_small_file(*run, reference, words.output.value_or(""), env, exit);
+  const Style style = style_for(env, words.color.value_or("auto"), env.out_is_terminal);
+  if (found) env.out << for_terminal(style, text_of(*found, reference));
   return exit;
 }
 
 std::string shrink_help() {
-  ShrinkWords words;
+  ShrinkArgs words;
   return shrink_command_line(words).help();
 }
 

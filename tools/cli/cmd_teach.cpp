@@ -18,13 +18,13 @@ namespace {
 
 namespace fs = std::filesystem;
 
-struct TeachWords {
-  Words places;
+struct TeachArgs {
+  Args places;
   std::optional<std::string> due;
   std::optional<std::string> salt;
 };
 
-CommandLine teach_command_line(TeachWords& words) {
+CommandLine teach_command_line(TeachArgs& words) {
   CommandLine line(
       "teach", "teach [N] FOLDER [flags]",
       "makes a course in a new folder; with a number, grades what a class handed in "
@@ -91,20 +91,20 @@ std::vector<Grade> grade_all(const std::vector<fs::path>& folders, const std::st
 
 class Staff {
  public:
-  Staff(const TeachWords& words, const Rooms& rooms, Surroundings& around, const fs::path& course)
-      : words_(words), rooms_(rooms), around_(around), course_(course) {}
+  Staff(const TeachArgs& words, const ProtocolSpecs& specs, Environment& env, const fs::path& course)
+      : words_(words), specs_(specs), env_(env), course_(course) {}
 
   ExitCode make_course(const fs::path& place) {
     const auto due = read_date(words_.due.value_or(""));
-    if (!due) return tell(ExitCode::usage, "--due takes the first due date, as 2027-01-18");
+    if (!due) return print_outcome(ExitCode::usage, "--due takes the first due date, as 2027-01-18");
     std::vector<Exercise> exercises;
     for (const fs::path& folder : exercise_folders(course_)) exercises.push_back(read(folder));
     FolderDraft draft(place);
-    add_course(draft, exercises, *due, {rooms_, around_});
+    add_course(draft, exercises, *due, {specs_, env_});
     if (!draft.publish()) {
-      return tell(ExitCode::output_lost, place.string() + "/ was not made: " + draft.error());
+      return print_outcome(ExitCode::output_lost, place.string() + "/ was not made: " + draft.error());
     }
-    around_.out << "made " << place.string() << "/: " << exercises.size()
+    env_.out << "made " << place.string() << "/: " << exercises.size()
                 << " exercises; give away handouts/, and keep staff/\n";
     return ExitCode::ok;
   }
@@ -112,7 +112,7 @@ class Staff {
   ExitCode grade(std::uint64_t number, fs::path handed_in) {
     const std::vector<fs::path> folders = folders_in(handed_in);
     if (folders.empty()) {
-      return tell(ExitCode::not_found, "there are no folders in " + handed_in.string());
+      return print_outcome(ExitCode::not_found, "there are no folders in " + handed_in.string());
     }
     for (const fs::path& folder : exercise_folders(course_)) {
       const Exercise exercise = read(folder);
@@ -120,7 +120,7 @@ class Staff {
       if (!handed_in.has_filename()) handed_in = handed_in.parent_path();
       return grade(exercise, folders, handed_in.string() + "-grades");
     }
-    return tell(ExitCode::not_found, "there is no exercise " + std::to_string(number) + "; " +
+    return print_outcome(ExitCode::not_found, "there is no exercise " + std::to_string(number) + "; " +
                                          as_typed("learn") + " lists them");
   }
 
@@ -128,10 +128,10 @@ class Staff {
   ExitCode grade(const Exercise& exercise, const std::vector<fs::path>& folders,
                  const fs::path& place) {
     const std::string warning = exercise.kind == "program" ? Sandbox({}).warning() : "";
-    if (!warning.empty()) around_.err << hanging("warning: ", warning);
+    if (!warning.empty()) env_.err << hanging("warning: ", warning);
     for (const fs::path& folder : folders) {
       if (const auto refusal = reason_to_refuse(folder)) {
-        around_.err << listed_line("warning: ", folder.string() + " is refused: " + *refusal);
+        env_.err << listed_line("warning: ", folder.string() + " is refused: " + *refusal);
       }
     }
     std::string command = "timeout --kill-after=5 1800 prlimit --as=8589934592 " +
@@ -144,52 +144,52 @@ class Staff {
     draft.write("grades.csv", grade_table(exercise, grades));
     draft.write("report.txt", report);
     if (!draft.replace()) {
-      return tell(ExitCode::output_lost, place.string() + "/ was not made: " + draft.error());
+      return print_outcome(ExitCode::output_lost, place.string() + "/ was not made: " + draft.error());
     }
-    around_.out << report << "\nSee " << place.string() << "/grades.csv\n";
+    env_.out << report << "\nSee " << place.string() << "/grades.csv\n";
     return ExitCode::ok;
   }
 
   Exercise read(const fs::path& folder) {
     std::vector<Diagnostic> diagnostics;
     auto exercise = read_exercise(folder, diagnostics);
-    for (const Diagnostic& diagnostic : diagnostics) around_.err << render(diagnostic, false);
+    for (const Diagnostic& diagnostic : diagnostics) env_.err << render(diagnostic, false);
     if (!exercise) throw std::logic_error("the exercise " + folder.string());
     return *std::move(exercise);
   }
 
-  ExitCode tell(ExitCode exit, const std::string& problem) {
-    const Style style = style_for(around_, "auto", around_.err_is_terminal);
-    around_.err << listed_line(style.painted(Tint::bad, "error:") + ' ', problem);
+  ExitCode print_outcome(ExitCode exit, const std::string& problem) {
+    const Style style = style_for(env_, "auto", env_.err_is_terminal);
+    env_.err << listed_line(style.painted(Tint::bad, "error:") + ' ', problem);
     return exit;
   }
 
-  const TeachWords& words_;
-  const Rooms& rooms_;
-  Surroundings& around_;
+  const TeachArgs& words_;
+  const ProtocolSpecs& specs_;
+  Environment& env_;
   const fs::path course_;
 };
 
 }  // namespace
 
-ExitCode cmd_teach(const Words& arguments, const Rooms& rooms, Surroundings& around) {
-  TeachWords words;
+ExitCode cmd_teach(const Args& arguments, const ProtocolSpecs& specs, Environment& env) {
+  TeachArgs words;
   CommandLine line = teach_command_line(words);
   ExitCode exit = ExitCode::ok;
-  if (!read_arguments(line, arguments, around, exit)) return exit;
-  Staff staff(words, rooms, around, fs::canonical(find_shared(around, "exercises")));
+  if (!read_arguments(line, arguments, env, exit)) return exit;
+  Staff staff(words, specs, env, fs::canonical(find_shared(env, "exercises")));
   if (words.places.size() == 1) return staff.make_course(words.places.front());
   std::uint64_t number = 0;
-  if (!parse_whole(words.places.front(), number)) {
-    return tell_usage_error(
+  if (!parse_unsigned(words.places.front(), number)) {
+    return report_usage_error(
         {"CLI006", "an exercise has a number, and \"" + words.places.front() + "\" is none"},
-        line.usage(), style_for(around, "auto", around.err_is_terminal), around);
+        line.usage(), style_for(env, "auto", env.err_is_terminal), env);
   }
   return staff.grade(number, words.places.back());
 }
 
 std::string teach_help() {
-  TeachWords words;
+  TeachArgs words;
   return teach_command_line(words).help();
 }
 

@@ -19,9 +19,9 @@
 namespace ordeal::tools {
 namespace {
 
-struct TraceWords : ReferenceWords {
-  Words kinds;
-  Words nodes;
+struct TraceArgs : ReferenceArgs {
+  Args kinds;
+  Args nodes;
   std::optional<std::string> events;
   std::optional<std::string> between;
   std::optional<std::string> history;
@@ -32,7 +32,7 @@ struct TraceWords : ReferenceWords {
   bool json = false;
 };
 
-CommandLine trace_command_line(TraceWords& words) {
+CommandLine trace_command_line(TraceArgs& words) {
   CommandLine line(
       "trace", "trace REF [flags]",
       "prints what happened in a run, event by event, and what could have influenced what.",
@@ -74,7 +74,7 @@ std::vector<std::string> split(const std::vector<std::string>& lists) {
 }
 
 bool read_number(const std::string& text, std::uint64_t& number) {
-  return parse_whole(text, number) && number > 0;
+  return parse_unsigned(text, number) && number > 0;
 }
 
 // Parses two positive integers separated by `mark`.
@@ -85,7 +85,7 @@ bool read_pair(const std::string& text, const std::string& mark, std::uint64_t& 
          read_number(text.substr(at + mark.size()), second);
 }
 
-std::optional<UsageError> read_kinds(const TraceWords& words, TraceWish& wish) {
+std::optional<UsageError> read_kinds(const TraceArgs& words, TraceViewOptions& requested) {
   std::vector<std::string> known;
   for (std::size_t i = 0; i <= static_cast<std::size_t>(sim::EventKind::step); ++i) {
     known.emplace_back(sim::kind_text(static_cast<sim::EventKind>(i)));
@@ -98,7 +98,7 @@ std::optional<UsageError> read_kinds(const TraceWords& words, TraceWish& wish) {
           "CLI006", "--only knows no kind of event \"" + word + '"' +
                         (meant.empty() ? "; the kinds are " + listed(known) : did_you_mean(meant))};
     }
-    wish.kinds.push_back(static_cast<sim::EventKind>(found - known.begin()));
+    requested.kinds.push_back(static_cast<sim::EventKind>(found - known.begin()));
   }
   return std::nullopt;
 }
@@ -114,116 +114,116 @@ std::optional<UsageError> read_time(const std::string& flag, const std::optional
   return std::nullopt;
 }
 
-std::optional<UsageError> read_times(const TraceWords& words, TraceWish& wish, sim::Time& at) {
+std::optional<UsageError> read_times(const TraceArgs& words, TraceViewOptions& requested, sim::Time& at) {
   if (const auto error = read_time("--at", words.at, at)) return error;
-  if (const auto error = read_time("--from", words.from, wish.from)) return error;
-  return read_time("--to", words.to, wish.to);
+  if (const auto error = read_time("--from", words.from, requested.from)) return error;
+  return read_time("--to", words.to, requested.to);
 }
 
-std::optional<UsageError> read_wish(const TraceWords& words, TraceWish& wish) {
+std::optional<UsageError> read_view_options(const TraceArgs& words, TraceViewOptions& requested) {
   if (words.json && (words.causal || words.at || words.between || words.history)) {
     return UsageError{"CLI007",
                       "--json tells events alone, without --at, --between, --causal and --history"};
   }
-  wish.is_json = words.json;
-  wish.is_causal = words.causal;
-  wish.nodes = split(words.nodes);
-  if (const auto error = read_kinds(words, wish)) return error;
+  requested.is_json = words.json;
+  requested.is_causal = words.causal;
+  requested.nodes = split(words.nodes);
+  if (const auto error = read_kinds(words, requested)) return error;
   const auto wrong = [](const std::string& flag, const std::string& text,
                         const std::string& example) {
     return UsageError{"CLI006", flag + " takes numbers of events, as in " + flag + ' ' + example +
                                     ", not \"" + text + '"'};
   };
-  if (words.events && read_number(*words.events, wish.first)) {
-    wish.last = wish.first;
+  if (words.events && read_number(*words.events, requested.first)) {
+    requested.last = requested.first;
   } else if (words.events &&
-             (!read_pair(*words.events, "..", wish.first, wish.last) || wish.first > wish.last)) {
+             (!read_pair(*words.events, "..", requested.first, requested.last) || requested.first > requested.last)) {
     return wrong("--events", *words.events, "12..40");
   }
   if (words.between) {
-    wish.between.emplace();
-    if (!read_pair(*words.between, ",", wish.between->first, wish.between->second)) {
+    requested.between.emplace();
+    if (!read_pair(*words.between, ",", requested.between->first, requested.between->second)) {
       return wrong("--between", *words.between, "12,40");
     }
   }
   if (words.history) {
-    wish.history.emplace();
-    if (!read_number(*words.history, *wish.history))
+    requested.history.emplace();
+    if (!read_number(*words.history, *requested.history))
       return wrong("--history", *words.history, "40");
   }
   return std::nullopt;
 }
 
-// Returns an error message if `wish` refers to a node or event that the run does not have, or an
+// Returns an error message if `requested` refers to a node or event that the run does not have, or an
 // empty string otherwise.
-std::string missing_in(const RunResult& result, const TraceWish& wish) {
+std::string missing_in(const RunResult& result, const TraceViewOptions& requested) {
   const std::uint64_t count = result.events.size();
   const auto is_none = [&](std::uint64_t event) { return event > count; };
-  for (const std::string& name : wish.nodes) {
+  for (const std::string& name : requested.nodes) {
     const auto& names = result.node_names;
     if (std::find(names.begin(), names.end(), name) == names.end()) {
       return "the run has no node " + name;
     }
   }
   const bool is_beyond =
-      (wish.history && is_none(*wish.history)) ||
-      (wish.between && (is_none(wish.between->first) || is_none(wish.between->second)));
+      (requested.history && is_none(*requested.history)) ||
+      (requested.between && (is_none(requested.between->first) || is_none(requested.between->second)));
   return is_beyond ? "the run has " + counted(count, "event") + ", and not so many" : "";
 }
 
 ExitCode show_nodes(const ReferencedRun& run, sim::Time at, sim::StackPool& stacks,
-                    Surroundings& around) {
+                    Environment& env) {
   RunOptions options;
   options.seed = run.seed;
   options.stacks = &stacks;
   options.on_world = RunWatch::hook();
   const std::vector<std::string> nodes =
-      standings_at(at, run.scenario.scenario, *run.scenario.room, options);
+      standings_at(at, run.scenario.scenario, *run.scenario.spec, options);
   if (const int signal = RunWatch::interrupted()) return interrupted_by(signal);
-  for (const std::string& node : nodes) around.out << node << '\n';
+  for (const std::string& node : nodes) env.out << node << '\n';
   return ExitCode::ok;
 }
 
 }  // namespace
 
-ExitCode cmd_trace(const Words& arguments, const Rooms& rooms, Surroundings& around) {
-  TraceWords words;
+ExitCode cmd_trace(const Args& arguments, const ProtocolSpecs& specs, Environment& env) {
+  TraceArgs words;
   CommandLine line = trace_command_line(words);
   ExitCode exit = ExitCode::ok;
-  TraceWish wish;
+  TraceViewOptions requested;
   sim::Time at{};
-  const auto run = read_reference(line, words, arguments, rooms, around, exit, [&] {
-    const auto error = read_times(words, wish, at);
-    return error ? error : read_wish(words, wish);
+  const auto run = read_reference(line, words, arguments, specs, env, exit, [&] {
+    const auto error = read_times(words, requested, at);
+    return error ? error : read_view_options(words, requested);
   });
   if (!run) return exit;
   RunWatch::forget_interrupt();
   const RunWatch watch(&end_spinning);
   sim::StackPool stacks(run->scenario.scenario.stack_size);
-  if (words.at) return show_nodes(*run, at, stacks, around);
+  if (words.at) return show_nodes(*run, at, stacks, env);
   // Print each event on a single line when the output goes to a program, unless a screen width was
   // specified.
-  wish.is_whole = !around.out_is_terminal && terminal().columns == Terminal{}.columns;
+  requested.is_whole = !env.out_is_terminal && terminal().columns == Terminal{}.columns;
   const FinishedRun finished = perform(run->scenario, {run->seed, {}, true, false}, stacks);
   if (const int signal = RunWatch::interrupted()) return interrupted_by(signal);
-  warn_of_another_trace(*run, finished.result.digest, around);
-  if (const std::string missing = missing_in(finished.result, wish); !missing.empty()) {
-    return tell_usage_error({"CLI006", missing}, line.usage(),
-                            style_for(around, "auto", around.err_is_terminal), around);
+  warn_of_another_trace(*run, finished.result.digest, env);
+  if (const std::string missing = missing_in(finished.result, requested); !missing.empty()) {
+    return report_usage_error({"CLI006", missing}, line.usage(),
+                            style_for(env, "auto", env.err_is_terminal), env);
   }
   if (words.json) {
-    around.out << trace_page(finished.result, wish) << std::flush;
+    env.out << trace_page(finished.result, requested) << std::flush;
     return ExitCode::ok;
   }
-  const Style style = style_for(around, words.color.value_or("auto"), around.out_is_terminal);
-  around.out << for_terminal(style, header_text(style, run->scenario.scenario, finished.record) +
-                                        trace_page(finished.result, wish))
+  const Style style = style_for(env, words.color.value_or("auto"), env.out_is_terminal);
+  env.out << for_terminal(style, header_text(style, run->scenario.scenario, finished.record) +
+                                        trace_page(finished.result, requested))
              << std::flush;
   return ExitCode::ok;
 }
 
 std::string trace_help() {
-  TraceWords words;
+  TraceArgs words;
   return trace_command_line(words).help();
 }
 

@@ -17,17 +17,17 @@ CommandLine version_command_line(bool& json) {
 
 }  // namespace
 
-ExitCode cmd_version(const Words& arguments, const Rooms&, Surroundings& around) {
+ExitCode cmd_version(const Args& arguments, const ProtocolSpecs&, Environment& env) {
   bool json = false;
   CommandLine line = version_command_line(json);
   ExitCode exit = ExitCode::ok;
-  if (!read_arguments(line, arguments, around, exit)) return exit;
+  if (!read_arguments(line, arguments, env, exit)) return exit;
   if (json) {
     const Json document = {
         {"sim", sim_version()}, {"compiler", compiler_text()}, {"build", build_text()}};
-    around.out << document.dump(2) << '\n';
+    env.out << document.dump(2) << '\n';
   } else {
-    around.out << "sim " << sim_version() << "  (" << compiler_text() << ", " << build_text()
+    env.out << "sim " << sim_version() << "  (" << compiler_text() << ", " << build_text()
                << ")\n";
   }
   return ExitCode::ok;

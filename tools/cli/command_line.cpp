@@ -32,7 +32,7 @@ const Dash* leading_dash(std::string_view text) {
   return dash == kDashes.end() ? nullptr : &*dash;
 }
 
-std::vector<std::string> names_of(const FlagRow& row) {
+std::vector<std::string> names_of(const FlagSpec& row) {
   std::vector<std::string> names;
   for (std::size_t at = 0; at <= row.names.size();) {
     const std::size_t comma = std::min(row.names.find(',', at), row.names.size());
@@ -42,7 +42,7 @@ std::vector<std::string> names_of(const FlagRow& row) {
   return names;
 }
 
-std::string label_of(const FlagRow& row) {
+std::string label_of(const FlagSpec& row) {
   std::string label;
   for (const std::string& name : names_of(row)) label += (label.empty() ? "" : ", ") + name;
   return row.value.empty() ? label : label + ' ' + row.value;
@@ -95,21 +95,21 @@ CommandLine::CommandLine(std::string verb, std::string usage, std::string about,
   verbose.count = &verbosity_;
 }
 
-void CommandLine::add(FlagRow row, bool& value) {
+void CommandLine::add(FlagSpec row, bool& value) {
   Flag flag;
   flag.row = std::move(row);
   flag.on = &value;
   flags_.push_back(std::move(flag));
 }
 
-void CommandLine::add(FlagRow row, std::optional<std::string>& value) {
+void CommandLine::add(FlagSpec row, std::optional<std::string>& value) {
   Flag flag;
   flag.row = std::move(row);
   flag.one = &value;
   flags_.push_back(std::move(flag));
 }
 
-void CommandLine::add(FlagRow row, std::vector<std::string>& values) {
+void CommandLine::add(FlagSpec row, std::vector<std::string>& values) {
   Flag flag;
   flag.row = std::move(row);
   flag.many = &values;

@@ -17,7 +17,7 @@ struct UsageError {
 
 /// Describes one flag. `names` is a comma-separated list such as "-j,--jobs". `value` is the
 /// placeholder for the argument, such as "N", and is empty for a boolean flag.
-struct FlagRow {
+struct FlagSpec {
   std::string names;
   std::string value;
   std::string about;
@@ -32,11 +32,11 @@ class CommandLine {
 
   // Registers a flag and the variable that receives its value. The variable must outlive `parse()`.
   // Repeating a flag that takes a value is an error unless the variable is a list.
-  void add(FlagRow row, bool& value);
-  void add(FlagRow row, std::optional<std::string>& value);
-  void add(FlagRow row, std::vector<std::string>& values);
+  void add(FlagSpec row, bool& value);
+  void add(FlagSpec row, std::optional<std::string>& value);
+  void add(FlagSpec row, std::vector<std::string>& values);
   /// Adds --no-exec. Every command that loads a scenario named by the user calls this;
-  /// read_arguments() copies the value to Surroundings::no_exec.
+  /// read_arguments() copies the value to Environment::no_exec.
   void add_no_exec();
   /// Registers the positional arguments: at least `least` and at most `most` (0 means unlimited).
   void add_positionals(std::string name, std::vector<std::string>& values, std::size_t least,
@@ -56,7 +56,7 @@ class CommandLine {
 
  private:
   struct Flag {
-    FlagRow row;
+    FlagSpec row;
     bool* on = nullptr;
     int* count = nullptr;
     std::optional<std::string>* one = nullptr;

@@ -13,18 +13,18 @@
 
 namespace ordeal::tools {
 
-using Words = std::vector<std::string>;
-using Rooms = std::vector<protocols::Room>;
+using Args = std::vector<std::string>;
+using ProtocolSpecs = std::vector<protocols::ProtocolSpec>;
 
 /// Describes one subcommand. `run` receives the arguments that follow the subcommand's name.
-struct CommandRow {
+struct CommandSpec {
   std::string_view verb;
   std::string_view about;
-  ExitCode (*run)(const Words& arguments, const Rooms& rooms, Surroundings& around);
+  ExitCode (*run)(const Args& arguments, const ProtocolSpecs& specs, Environment& env);
   std::string (*help)();
 };
 
-std::span<const CommandRow> commands();
+std::span<const CommandSpec> commands();
 
 /// Returns the help text that explains the exit codes.
 std::string_view exit_codes_text();
@@ -33,24 +33,24 @@ std::string_view exit_codes_text();
 std::string reference_page();
 
 // Entry points and help texts. Each pair is defined in cmd_<verb>.cpp.
-ExitCode cmd_run(const Words& arguments, const Rooms& rooms, Surroundings& around);
-ExitCode cmd_replay(const Words& arguments, const Rooms& rooms, Surroundings& around);
-ExitCode cmd_shrink(const Words& arguments, const Rooms& rooms, Surroundings& around);
-ExitCode cmd_explain(const Words& arguments, const Rooms& rooms, Surroundings& around);
-ExitCode cmd_trace(const Words& arguments, const Rooms& rooms, Surroundings& around);
-ExitCode cmd_open(const Words& arguments, const Rooms& rooms, Surroundings& around);
-ExitCode cmd_compare(const Words& arguments, const Rooms& rooms, Surroundings& around);
-ExitCode cmd_keep(const Words& arguments, const Rooms& rooms, Surroundings& around);
-ExitCode cmd_learn(const Words& arguments, const Rooms& rooms, Surroundings& around);
-ExitCode cmd_teach(const Words& arguments, const Rooms& rooms, Surroundings& around);
-ExitCode cmd_new(const Words& arguments, const Rooms& rooms, Surroundings& around);
-ExitCode cmd_export(const Words& arguments, const Rooms& rooms, Surroundings& around);
-ExitCode cmd_lint(const Words& arguments, const Rooms& rooms, Surroundings& around);
-ExitCode cmd_list(const Words& arguments, const Rooms& rooms, Surroundings& around);
-ExitCode cmd_record(const Words& arguments, const Rooms& rooms, Surroundings& around);
-ExitCode cmd_check(const Words& arguments, const Rooms& rooms, Surroundings& around);
-ExitCode cmd_maelstrom(const Words& arguments, const Rooms& rooms, Surroundings& around);
-ExitCode cmd_version(const Words& arguments, const Rooms& rooms, Surroundings& around);
+ExitCode cmd_run(const Args& arguments, const ProtocolSpecs& specs, Environment& env);
+ExitCode cmd_replay(const Args& arguments, const ProtocolSpecs& specs, Environment& env);
+ExitCode cmd_shrink(const Args& arguments, const ProtocolSpecs& specs, Environment& env);
+ExitCode cmd_explain(const Args& arguments, const ProtocolSpecs& specs, Environment& env);
+ExitCode cmd_trace(const Args& arguments, const ProtocolSpecs& specs, Environment& env);
+ExitCode cmd_open(const Args& arguments, const ProtocolSpecs& specs, Environment& env);
+ExitCode cmd_compare(const Args& arguments, const ProtocolSpecs& specs, Environment& env);
+ExitCode cmd_keep(const Args& arguments, const ProtocolSpecs& specs, Environment& env);
+ExitCode cmd_learn(const Args& arguments, const ProtocolSpecs& specs, Environment& env);
+ExitCode cmd_teach(const Args& arguments, const ProtocolSpecs& specs, Environment& env);
+ExitCode cmd_new(const Args& arguments, const ProtocolSpecs& specs, Environment& env);
+ExitCode cmd_export(const Args& arguments, const ProtocolSpecs& specs, Environment& env);
+ExitCode cmd_lint(const Args& arguments, const ProtocolSpecs& specs, Environment& env);
+ExitCode cmd_list(const Args& arguments, const ProtocolSpecs& specs, Environment& env);
+ExitCode cmd_record(const Args& arguments, const ProtocolSpecs& specs, Environment& env);
+ExitCode cmd_check(const Args& arguments, const ProtocolSpecs& specs, Environment& env);
+ExitCode cmd_maelstrom(const Args& arguments, const ProtocolSpecs& specs, Environment& env);
+ExitCode cmd_version(const Args& arguments, const ProtocolSpecs& specs, Environment& env);
 std::string run_help();
 std::string replay_help();
 std::string shrink_help();

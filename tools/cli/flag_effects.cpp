@@ -5,7 +5,7 @@
 namespace ordeal::tools {
 
 void FlagEffects::add_checker(const std::string& name, const std::string& model) {
-  if (const checkers::CheckerRow* checker = checkers::find_checker(name)) {
+  if (const checkers::CheckerSpec* checker = checkers::find_checker(name)) {
     checkers_.emplace(checker->name, checker->models().empty() ? "" : model);
   }
 }
@@ -35,7 +35,7 @@ std::optional<UsageError> FlagEffects::error(const CheckRequest& request) const 
       text +=
           std::exchange(separator, " or ") + name + (model.empty() ? "" : " (model " + model + ')');
     }
-    const checkers::CheckerRow& first = *checkers::find_checker(checkers_.begin()->first);
+    const checkers::CheckerSpec& first = *checkers::find_checker(checkers_.begin()->first);
     return UsageError{"CLI007", text + "; " + where_option_applies(first, flag) +
                                     ". Remove the flag, or choose one of these"};
   }

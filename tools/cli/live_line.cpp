@@ -17,7 +17,7 @@ struct Line {
   bool rewrites = false;
   bool is_json = false;
   bool shown = false;
-  int tenths_told = 0;
+  int tenths_printed = 0;
   std::int64_t whole_ms = 1;
   std::array<char, 64> name{};
 };
@@ -25,13 +25,13 @@ Line live;
 
 }  // namespace
 
-LiveLine::LiveLine(Surroundings& around, ProgressMode mode, const Scenario* scenario)
-    : around_(around) {
+LiveLine::LiveLine(Environment& env, ProgressMode mode, const Scenario* scenario)
+    : env_(env) {
   live = {};
   if (scenario == nullptr || mode == ProgressMode::none) return;
   live.on = true;
   live.is_json = mode == ProgressMode::json;
-  const bool can_rewrite = around.err_is_terminal && around.variable("TERM").value_or("") != "dumb";
+  const bool can_rewrite = env.err_is_terminal && env.variable("TERM").value_or("") != "dumb";
   live.rewrites = mode == ProgressMode::bar || (mode == ProgressMode::automatic && can_rewrite);
   const sim::Duration whole = scenario->run_time + scenario->recovery_time;
   live.whole_ms = std::max<std::int64_t>(1, whole.count() / 1'000'000);
@@ -40,7 +40,7 @@ LiveLine::LiveLine(Surroundings& around, ProgressMode mode, const Scenario* scen
 }
 
 LiveLine::~LiveLine() {
-  if (live.shown && live.rewrites) around_.err << erase_line() << std::flush;
+  if (live.shown && live.rewrites) env_.err << erase_line() << std::flush;
   live.on = false;
 }
 
@@ -48,8 +48,8 @@ void show_live_line(const sim::World& world) {
   if (!live.on) return;
   const std::int64_t now_ms = world.now().time_since_epoch().count() / 1'000'000;
   const int tenths = static_cast<int>(now_ms * 10 / live.whole_ms);
-  if (!live.rewrites && tenths == live.tenths_told && live.shown) return;
-  live.tenths_told = tenths;
+  if (!live.rewrites && tenths == live.tenths_printed && live.shown) return;
+  live.tenths_printed = tenths;
   live.shown = true;
   std::array<char, 256> text;
   const char* format = live.is_json

@@ -12,13 +12,13 @@ namespace ordeal::tools {
 /// no progress is shown.
 class LiveLine {
  public:
-  LiveLine(Surroundings& around, ProgressMode mode, const Scenario* scenario);
+  LiveLine(Environment& env, ProgressMode mode, const Scenario* scenario);
   LiveLine(const LiveLine&) = delete;
   LiveLine& operator=(const LiveLine&) = delete;
   ~LiveLine();
 
  private:
-  Surroundings& around_;
+  Environment& env_;
 };
 
 /// Prints the progress line. Intended as a `RunWatch::OnSecond` callback; safe to call from a

@@ -19,13 +19,13 @@ MeasuredRun measure(const ReadyScenario& ready, std::uint64_t seed, sim::StackPo
 }
 
 std::optional<MeasuredSeeds> measure_seeds(const ReadyScenario& ready, SeedRange seeds,
-                                           const RunFlags& flags, Surroundings& around) {
+                                           const RunFlags& flags, Environment& env) {
   MeasuredSeeds measured{Tally(ready.scenario, seeds.first, seeds.last), {}};
-  const Style style = style_for(around, flags.color, around.err_is_terminal);
-  Progress progress(around, flags.progress, style.color, ready.scenario.name,
+  const Style style = style_for(env, flags.color, env.err_is_terminal);
+  Progress progress(env, flags.progress, style.color, ready.scenario.name,
                     measured.tally.planned(), {});
   sim::StackPool stacks(ready.scenario.stack_size);
-  ManySeeds many;
+  SweepOptions many;
   many.first = seeds.first;
   many.last = seeds.last;
   many.processes = flags.jobs;
@@ -47,9 +47,9 @@ std::optional<MeasuredSeeds> measure_seeds(const ReadyScenario& ready, SeedRange
     progress.update(finished, measured.tally.failed(), measured.tally.simulated_ns());
     return RunWatch::interrupted() == 0;
   };
-  const SeedsEnd end = run_many_seeds(many);
+  const SweepEnd end = run_many_seeds(many);
   progress.finish();
-  if (end == SeedsEnd::interrupted) return std::nullopt;
+  if (end == SweepEnd::interrupted) return std::nullopt;
   return measured;
 }
 

@@ -29,6 +29,6 @@ struct MeasuredSeeds {
 
 /// Runs every seed in `seeds`. Returns nullopt if interrupted; see `RunWatch::interrupted()`.
 std::optional<MeasuredSeeds> measure_seeds(const ReadyScenario& ready, SeedRange seeds,
-                                           const RunFlags& flags, Surroundings& around);
+                                           const RunFlags& flags, Environment& env);
 
 }  // namespace ordeal::tools

@@ -40,9 +40,9 @@ std::set<checkers::Value> zero_values_read(const checkers::History& history,
 // are left alone; the semantics only stop referring to them.
 checkers::History with_missing(checkers::Value missing, const checkers::History& history,
                                checkers::Semantics& semantics) {
-  if (!semantics.is_initial_told) semantics.initial_of_keys = nullptr;
+  if (!semantics.is_initial_specified) semantics.initial_of_keys = nullptr;
   if (semantics.initial.is_nil()) semantics.initial = missing;
-  semantics.is_initial_told = true;
+  semantics.is_initial_specified = true;
   return history.with_nil_as(missing, semantics.nil_read == checkers::NilRead::kNothingThere);
 }
 
@@ -50,20 +50,20 @@ checkers::History with_missing(checkers::Value missing, const checkers::History&
 
 void set_missing(checkers::Value missing, checkers::History& history,
                  checkers::Semantics& semantics) {
-  if (!semantics.is_initial_told) history.forget_initial_values();
+  if (!semantics.is_initial_specified) history.forget_initial_values();
   history = with_missing(missing, history, semantics);
 }
 
-void suggest_missing_value(const checkers::Judge& judge, const checkers::CheckerRow& checker,
+void suggest_missing_value(const checkers::HistoryChecker& history_checker, const checkers::CheckerSpec& checker,
                            checkers::Report& report) {
   if (report.verdict == checkers::Verdict::kValid || !report.refusal.empty() || report.exhausted ||
       !reads_option(checker, report.model, "missing")) {
     return;
   }
-  const checkers::History& history = judge.history();
+  const checkers::History& history = history_checker.history();
   for (const checkers::Value zero : zero_values_read(history, report)) {
     if (checkers::is_stopped()) return;
-    checkers::CheckOptions options = judge.options();
+    checkers::CheckOptions options = history_checker.options();
     options.shrink = options.keep_order = false;
     options.steps_max = std::min(options.steps_max, kStepsForSuggestion);
     const checkers::History reread = with_missing(zero, history, options.semantics);

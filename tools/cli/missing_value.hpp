@@ -15,7 +15,7 @@ void set_missing(checkers::Value missing, checkers::History& history,
 
 /// Adds a warning that names --missing to a report that is not valid, if a read returned "", 0 or
 /// false and the history is valid with that as the value of a missing key.
-void suggest_missing_value(const checkers::Judge& judge, const checkers::CheckerRow& checker,
+void suggest_missing_value(const checkers::HistoryChecker& history_checker, const checkers::CheckerSpec& checker,
                            checkers::Report& report);
 
 }  // namespace ordeal::tools

@@ -19,12 +19,12 @@
 namespace ordeal::tools {
 namespace {
 
-RunOptions options_of(const RunWish& wish, sim::StackPool& stacks) {
+RunOptions options_of(const PerformOptions& requested, sim::StackPool& stacks) {
   RunOptions options;
-  options.seed = wish.seed;
-  options.overrides = wish.overrides;
-  options.keep_events = wish.events;
-  options.list_decisions = wish.decisions;
+  options.seed = requested.seed;
+  options.overrides = requested.overrides;
+  options.keep_events = requested.events;
+  options.list_decisions = requested.decisions;
   options.stacks = &stacks;
   options.on_world = RunWatch::hook();
   return options;
@@ -41,16 +41,16 @@ std::fstream scratch_file() {
 }
 
 // Runs the scenario twice and describes the first event that differs.
-std::string difference_text(const ReadyScenario& ready, const RunWish& wish, std::uint64_t events,
+std::string difference_text(const ReadyScenario& ready, const PerformOptions& requested, std::uint64_t events,
                             sim::StackPool& stacks) {
   constexpr std::uint64_t kEventsMax = 4'000'000;  // more would fill the disk
   if (events > kEventsMax) return "Where, was not looked for: it has too many events.";
   std::fstream file = scratch_file();
-  EventsWriter writer(file, ready.scenario.name, wish.seed);
-  retrace(ready, wish, std::bind_front(&EventsWriter::add, &writer), stacks);
+  EventsWriter writer(file, ready.scenario.name, requested.seed);
+  retrace(ready, requested, std::bind_front(&EventsWriter::add, &writer), stacks);
   file.seekg(0);
   EventsComparison comparison(file);
-  retrace(ready, wish, std::bind_front(&EventsComparison::add, &comparison), stacks);
+  retrace(ready, requested, std::bind_front(&EventsComparison::add, &comparison), stacks);
   const auto difference = comparison.finish();
   if (!difference) return "Where, is not known: two more runs were the same.";
   const auto side = [](const std::string& text) { return text.empty() ? "(no event)" : text; };
@@ -70,7 +70,7 @@ std::uint64_t repetitions_of(const Scenario& scenario, const RunResult& result) 
 
 // Repeats a run whose events were kept. Returns a sentence about the first event that differs, or
 // nothing if the traces are equal.
-std::optional<std::string> first_divergence(const ReadyScenario& ready, const RunWish& wish,
+std::optional<std::string> first_divergence(const ReadyScenario& ready, const PerformOptions& requested,
                                             const RunResult& result, sim::StackPool& stacks) {
   std::optional<std::string> found;
   const auto compare = [&](std::uint64_t index, const sim::TraceEvent& event,
@@ -81,20 +81,20 @@ std::optional<std::string> first_divergence(const ReadyScenario& ready, const Ru
     found = "Event " + std::to_string(index) + " was `" + sim::Trace::text(original, names) +
             "` in one run and `" + sim::Trace::text(event, names) + "` in the other.";
   };
-  if (retrace(ready, wish, compare, stacks) == result.digest) return std::nullopt;
+  if (retrace(ready, requested, compare, stacks) == result.digest) return std::nullopt;
   return found.value_or("One run has more events than the other.");
 }
 
 // Installs observers for diagram data that trace events lack: node states, cuts (groups of related
 // events) and clock readings.
-void film_nodes(const protocols::Room& room, sim::World& world, SpaceTime& space_time) {
-  if (room.watch_states) {
-    room.watch_states(world, [&](const sim::Node& node, const auto& rows) {
+void film_nodes(const protocols::ProtocolSpec& spec, sim::World& world, SpaceTime& space_time) {
+  if (spec.watch_states) {
+    spec.watch_states(world, [&](const sim::Node& node, const auto& rows) {
       space_time.add_state(world.trace().count(), node, rows);
     });
   }
-  if (room.watch_cuts) {
-    room.watch_cuts(world, [&](const std::string& cut, const std::string& words) {
+  if (spec.watch_cuts) {
+    spec.watch_cuts(world, [&](const std::string& cut, const std::string& words) {
       space_time.add_cut(world.trace().count(), cut, words);
     });
   }
@@ -113,35 +113,35 @@ void film(const ReadyScenario& ready, TracedRun& traced, RunOptions& options) {
     if (others) others(index, event, names);
   };
   options.on_world = [&, others = options.on_world](sim::World* world) {
-    if (world != nullptr) film_nodes(*ready.room, *world, traced.space_time);
+    if (world != nullptr) film_nodes(*ready.spec, *world, traced.space_time);
     if (others) others(world);
   };
 }
 
 }  // namespace
 
-FinishedRun perform(const ReadyScenario& ready, const RunWish& wish, sim::StackPool& stacks,
+FinishedRun perform(const ReadyScenario& ready, const PerformOptions& requested, sim::StackPool& stacks,
                     const OnEvent& on_event) {
   const auto begin = std::chrono::steady_clock::now();
   FinishedRun run;
-  RunOptions options = options_of(wish, stacks);
+  RunOptions options = options_of(requested, stacks);
   options.on_event = on_event;
   // External programs may behave differently on a rerun, so retain their events.
   options.keep_events = options.keep_events || ready.scenario.protocol == kExec;
-  run.result = run_scenario(ready.scenario, *ready.room, options);
+  run.result = run_scenario(ready.scenario, *ready.spec, options);
   const auto wall = std::chrono::steady_clock::now() - begin;
   run.record = record_of(ready.scenario, run.result);
   run.record.wall_ns = std::chrono::duration_cast<std::chrono::nanoseconds>(wall).count();
   return run;
 }
 
-std::uint64_t retrace(const ReadyScenario& ready, const RunWish& wish, const OnEvent& on_event,
+std::uint64_t retrace(const ReadyScenario& ready, const PerformOptions& requested, const OnEvent& on_event,
                       sim::StackPool& stacks, TracedRun* traced) {
-  RunOptions options = options_of(wish, stacks);
+  RunOptions options = options_of(requested, stacks);
   options.on_event = on_event;
   options.part = RunPart::trace;
   if (traced != nullptr) film(ready, *traced, options);
-  return run_scenario(ready.scenario, *ready.room, options).digest;
+  return run_scenario(ready.scenario, *ready.spec, options).digest;
 }
 
 std::uint64_t recall(const RunResult& result, const OnEvent& on_event, TracedRun* traced) {
@@ -154,34 +154,34 @@ std::uint64_t recall(const RunResult& result, const OnEvent& on_event, TracedRun
 }
 
 TracedRun untraced(const ReadyScenario& ready, const RunResult& result) {
-  return {SpaceTime(telling_moment(result)), RunCounts(part_of(ready.scenario))};
+  return {SpaceTime(key_moment(result)), RunCounts(part_of(ready.scenario))};
 }
 
-TracedRun traced(const ReadyScenario& ready, const RunWish& wish, const RunResult& result,
+TracedRun traced(const ReadyScenario& ready, const PerformOptions& requested, const RunResult& result,
                  sim::StackPool& stacks) {
   TracedRun traced = untraced(ready, result);
   if (result.determinism == protocols::Determinism::recorded) {
     recall(result, nullptr, &traced);
   } else {
-    retrace(ready, wish, nullptr, stacks, &traced);
+    retrace(ready, requested, nullptr, stacks, &traced);
   }
   return traced;
 }
 
-bool begins_alike(const ReadyScenario& ready, const RunWish& wish, const RunResult& result,
+bool begins_alike(const ReadyScenario& ready, const PerformOptions& requested, const RunResult& result,
                   sim::StackPool& stacks) {
-  RunOptions options = options_of(wish, stacks);
+  RunOptions options = options_of(requested, stacks);
   options.part = RunPart::beginning;
-  return run_scenario(ready.scenario, *ready.room, options).digest == result.beginning_digest;
+  return run_scenario(ready.scenario, *ready.spec, options).digest == result.beginning_digest;
 }
 
-void check_exec_determinism(const ReadyScenario& ready, const RunWish& wish, FinishedRun& run,
+void check_exec_determinism(const ReadyScenario& ready, const PerformOptions& requested, FinishedRun& run,
                             sim::StackPool& stacks) {
   using enum protocols::Determinism;
   if (run.result.determinism != unchecked) return;
   std::optional<std::string> divergence;
   for (auto left = repetitions_of(ready.scenario, run.result); left > 0 && !divergence; --left) {
-    divergence = first_divergence(ready, wish, run.result, stacks);
+    divergence = first_divergence(ready, requested, run.result, stacks);
     if (RunWatch::interrupted()) return;
   }
   run.result.determinism = run.record.determinism = divergence ? recorded : lockstep;
@@ -197,12 +197,12 @@ void check_exec_determinism(const ReadyScenario& ready, const RunWish& wish, Fin
   run.record.warnings = run.result.warnings;
 }
 
-void break_as_nondeterministic(const ReadyScenario& ready, const RunWish& wish, FinishedRun& run,
+void break_as_nondeterministic(const ReadyScenario& ready, const PerformOptions& requested, FinishedRun& run,
                                sim::StackPool& stacks) {
   sim::Failure failure;
   failure.kind = sim::FailureKind::contract;
   failure.message = "nondeterminism: two runs with the same arguments differ. " +
-                    difference_text(ready, wish, run.result.event_count, stacks);
+                    difference_text(ready, requested, run.result.event_count, stacks);
   failure.node = "the world";
   failure.fiber = "-";
   failure.seed = run.result.seed;
@@ -219,7 +219,7 @@ void find_borders(const ReadyScenario& ready, FinishedRun& run) {
   add_borders(run.result, run.record);
 }
 
-void find_causes(const ReadyScenario& ready, const RunWish& wish, FinishedRun& run,
+void find_causes(const ReadyScenario& ready, const PerformOptions& requested, FinishedRun& run,
                  sim::StackPool& stacks) {
   constexpr std::size_t kCausesMax = 8;
   constexpr std::size_t kRecentMax = 10'000;  // most causes lie within this many events
@@ -234,7 +234,7 @@ void find_causes(const ReadyScenario& ready, const RunWish& wish, FinishedRun& r
       recent.push_back(event);
       if (recent.size() > kRecentMax) recent.pop_front();
     };
-    retrace(ready, wish, remember, stacks);
+    retrace(ready, requested, remember, stacks);
     if (recent.empty()) return;
     const std::uint64_t first = wanted - recent.size() + 1;
     while (wanted >= first && wanted != 0 && causes.size() < kCausesMax) {
@@ -244,7 +244,7 @@ void find_causes(const ReadyScenario& ready, const RunWish& wish, FinishedRun& r
   }
 }
 
-void find_waits(const ReadyScenario& ready, const RunWish& wish, FinishedRun& run,
+void find_waits(const ReadyScenario& ready, const PerformOptions& requested, FinishedRun& run,
                 sim::StackPool& stacks) {
   constexpr sim::Duration kBefore = std::chrono::seconds(1);
   const CheckResult* leading = run.result.leading_check();
@@ -266,7 +266,7 @@ void find_waits(const ReadyScenario& ready, const RunWish& wish, FinishedRun& ru
   if (run.result.determinism == protocols::Determinism::recorded) {
     recall(run.result, add, nullptr);
   } else {
-    retrace(ready, wish, add, stacks);
+    retrace(ready, requested, add, stacks);
   }
   protocols::Finding finding = waits.finding();
   if (finding.lines.empty()) return;

@@ -16,13 +16,13 @@ constexpr int kBarColumns = 10;
 
 }  // namespace
 
-Progress::Progress(Surroundings& around, ProgressMode mode, bool color, std::string what,
+Progress::Progress(Environment& env, ProgressMode mode, bool color, std::string what,
                    std::uint64_t planned, std::optional<Clock::time_point> until)
-    : around_(around), mode_(mode), what_(std::move(what)), planned_(planned), until_(until) {
-  style_ = style_for(around, color ? "always" : "never", around.err_is_terminal);
+    : env_(env), mode_(mode), what_(std::move(what)), planned_(planned), until_(until) {
+  style_ = style_for(env, color ? "always" : "never", env.err_is_terminal);
   if (mode_ == ProgressMode::automatic) {
     const bool can_rewrite =
-        around.err_is_terminal && around.variable("TERM").value_or("") != "dumb";
+        env.err_is_terminal && env.variable("TERM").value_or("") != "dumb";
     mode_ = can_rewrite ? ProgressMode::bar : ProgressMode::plain;
   }
 }
@@ -63,30 +63,30 @@ void Progress::update(std::uint64_t finished, std::uint64_t failures, std::int64
   const double now = seconds();
   if (now < kSilentSeconds) return;
   if (mode_ == ProgressMode::bar) {
-    if (now - told_at_ < kRewriteSeconds) return;
-    told_at_ = now;
+    if (now - printed_at_ < kRewriteSeconds) return;
+    printed_at_ = now;
     is_live_ = true;
-    around_.err << erase_line()
+    env_.err << erase_line()
                 << clipped(line(finished, failures, simulated_ns), terminal().columns - 1)
                 << std::flush;
     return;
   }
   const int tenths = static_cast<int>(share(finished) * 10);
-  const bool is_soon = mode_ == ProgressMode::plain && now - told_at_ < kPlainSeconds;
-  if (tenths == tenths_told_ || is_soon) return;
-  tenths_told_ = tenths;
-  told_at_ = now;
+  const bool is_soon = mode_ == ProgressMode::plain && now - printed_at_ < kPlainSeconds;
+  if (tenths == tenths_printed_ || is_soon) return;
+  tenths_printed_ = tenths;
+  printed_at_ = now;
   if (mode_ == ProgressMode::json) {
-    around_.err << "{\"event\":\"progress\",\"scenario\":\"" << what_
+    env_.err << "{\"event\":\"progress\",\"scenario\":\"" << what_
                 << "\",\"finished\":" << finished << ",\"planned\":" << planned_
                 << ",\"failures\":" << failures << "}" << std::endl;
   } else {
-    around_.err << line(finished, failures, simulated_ns) << std::endl;
+    env_.err << line(finished, failures, simulated_ns) << std::endl;
   }
 }
 
 void Progress::finish() {
-  if (is_live_) around_.err << erase_line() << std::flush;
+  if (is_live_) env_.err << erase_line() << std::flush;
   is_live_ = false;
 }
 

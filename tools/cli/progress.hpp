@@ -18,7 +18,7 @@ class Progress {
   using Clock = std::chrono::steady_clock;
 
   /// `what` labels the line, `planned` is the number of seeds, and `until` is the deadline, if any.
-  Progress(Surroundings& around, ProgressMode mode, bool color, std::string what,
+  Progress(Environment& env, ProgressMode mode, bool color, std::string what,
            std::uint64_t planned, std::optional<Clock::time_point> until);
 
   /// Prints the progress if an update is due. The arguments are running totals.
@@ -31,15 +31,15 @@ class Progress {
   double seconds() const;
   double share(std::uint64_t finished) const;
 
-  Surroundings& around_;
+  Environment& env_;
   ProgressMode mode_;
   Style style_;
   std::string what_;
   std::uint64_t planned_;
   std::optional<Clock::time_point> until_;
   Clock::time_point begin_ = Clock::now();
-  double told_at_ = 0;
-  int tenths_told_ = 0;
+  double printed_at_ = 0;
+  int tenths_printed_ = 0;
   bool is_live_ = false;
 };
 

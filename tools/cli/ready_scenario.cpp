@@ -18,45 +18,45 @@ std::optional<UsageError> read_sets(const std::vector<std::string>& sets,
   return std::nullopt;
 }
 
-std::vector<protocols::Room> permitted_protocols(std::vector<protocols::Room> rooms,
-                                                 const Surroundings& around) {
-  std::erase_if(rooms, [&](const auto& room) { return around.no_exec && room.name == kExec; });
-  return rooms;
+std::vector<protocols::ProtocolSpec> permitted_protocols(std::vector<protocols::ProtocolSpec> specs,
+                                                 const Environment& env) {
+  std::erase_if(specs, [&](const auto& spec) { return env.no_exec && spec.name == kExec; });
+  return specs;
 }
 
 ReadyScenarios read_scenarios(const std::vector<std::string>& files,
                               const std::vector<std::string>& sets,
-                              const std::vector<protocols::Room>& rooms, Surroundings& around,
+                              const std::vector<protocols::ProtocolSpec>& specs, Environment& env,
                               const std::string& color, const std::string& consequence) {
   ReadyScenarios ready;
-  const Style style = style_for(around, color, around.err_is_terminal);
+  const Style style = style_for(env, color, env.err_is_terminal);
   std::vector<SetOption> options;
   if (const auto error = read_sets(sets, options)) {
-    ready.exit = tell_usage_error(*error, "", style, around);
+    ready.exit = report_usage_error(*error, "", style, env);
     return ready;
   }
   std::vector<Diagnostic> all;
   std::size_t left_out = 0;
-  const std::vector<protocols::Room> permitted = permitted_protocols(rooms, around);
+  const std::vector<protocols::ProtocolSpec> permitted = permitted_protocols(specs, env);
   for (const std::string& file : files) {
-    LoadedScenario loaded = load_scenario(file, permitted, options, around.shared);
+    LoadedScenario loaded = load_scenario(file, permitted, options, env.shared);
     for (const Diagnostic& diagnostic : loaded.diagnostics) {
-      around.err << for_terminal(style, render(diagnostic, style.color));
+      env.err << for_terminal(style, render(diagnostic, style.color));
     }
     all.insert(all.end(), loaded.diagnostics.begin(), loaded.diagnostics.end());
     left_out += loaded.left_out;
     if (loaded.scenario) {
-      const protocols::Room* room = protocols::find_room(rooms, loaded.scenario->protocol);
-      ready.scenarios.push_back({file, std::move(*loaded.scenario), room});
+      const protocols::ProtocolSpec* spec = protocols::find_protocol(specs, loaded.scenario->protocol);
+      ready.scenarios.push_back({file, std::move(*loaded.scenario), spec});
     } else if (ready.exit == ExitCode::ok) {
       ready.exit = loaded.is_unreadable ? ExitCode::not_found : ExitCode::invalid_file;
     }
   }
   if (!all.empty()) {
-    around.err << summary_text(all, left_out);
+    env.err << summary_text(all, left_out);
     if (ready.exit != ExitCode::ok)
-      around.err << style.dash().insert(0, 1, ' ') << ' ' << consequence;
-    around.err << '\n';
+      env.err << style.dash().insert(0, 1, ' ') << ' ' << consequence;
+    env.err << '\n';
   }
   if (ready.exit != ExitCode::ok) ready.scenarios.clear();
   return ready;

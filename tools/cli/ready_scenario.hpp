@@ -19,12 +19,12 @@ namespace ordeal::tools {
 struct ReadyScenario {
   std::string file;  ///< path as given by the user
   Scenario scenario;
-  const protocols::Room* room = nullptr;
+  const protocols::ProtocolSpec* spec = nullptr;
   std::vector<std::string> sets = {};  ///< extra `--set` options, beyond the command line's
 
   /// Returns the failpoints that the scenario's nodes can reach without an operator command.
-  std::vector<std::string> marks() const {
-    return words_with(*room, fullest_settings(scenario, *room), room->marks);
+  std::vector<std::string> failpoints() const {
+    return names_enabled_by(*spec, fullest_settings(scenario, *spec), spec->failpoints);
   }
 };
 
@@ -38,16 +38,16 @@ struct ReadyScenarios {
 std::optional<UsageError> read_sets(const std::vector<std::string>& sets,
                                     std::vector<SetOption>& options);
 
-/// Returns the protocols that a scenario may use: all of `rooms`, except `exec` under --no-exec.
+/// Returns the protocols that a scenario may use: all of `specs`, except `exec` under --no-exec.
 /// The loader rejects a scenario whose protocol is missing.
-std::vector<protocols::Room> permitted_protocols(std::vector<protocols::Room> rooms,
-                                                 const Surroundings& around);
+std::vector<protocols::ProtocolSpec> permitted_protocols(std::vector<protocols::ProtocolSpec> specs,
+                                                 const Environment& env);
 
-/// Loads all `files` and prints their errors and warnings to `around.err`, followed by a count. If
+/// Loads all `files` and prints their errors and warnings to `env.err`, followed by a count. If
 /// there was an error, the count line ends with `consequence`, e.g. "nothing was run".
 ReadyScenarios read_scenarios(const std::vector<std::string>& files,
                               const std::vector<std::string>& sets,
-                              const std::vector<protocols::Room>& rooms, Surroundings& around,
+                              const std::vector<protocols::ProtocolSpec>& specs, Environment& env,
                               const std::string& color, const std::string& consequence);
 
 }  // namespace ordeal::tools

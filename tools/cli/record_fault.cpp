@@ -36,7 +36,7 @@ std::string comma_separated(const Value& value) {
 }
 
 int read_shutdown_signal(Document& document, const Value& value) {
-  Words names;
+  Args names;
   for (const auto& [name, number] : kShutdownSignals) names.emplace_back(name);
   const auto choice = read_choice(document, value, "the signal", names);
   return choice ? kShutdownSignals[std::ranges::find(names, *choice) - names.begin()].second : 0;
@@ -50,12 +50,12 @@ std::optional<UsageError> read_fault_map(FaultFlags& flags) {
   const auto kind = std::ranges::find_if(
       kinds, [&](const ServerFaultKind& each) { return document.root().find(each.name); });
   if (kind == kinds.end()) {
-    Words names;
+    Args names;
     for (const ServerFaultKind& each : kinds) names.emplace_back(each.name);
     return UsageError{"CLI006", "--fault: a fault of a real server has one of: " + listed(names)};
   }
   const std::string name(kind->name), duration_key(kind->duration_key);
-  Words known = {name, "at", duration_key};
+  Args known = {name, "at", duration_key};
   if (kind->action == ServerFaultKind::Action::shut_down) known.emplace_back("signal");
   const Fields fields(document, document.root(), "this fault", known);
   flags.fault = name + ':' + comma_separated(*fields.find(name));
@@ -103,7 +103,7 @@ std::optional<UsageError> read_span(const char* flag, const std::string& word,
                     std::string(flag) + " takes a time such as 500ms or 10s, not \"" + word + '"'};
 }
 
-std::optional<UsageError> read_spans(const char* flag, const std::string& list, Words& words,
+std::optional<UsageError> read_spans(const char* flag, const std::string& list, Args& words,
                                      std::vector<sim::Duration>& spans) {
   std::istringstream stream(list + ',');
   for (std::string word; std::getline(stream, word, ',');) {
@@ -121,7 +121,7 @@ std::optional<UsageError> first_error_in(const char* flag, const Document& docum
                                   (first.help.empty() ? "" : "; " + first.help)};
 }
 
-void add_record_fault_flags(CommandLine& line, RecordWords& words) {
+void add_record_fault_flags(CommandLine& line, RecordArgs& words) {
   line.add({"--fault", "FAULT",
             "pause:PORTS, crash:PORTS (or kill:) or restart:PORTS (a clean shutdown) of a server "
             "on this machine, of several the one that wrote last; cut:PORT=PORT, which forwards "
@@ -137,7 +137,7 @@ void add_record_fault_flags(CommandLine& line, RecordWords& words) {
            words.heal);
 }
 
-std::optional<UsageError> read_record_fault(const RecordWords& words, RecordRequest& request) {
+std::optional<UsageError> read_record_fault(const RecordArgs& words, RecordRequest& request) {
   request.holds = {""};
   if (!words.fault) {
     if (words.heal)

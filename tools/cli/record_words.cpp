@@ -16,7 +16,7 @@ namespace {
 constexpr sim::Duration kDefaultSettle = std::chrono::seconds(15);
 
 // Returns the workloads whose responses fit on a single line of values.
-Words workloads_to_record() {
+Args workloads_to_record() {
   return {"set",   "register", "cas-register", "counter",    "list-append", "rw-register",
           "queue", "lock",     "log",          "unique-ids", "bank"};
 }
@@ -24,7 +24,7 @@ Words workloads_to_record() {
 // The simulator's workload of that name. Its register is called cas-register here, so that a client
 // program need not implement cas. Whole sets are read only at the end, because they grow.
 Workload workload_to_record(const std::string& kind) {
-  Workload workload = Workload::standard(kind == "cas-register" ? "register" : kind);
+  Workload workload = Workload::default_value(kind == "cas-register" ? "register" : kind);
   if (kind == "register") {
     workload.mix["write"] += workload.mix["cas"];
     workload.mix["cas"] = 0;
@@ -35,7 +35,7 @@ Workload workload_to_record(const std::string& kind) {
   return workload;
 }
 
-std::string standard_folder() {
+std::string default_folder() {
   const std::time_t now = std::chrono::system_clock::to_time_t(std::chrono::system_clock::now());
   std::tm parts{};
   ::gmtime_r(&now, &parts);
@@ -46,12 +46,12 @@ std::string standard_folder() {
 
 // Sets `row` to the driver shared by all `stores`. Returns an error if they need different drivers
 // or the driver is unknown or unavailable.
-std::optional<UsageError> find_one_driver(const Words& stores, const DriverRow*& row) {
+std::optional<UsageError> find_one_driver(const Args& stores, const DriverSpec*& row) {
   for (const std::string& store : stores) {
-    const DriverRow* its = find_driver(store);
+    const DriverSpec* its = find_driver(store);
     if (its == nullptr) {
       std::string known;
-      for (const DriverRow& each : driver_table()) {
+      for (const DriverSpec& each : driver_table()) {
         known += std::string(each.schemes.front()) + "://, ";
       }
       return UsageError{"CLI006", "no driver for " + store + "; there are " + known +
@@ -67,9 +67,9 @@ std::optional<UsageError> find_one_driver(const Words& stores, const DriverRow*&
   return UsageError{"CLI006", absence};
 }
 
-std::optional<UsageError> read_stores(const RecordWords& words, const std::string& workload,
+std::optional<UsageError> read_stores(const RecordArgs& words, const std::string& workload,
                                       DriverPlan& plan) {
-  const DriverRow* row = nullptr;
+  const DriverSpec* row = nullptr;
   if (auto error = find_one_driver(words.stores, row)) return error;
   const auto known = driver_workloads();
   if (std::ranges::find(known, workload) == known.end()) {
@@ -77,7 +77,7 @@ std::optional<UsageError> read_stores(const RecordWords& words, const std::strin
                                     ": it needs a client program, -- COMMAND"};
   }
   if (words.isolation) {
-    const Words levels(row->isolations.begin(), row->isolations.end());
+    const Args levels(row->isolations.begin(), row->isolations.end());
     if (levels.empty()) {
       return UsageError{"CLI006", std::string(row->name) + " has no levels of isolation"};
     }
@@ -91,7 +91,7 @@ std::optional<UsageError> read_stores(const RecordWords& words, const std::strin
 }
 
 // Selects the system under test: either the named stores or the user's own client command.
-std::optional<UsageError> read_system(const RecordWords& words, const std::string& workload,
+std::optional<UsageError> read_system(const RecordArgs& words, const std::string& workload,
                                       RecordingPlan& plan) {
   plan.command = words.command;
   if (words.stores.empty() && words.command.empty()) {
@@ -119,12 +119,12 @@ std::optional<UsageError> read_client_rate(const std::string& text, Workload& wo
 
 std::optional<UsageError> read_up_to_1000(const char* flag, const std::string& text,
                                           std::uint64_t least, std::uint64_t& number) {
-  if (parse_whole(text, number) && number >= least && number <= 1000) return std::nullopt;
+  if (parse_unsigned(text, number) && number >= least && number <= 1000) return std::nullopt;
   return UsageError{"CLI006", std::string(flag) + " takes a number from " + std::to_string(least) +
                                   " to 1000, not \"" + text + '"'};
 }
 
-std::optional<UsageError> read_client_flags(const RecordWords& words, RecordRequest& request) {
+std::optional<UsageError> read_client_flags(const RecordArgs& words, RecordRequest& request) {
   RecordingPlan& plan = request.plan;
   std::uint64_t clients = 0;
   std::uint64_t retries = 0;
@@ -137,23 +137,23 @@ std::optional<UsageError> read_client_flags(const RecordWords& words, RecordRequ
   plan.stores.deduplicates = retries > 0;
   if (auto error = read_client_rate(words.rate.value_or("unlimited"), plan.workload)) return error;
   if (auto error = read_span("--for", words.length.value_or("10s"), plan.length)) return error;
-  const std::string patience = words.patience.value_or(words.fault && clients > 1 ? "1s,10s"
+  const std::string client_timeout = words.client_timeout.value_or(words.fault && clients > 1 ? "1s,10s"
                                                        : words.fault              ? "1s"
                                                                                   : "5s");
-  if (auto error = read_spans("--patience", patience, request.patiences, plan.patience))
+  if (auto error = read_spans("--patience", client_timeout, request.timeout_count, plan.client_timeout))
     return error;
-  if (plan.patience.size() <= clients) return std::nullopt;
+  if (plan.client_timeout.size() <= clients) return std::nullopt;
   return UsageError{"CLI007", "--patience has more times than there are clients: raise --clients"};
 }
 
-bool uses_checker(const Words& names, std::string_view checker) {
+bool uses_checker(const Args& names, std::string_view checker) {
   return std::ranges::any_of(names, [&](const std::string& name) {
     return checkers::find_checker(name) == checkers::find_checker(checker);
   });
 }
 
 // The defaults are stricter than those for a foreign history, because we know the workload.
-std::optional<UsageError> read_checks(CheckWords words, RecordRequest& request) {
+std::optional<UsageError> read_checks(CheckArgs words, RecordRequest& request) {
   const Workload& workload = request.plan.workload;
   if (words.checkers.empty())
     words.checkers = {std::string(find_workload(workload.kind)->checkers.front())};
@@ -177,7 +177,7 @@ std::optional<UsageError> read_checks(CheckWords words, RecordRequest& request) 
 
 // The final reads of sets, queues and logs end as soon as they have found all elements. For other
 // workloads we cannot tell when replicas have converged, and wait before the final reads.
-std::optional<UsageError> read_settle(const RecordWords& words, RecordingPlan& plan) {
+std::optional<UsageError> read_settle(const RecordArgs& words, RecordingPlan& plan) {
   const std::string& kind = plan.workload.kind;
   plan.settle = kDefaultSettle;
   if (words.settle) {
@@ -191,7 +191,7 @@ std::optional<UsageError> read_settle(const RecordWords& words, RecordingPlan& p
   return std::nullopt;
 }
 
-void add_client_flags(CommandLine& line, RecordWords& words) {
+void add_client_flags(CommandLine& line, RecordArgs& words) {
   line.add({"--clients", "N", "how many work at once; default: 10"}, words.clients);
   line.add({"--rate", "RATE", "the mean rate of each client: 20/s, 90/min; default: unlimited"},
            words.rate);
@@ -200,7 +200,7 @@ void add_client_flags(CommandLine& line, RecordWords& words) {
   line.add({"--patience", "TIME,...",
             "how long clients wait for an answer: the first, the second, and so on, in turn; "
             "default: 5s, and with a fault 1s,10s"},
-           words.patience);
+           words.client_timeout);
   line.add({"--retries", "N",
             "sends an operation with an unknown outcome up to N more times with the same id, and "
             "expects it to take effect once; default: 0"},
@@ -211,7 +211,7 @@ void add_client_flags(CommandLine& line, RecordWords& words) {
            words.settle);
 }
 
-void add_report_flags(CommandLine& line, RecordWords& words) {
+void add_report_flags(CommandLine& line, RecordArgs& words) {
   line.add({"--checker", "NAME",
             "see " + as_typed("list checkers") +
                 "; default: the workload's. May be given several times"},
@@ -228,7 +228,7 @@ void add_report_flags(CommandLine& line, RecordWords& words) {
 
 }  // namespace
 
-CommandLine record_command_line(RecordWords& words) {
+CommandLine record_command_line(RecordArgs& words) {
   CommandLine line(
       "record", "record [flags] STORE... | -- COMMAND",
       "runs a workload against a real system, records the history and checks it. STORE is "
@@ -254,7 +254,7 @@ CommandLine record_command_line(RecordWords& words) {
   return line;
 }
 
-std::optional<UsageError> read_record_words(const RecordWords& words, RecordRequest& request) {
+std::optional<UsageError> read_record_words(const RecordArgs& words, RecordRequest& request) {
   const std::string workload = words.workload.value_or("set");
   if (auto error = check_choice("--workload", workload, workloads_to_record())) return error;
   request.plan.workload = workload_to_record(workload);
@@ -263,7 +263,7 @@ std::optional<UsageError> read_record_words(const RecordWords& words, RecordRequ
   if (auto error = read_checks(words.check, request)) return error;
   if (auto error = read_settle(words, request.plan)) return error;
   if (auto error = read_record_fault(words, request)) return error;
-  request.folder = words.output.value_or(standard_folder());
+  request.folder = words.output.value_or(default_folder());
   return check_color(words.color.value_or("auto"));
 }
 

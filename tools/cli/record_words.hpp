@@ -13,13 +13,13 @@
 namespace ordeal::tools {
 
 /// The arguments of `sim record` as typed, before validation.
-struct RecordWords {
-  std::optional<std::string> workload, clients, length, rate, patience, retries, settle;
+struct RecordArgs {
+  std::optional<std::string> workload, clients, length, rate, client_timeout, retries, settle;
   std::optional<std::string> fault, at, hold, heal;
   std::optional<std::string> output, picture, color, isolation;
-  CheckWords check;  ///< the flags that are shared with `sim check`
-  Words stores;  ///< URLs, e.g. "postgres://..."
-  Words command;  ///< the arguments after `--`
+  CheckArgs check;  ///< the flags that are shared with `sim check`
+  Args stores;  ///< URLs, e.g. "postgres://..."
+  Args command;  ///< the arguments after `--`
 };
 
 /// The validated options: either a single recording or one recording per fault duration.
@@ -29,7 +29,7 @@ struct RecordRequest {
   /// held and then healed.
   std::vector<std::string> holds;
   std::vector<sim::Duration> held_for;
-  std::vector<std::string> patiences;
+  std::vector<std::string> timeout_count;
   std::string folder;
   CheckRequest check;
 
@@ -38,9 +38,9 @@ struct RecordRequest {
 };
 
 /// Returns the command-line definition. Parsing it stores the arguments in `words`.
-CommandLine record_command_line(RecordWords& words);
+CommandLine record_command_line(RecordArgs& words);
 
 /// Validates `words` and fills `request`. Returns the first error, if any.
-std::optional<UsageError> read_record_words(const RecordWords& words, RecordRequest& request);
+std::optional<UsageError> read_record_words(const RecordArgs& words, RecordRequest& request);
 
 }  // namespace ordeal::tools

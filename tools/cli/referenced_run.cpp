@@ -14,15 +14,15 @@ namespace ordeal::tools {
 
 namespace {
 
-void tell_no_run(const std::string& problem, const Style& style, Surroundings& around) {
-  around.err << listed_line(style.painted(Tint::bad, "error[RUN001]:") + ' ', problem);
+void report_no_run(const std::string& problem, const Style& style, Environment& env) {
+  env.err << listed_line(style.painted(Tint::bad, "error[RUN001]:") + ' ', problem);
 }
 
 // Prints an error saying that `run` is nondeterministic and cannot be repeated.
-void tell_recorded(const StoredRun& run, const Style& style, Surroundings& around) {
+void report_recorded(const StoredRun& run, const Style& style, Environment& env) {
   const std::filesystem::path picture = run.folder / kPictureFile;
   const bool is_drawn = std::filesystem::exists(picture);
-  around.err << listed_line(
+  env.err << listed_line(
       style.painted(Tint::bad, "error[RUN004]:") + ' ',
       "this run was recorded: its programs go on by themselves, and would do something else "
       "another time. " +
@@ -32,9 +32,9 @@ void tell_recorded(const StoredRun& run, const Style& style, Surroundings& aroun
 
 // Prints a note if several saved runs share the name. The name resolves to the first, so that the
 // commands in that run's report remain valid.
-void tell_namesakes(const std::string& text, const RunReference& reference, Surroundings& around) {
+void report_namesakes(const std::string& text, const RunReference& reference, Environment& env) {
   if (reference.namesakes < 2) return;
-  around.err << listed_line("note: ", "of " + std::to_string(reference.namesakes) +
+  env.err << listed_line("note: ", "of " + std::to_string(reference.namesakes) +
                                           " runs that are kept as " + text +
                                           " this is the first; @last is the newest of all");
 }
@@ -48,33 +48,33 @@ void end_spinning(const sim::Failure& place) {
   std::_Exit(RunWatch::kExitBroken);
 }
 
-std::string runs_folder(const std::optional<std::string>& flag, const Surroundings& around) {
+std::string runs_folder(const std::optional<std::string>& flag, const Environment& env) {
   if (flag) return *flag;
-  return around.has("SIM_RUNS_DIR") ? *around.variable("SIM_RUNS_DIR") : "runs";
+  return env.has("SIM_RUNS_DIR") ? *env.variable("SIM_RUNS_DIR") : "runs";
 }
 
 std::optional<NamedFile> named_file(const std::string& word, const std::string& runs,
-                                    const std::string& of_run, Surroundings& around) {
+                                    const std::string& of_run, Environment& env) {
   std::error_code ignored;
   const bool is_there = std::filesystem::exists(word, ignored);
   const bool is_run = std::filesystem::exists(std::filesystem::path(word) / "run.json", ignored);
   if (!is_run && (is_there || word.find('@') == std::string::npos)) return NamedFile{word, {}};
   std::string problem;
-  const auto reference = find_reference(word, runs, around.shared, problem);
+  const auto reference = find_reference(word, runs, env.shared, problem);
   if (!reference) {
-    tell_no_run(problem, style_for(around, "auto", around.err_is_terminal), around);
+    report_no_run(problem, style_for(env, "auto", env.err_is_terminal), env);
     return std::nullopt;
   }
-  tell_namesakes(word, *reference, around);
+  report_namesakes(word, *reference, env);
   if (reference->folder.empty()) return NamedFile{reference->scenario_file, reference->seed};
   return NamedFile{(reference->folder / of_run).string(), {}};
 }
 
 std::optional<NamedScenarios> named_scenarios(const std::vector<std::string>& words,
-                                              const std::string& runs, Surroundings& around) {
+                                              const std::string& runs, Environment& env) {
   NamedScenarios named;
   for (const std::string& word : words) {
-    const auto file = named_file(word, runs, "scenario.yaml", around);
+    const auto file = named_file(word, runs, "scenario.yaml", env);
     if (!file) return std::nullopt;
     std::error_code ignored;
     if (!std::filesystem::is_directory(file->file, ignored)) {
@@ -95,26 +95,26 @@ std::string empty_folder_text(const std::string& folder) {
 std::optional<ReferencedRun> referenced_run(const std::string& text,
                                             const std::optional<std::string>& runs_dir,
                                             const std::string& color,
-                                            const std::vector<protocols::Room>& rooms,
-                                            Surroundings& around, ExitCode& exit,
+                                            const std::vector<protocols::ProtocolSpec>& specs,
+                                            Environment& env, ExitCode& exit,
                                             const std::vector<std::string>& sets) {
-  const std::filesystem::path runs = runs_folder(runs_dir, around);
+  const std::filesystem::path runs = runs_folder(runs_dir, env);
   std::string problem;
   ReferencedRun run;
-  const auto reference = find_reference(text, runs, around.shared, problem);
+  const auto reference = find_reference(text, runs, env.shared, problem);
   std::string file = reference ? reference->scenario_file : "";
   if (reference && !reference->folder.empty()) {
     run.stored = read_run(reference->folder, problem);
     if (run.stored) file = run.stored->scenario_yaml().string();
   }
   if (!reference || (!reference->folder.empty() && !run.stored)) {
-    tell_no_run(problem, style_for(around, color, around.err_is_terminal), around);
+    report_no_run(problem, style_for(env, color, env.err_is_terminal), env);
     exit = reference ? ExitCode::invalid_file : ExitCode::not_found;
     return std::nullopt;
   }
-  tell_namesakes(text, *reference, around);
+  report_namesakes(text, *reference, env);
   const ReadyScenarios ready =
-      read_scenarios({file}, sets, rooms, around, color, "nothing was run");
+      read_scenarios({file}, sets, specs, env, color, "nothing was run");
   exit = ready.exit;
   if (ready.exit != ExitCode::ok) return std::nullopt;
   run.scenario = ready.scenarios.front();
@@ -128,15 +128,15 @@ std::optional<ReferencedRun> referenced_run(const std::string& text,
   return run;
 }
 
-void warn_of_another_trace(const ReferencedRun& run, std::uint64_t digest, Surroundings& around) {
+void warn_of_another_trace(const ReferencedRun& run, std::uint64_t digest, Environment& env) {
   if (!run.stored || run.stored->digest == digest) return;
-  const Style style = style_for(around, "auto", around.err_is_terminal);
-  around.err << listed_line(style.painted(Tint::doubt, "warning:") + ' ',
+  const Style style = style_for(env, "auto", env.err_is_terminal);
+  env.err << listed_line(style.painted(Tint::doubt, "warning:") + ' ',
                             "this is not the trace of the run that was kept; " +
                                 as_typed("replay") + " shows where they part");
 }
 
-void add_reference(CommandLine& line, ReferenceWords& words) {
+void add_reference(CommandLine& line, ReferenceArgs& words) {
   line.add_positionals("REF", words.references, 1, 1);
   line.add_no_exec();
   line.add({"--runs-dir", "DIR", "where runs are kept; default: runs"}, words.runs_dir);
@@ -144,22 +144,22 @@ void add_reference(CommandLine& line, ReferenceWords& words) {
 }
 
 std::optional<ReferencedRun> read_reference(
-    CommandLine& line, const ReferenceWords& words, const std::vector<std::string>& arguments,
-    const std::vector<protocols::Room>& rooms, Surroundings& around, ExitCode& exit,
+    CommandLine& line, const ReferenceArgs& words, const std::vector<std::string>& arguments,
+    const std::vector<protocols::ProtocolSpec>& specs, Environment& env, ExitCode& exit,
     const std::function<std::optional<UsageError>()>& check_words) {
-  if (!read_arguments(line, arguments, around, exit)) return std::nullopt;
+  if (!read_arguments(line, arguments, env, exit)) return std::nullopt;
   const std::string color = words.color.value_or("auto");
   auto error = check_color(color);
   if (!error && check_words) error = check_words();
   if (error) {
-    exit = tell_usage_error(*error, line.usage(), style_for(around, "auto", around.err_is_terminal),
-                            around);
+    exit = report_usage_error(*error, line.usage(), style_for(env, "auto", env.err_is_terminal),
+                            env);
     return std::nullopt;
   }
   std::optional<ReferencedRun> run =
-      referenced_run(words.reference(), words.runs_dir, color, rooms, around, exit);
+      referenced_run(words.reference(), words.runs_dir, color, specs, env, exit);
   if (!run || !run->stored || !run->stored->is_recorded) return run;
-  tell_recorded(*run->stored, style_for(around, color, around.err_is_terminal), around);
+  report_recorded(*run->stored, style_for(env, color, env.err_is_terminal), env);
   exit = ExitCode::invalid_file;
   return std::nullopt;
 }

@@ -24,17 +24,17 @@ struct ReferencedRun {
 
 /// Resolves `text`, which is a name and seed ("raft-partition@17"), a run directory, "@last", or a
 /// scenario file with an optional seed (default: the scenario's first seed). `sets` changes
-/// scenario keys, as `--set` does. On failure, prints an error to `around.err`, sets `exit` and
+/// scenario keys, as `--set` does. On failure, prints an error to `env.err`, sets `exit` and
 /// returns nullopt.
 std::optional<ReferencedRun> referenced_run(const std::string& text,
                                             const std::optional<std::string>& runs_dir,
                                             const std::string& color,
-                                            const std::vector<protocols::Room>& rooms,
-                                            Surroundings& around, ExitCode& exit,
+                                            const std::vector<protocols::ProtocolSpec>& specs,
+                                            Environment& env, ExitCode& exit,
                                             const std::vector<std::string>& sets = {});
 
 /// The arguments common to all subcommands that operate on a single run.
-struct ReferenceWords {
+struct ReferenceArgs {
   std::vector<std::string> references;  ///< exactly one after parsing
   std::optional<std::string> runs_dir;
   std::optional<std::string> color;
@@ -42,22 +42,22 @@ struct ReferenceWords {
   const std::string& reference() const { return references.front(); }
 };
 /// Registers the REF argument and the `--runs-dir` and `--color` flags.
-void add_reference(CommandLine& line, ReferenceWords& words);
+void add_reference(CommandLine& line, ReferenceArgs& words);
 
 /// Parses the arguments of a single-run subcommand and resolves its run. `check_words`, if set,
 /// validates the subcommand's own flags before the lookup. A saved nondeterministic run is
 /// rejected, because it cannot be repeated. If the result is nullopt, the caller should exit with
 /// `exit`.
 std::optional<ReferencedRun> read_reference(
-    CommandLine& line, const ReferenceWords& words, const std::vector<std::string>& arguments,
-    const std::vector<protocols::Room>& rooms, Surroundings& around, ExitCode& exit,
+    CommandLine& line, const ReferenceArgs& words, const std::vector<std::string>& arguments,
+    const std::vector<protocols::ProtocolSpec>& specs, Environment& env, ExitCode& exit,
     const std::function<std::optional<UsageError>()>& check_words = nullptr);
 
-/// Prints a warning to `around.err` if `digest`, from a rerun, differs from the saved run's digest.
-void warn_of_another_trace(const ReferencedRun& run, std::uint64_t digest, Surroundings& around);
+/// Prints a warning to `env.err` if `digest`, from a rerun, differs from the saved run's digest.
+void warn_of_another_trace(const ReferencedRun& run, std::uint64_t digest, Environment& env);
 
 /// Returns the directory of saved runs: `flag` if set, else `SIM_RUNS_DIR`, else "runs".
-std::string runs_folder(const std::optional<std::string>& flag, const Surroundings& around);
+std::string runs_folder(const std::optional<std::string>& flag, const Environment& env);
 
 /// A file named on the command line, either directly or through a run reference.
 struct NamedFile {
@@ -67,10 +67,10 @@ struct NamedFile {
 
 /// Resolves an argument of a subcommand that takes files. "@last", "raft@17" and a run directory
 /// resolve to the file `of_run` in that run's directory; an argument that is not a reference is
-/// returned unchanged. If the run does not exist, prints an error to `around.err` and returns
+/// returned unchanged. If the run does not exist, prints an error to `env.err` and returns
 /// nullopt.
 std::optional<NamedFile> named_file(const std::string& word, const std::string& runs,
-                                    const std::string& of_run, Surroundings& around);
+                                    const std::string& of_run, Environment& env);
 
 /// The scenario files named on a command line.
 struct NamedScenarios {
@@ -81,7 +81,7 @@ struct NamedScenarios {
 /// Applies `named_file()` to each argument. A directory expands to all scenarios under it, sorted
 /// by path.
 std::optional<NamedScenarios> named_scenarios(const std::vector<std::string>& words,
-                                              const std::string& runs, Surroundings& around);
+                                              const std::string& runs, Environment& env);
 
 /// Returns a message such as "there is no scenario below regressions/".
 std::string empty_folder_text(const std::string& folder);

@@ -25,7 +25,7 @@ class SeedCampaign {
         origin_(session.origin_of(ready.scenario)),
         stacks_(ready.scenario.stack_size),
         tally_(ready.scenario, seeds.range.first, seeds.range.last),
-        progress_(session.around(), session.flags().progress, session.style().color,
+        progress_(session.env(), session.flags().progress, session.style().color,
                   ready.scenario.name, tally_.planned(), seeds.until) {
     for (const auto& [name, value] : session.flags().overrides) unused_.push_back(name);
     if (!session.flags().results.empty() && !session.made_runs().has(origin_)) {
@@ -36,7 +36,7 @@ class SeedCampaign {
 
   void go() {
     sudden_end() = {&session_, &ready_, &tally_};
-    ManySeeds many;
+    SweepOptions many;
     many.first = seeds_.range.first;
     many.last = seeds_.range.last;
     many.processes = session_.flags().jobs;
@@ -49,12 +49,12 @@ class SeedCampaign {
     };
     many.take = [this](const RunRecord& record) { return take(record); };
     many.tick = [this](std::uint64_t finished) { return tick(finished); };
-    session_.around().out << std::flush;  // or forked workers would print the buffer again
-    const SeedsEnd end = run_many_seeds(many);
-    if (end == SeedsEnd::interrupted) session_.interrupt(RunWatch::interrupted());
+    session_.env().out << std::flush;  // or forked workers would print the buffer again
+    const SweepEnd end = run_many_seeds(many);
+    if (end == SweepEnd::interrupted) session_.interrupt(RunWatch::interrupted());
     progress_.finish();
     if (session_.flags().shard) return session_.commit();
-    if (!refused_) conclude(end == SeedsEnd::interrupted);
+    if (!refused_) conclude(end == SweepEnd::interrupted);
   }
 
  private:
@@ -64,7 +64,7 @@ class SeedCampaign {
     if (seed == seeds_.range.first) run.check_determinism();  // one sample keeps the sweep fast
     if (session_.flags().keep == Keep::all && !RunWatch::interrupted()) {
       run.examine({!run.passed(), true});
-      run.tell(false);
+      run.print_outcome(false);
     }
     return run.record();
   }
@@ -123,7 +123,7 @@ class SeedCampaign {
     if (seeds_.until) tally_.stop();
     const auto summary = [&](const Style& style) {
       const std::string worth =
-          ready_.scenario.each_fault ? covered_text() : tally_.worth_text(ready_.marks());
+          ready_.scenario.each_fault ? covered_text() : tally_.worth_text(ready_.failpoints());
       return tally_.text(style, wall_ns, interrupted) + worth + again_text();
     };
     if (session_.is_human()) session_.show(summary(session_.style()));
@@ -139,9 +139,9 @@ class SeedCampaign {
   // Returns true if every fault of the seed's combination was injected. A fault is not injected if
   // its failpoint is reached too few times.
   static bool came_to_be(const sim::EachFault& each, const RunRecord& record) {
-    const auto befallen = std::ranges::count_if(
+    const auto affected_nodes = std::ranges::count_if(
         record.faults, [&](const auto& fault) { return fault.id.starts_with(each.id + '/'); });
-    return befallen == std::ssize(sim::combination(each, record.seed));
+    return affected_nodes == std::ssize(sim::combination(each, record.seed));
   }
   std::string covered_text() const {
     const sim::EachFault& each = *ready_.scenario.each_fault;
@@ -149,7 +149,7 @@ class SeedCampaign {
                                       grouped(each.combinations()) + ": " + listed(each.kinds) +
                                       " of " + counted(each.nodes.size(), "node") + ", the first " +
                                       counted(each.times, "time") + " at each of " +
-                                      counted(each.marks.size(), "mark") +
+                                      counted(each.failpoints.size(), "mark") +
                                       (each.pairs ? ", alone and in pairs" : ""));
   }
 
@@ -195,7 +195,7 @@ class SeedCampaign {
       ShownRun run(session_, ready_, seed, false, stacks_);
       if (RunWatch::interrupted()) return;
       run.examine({true, keeps});
-      run.tell(is_shown);
+      run.print_outcome(is_shown);
     }
   }
 

@@ -15,7 +15,7 @@ UsageError bad_value(const std::string& who, const std::string& wanted, const st
   return {"CLI006", who + " takes " + wanted + ", not \"" + word + '"'};
 }
 
-Problem read_seeds(const RunWords& words, const Surroundings& around, RunFlags& flags) {
+Problem read_seeds(const RunArgs& words, const Environment& env, RunFlags& flags) {
   if (words.seed && words.seeds) {
     return UsageError{"CLI007", "--seed and --seeds exclude each other"};
   }
@@ -26,8 +26,8 @@ Problem read_seeds(const RunWords& words, const Surroundings& around, RunFlags& 
   };
   for (const Source& source :
        {Source{"--seed", words.seed, true}, Source{"--seeds", words.seeds, false},
-        Source{"SIM_SEED", around.variable("SIM_SEED"), true},
-        Source{"SIM_SEEDS", around.variable("SIM_SEEDS"), false}}) {
+        Source{"SIM_SEED", env.variable("SIM_SEED"), true},
+        Source{"SIM_SEEDS", env.variable("SIM_SEEDS"), false}}) {
     if (!source.word || (source.name[0] == 'S' && source.word->empty())) continue;
     auto range = parse_seeds(*source.word);
     const bool is_number = source.word->find('.') == std::string::npos;
@@ -44,7 +44,7 @@ Problem read_seeds(const RunWords& words, const Surroundings& around, RunFlags& 
   return std::nullopt;
 }
 
-Problem read_time(const RunWords& words, RunFlags& flags) {
+Problem read_time(const RunArgs& words, RunFlags& flags) {
   if (!words.time) return std::nullopt;
   if (words.seed) {
     return UsageError{"CLI007", "--seed and --for exclude each other: --seeds A..B begins at A"};
@@ -62,7 +62,7 @@ Problem read_time(const RunWords& words, RunFlags& flags) {
   return std::nullopt;
 }
 
-Problem read_shard(const RunWords& words, RunFlags& flags) {
+Problem read_shard(const RunArgs& words, RunFlags& flags) {
   flags.results = words.results;
   if (!words.shard) return std::nullopt;
   for (const auto& [name, is_given] :
@@ -74,8 +74,8 @@ Problem read_shard(const RunWords& words, RunFlags& flags) {
   const std::size_t slash = words.shard->find('/');
   Shard shard;
   const bool is_read = slash != std::string::npos &&
-                       parse_whole(std::string_view(*words.shard).substr(0, slash), shard.number) &&
-                       parse_whole(std::string_view(*words.shard).substr(slash + 1), shard.count);
+                       parse_unsigned(std::string_view(*words.shard).substr(0, slash), shard.number) &&
+                       parse_unsigned(std::string_view(*words.shard).substr(slash + 1), shard.count);
   if (!is_read || shard.number == 0 || shard.number > shard.count) {
     return bad_value("--shard", "a part such as 2/8, the second of eight", *words.shard);
   }
@@ -83,21 +83,21 @@ Problem read_shard(const RunWords& words, RunFlags& flags) {
   return std::nullopt;
 }
 
-Problem read_jobs(const RunWords& words, const Surroundings& around, RunFlags& flags) {
+Problem read_jobs(const RunArgs& words, const Environment& env, RunFlags& flags) {
   flags.jobs = processors();
   const bool by_flag = words.jobs.has_value();
-  if (!by_flag && !around.has("SIM_JOBS")) return std::nullopt;
-  const std::string word = by_flag ? *words.jobs : *around.variable("SIM_JOBS");
+  if (!by_flag && !env.has("SIM_JOBS")) return std::nullopt;
+  const std::string word = by_flag ? *words.jobs : *env.variable("SIM_JOBS");
   flags.jobs_source = by_flag ? "-j" : "SIM_JOBS";
   std::uint64_t number = 0;
-  if (!parse_whole(word, number) || number == 0 || number > 1024) {
+  if (!parse_unsigned(word, number) || number == 0 || number > 1024) {
     return bad_value(flags.jobs_source, "a number of processes from 1 to 1024", word);
   }
   flags.jobs = static_cast<int>(number);
   return std::nullopt;
 }
 
-Problem read_overrides(const RunWords& words, RunFlags& flags) {
+Problem read_overrides(const RunArgs& words, RunFlags& flags) {
   for (const std::string& text : words.overrides) {
     const std::size_t equals = text.find('=');
     if (equals == std::string::npos || !is_decision_name(text.substr(0, equals))) {
@@ -125,7 +125,7 @@ Problem read_choice(const std::string& flag, const std::optional<std::string>& w
   return check_choice(flag, *word, names);
 }
 
-Problem read_output(const RunWords& words, const Surroundings& around, RunFlags& flags) {
+Problem read_output(const RunArgs& words, const Environment& env, RunFlags& flags) {
   if (words.json && words.format && *words.format != "json") {
     return UsageError{"CLI007", "--json and --format " + *words.format + " exclude each other"};
   }
@@ -136,7 +136,7 @@ Problem read_output(const RunWords& words, const Surroundings& around, RunFlags&
   const std::vector<std::pair<std::string, Keep>> keeps = {
       {"fail", Keep::fail}, {"all", Keep::all}, {"none", Keep::none}};
   if (auto problem = read_choice("--keep", words.keep, keeps, flags.keep)) return problem;
-  if (around.has("CI") || around.has("GITHUB_ACTIONS")) flags.progress = ProgressMode::plain;
+  if (env.has("CI") || env.has("GITHUB_ACTIONS")) flags.progress = ProgressMode::plain;
   const std::vector<std::pair<std::string, ProgressMode>> modes = {
       {"auto", ProgressMode::automatic},
       {"bar", ProgressMode::bar},
@@ -149,7 +149,7 @@ Problem read_output(const RunWords& words, const Surroundings& around, RunFlags&
   return check_color(flags.color);
 }
 
-Problem read_limits(const RunWords& words, RunFlags& flags) {
+Problem read_limits(const RunArgs& words, RunFlags& flags) {
   if (words.budget) {
     flags.budget = parse_count(*words.budget);
     if (!flags.budget || *flags.budget == 0) {
@@ -158,7 +158,7 @@ Problem read_limits(const RunWords& words, RunFlags& flags) {
   }
   if (words.stall) {
     std::uint64_t seconds = 0;
-    if (!parse_whole(*words.stall, seconds) || seconds == 0 || seconds > 86400) {
+    if (!parse_unsigned(*words.stall, seconds) || seconds == 0 || seconds > 86400) {
       return bad_value("--stall", "a number of seconds", *words.stall);
     }
     flags.stall_seconds = static_cast<int>(seconds);
@@ -166,7 +166,7 @@ Problem read_limits(const RunWords& words, RunFlags& flags) {
   return std::nullopt;
 }
 
-void add_seeds(RunWords& words, CommandLine& line) {
+void add_seeds(RunArgs& words, CommandLine& line) {
   line.add({"--seed", "N", "the seed; default: the scenario's seeds, or 1"}, words.seed);
   line.add({"--seeds", "A..B", "every seed from A to B; a number alone: so many, from 1 on"},
            words.seeds);
@@ -185,7 +185,7 @@ void add_seeds(RunWords& words, CommandLine& line) {
            words.results);
 }
 
-void add_output(RunWords& words, CommandLine& line) {
+void add_output(RunArgs& words, CommandLine& line) {
   line.add({"--json", "", "the same as --format json"}, words.json);
   line.add({"--format", "FORMAT", "human (default), json: one document, or jsonl: one line a run"},
            words.format);
@@ -200,7 +200,7 @@ void add_output(RunWords& words, CommandLine& line) {
            words.keep);
 }
 
-void add_checking(RunWords& words, CommandLine& line) {
+void add_checking(RunArgs& words, CommandLine& line) {
   line.add({"--budget", "STEPS", "of a checker's search, per key: 200M"}, words.budget);
   line.add({"--border", "",
             "the strongest models the history satisfies and the weakest it violates; default: of a "
@@ -227,7 +227,7 @@ SeedChoice RunFlags::seeds_for(const Scenario& scenario) const {
   if (seeds) return *seeds;
   // Two kinds of scenario keep their own seeds. One that expects a violation specifies the seeds
   // that expose it, and one without randomness behaves the same for every seed.
-  const bool has_own = scenario.expect.violation || scenario.luck == sim::Luck::none;
+  const bool has_own = scenario.expect.violation || scenario.randomness == sim::Randomness::none;
   if (time && !has_own) return {of_the_day, "new each day"};
   const bool is_default = scenario.seeds.first == 1 && scenario.seeds.last == 1;
   return {scenario.seeds, is_default ? "default" : "the scenario"};
@@ -246,7 +246,7 @@ std::optional<SeedRange> RunFlags::share_of(const Scenario& scenario) const {
   return SeedRange{static_cast<std::uint64_t>(begin), static_cast<std::uint64_t>(end - 1)};
 }
 
-CommandLine run_command_line(RunWords& words) {
+CommandLine run_command_line(RunArgs& words) {
   CommandLine line(
       "run", "run SCENARIO... [flags]",
       "runs scenarios, one seed or many, and says what came of them.",
@@ -285,8 +285,8 @@ CommandLine run_command_line(RunWords& words) {
   return line;
 }
 
-std::variant<RunFlags, UsageError> read_run_flags(const RunWords& words,
-                                                  const Surroundings& around) {
+std::variant<RunFlags, UsageError> read_run_flags(const RunArgs& words,
+                                                  const Environment& env) {
   RunFlags flags;
   flags.files = words.files;
   flags.sets = words.sets;
@@ -299,17 +299,17 @@ std::variant<RunFlags, UsageError> read_run_flags(const RunWords& words,
   if (words.runs_dir) {
     flags.runs_dir = *words.runs_dir;
     flags.runs_dir_source = "--runs-dir";
-  } else if (around.has("SIM_RUNS_DIR")) {
-    flags.runs_dir = *around.variable("SIM_RUNS_DIR");
+  } else if (env.has("SIM_RUNS_DIR")) {
+    flags.runs_dir = *env.variable("SIM_RUNS_DIR");
     flags.runs_dir_source = "SIM_RUNS_DIR";
   }
   if (flags.runs_dir.empty()) return bad_value("--runs-dir", "a folder", "");
-  if (auto problem = read_seeds(words, around, flags)) return *problem;
+  if (auto problem = read_seeds(words, env, flags)) return *problem;
   if (auto problem = read_time(words, flags)) return *problem;
   if (auto problem = read_shard(words, flags)) return *problem;
-  if (auto problem = read_jobs(words, around, flags)) return *problem;
+  if (auto problem = read_jobs(words, env, flags)) return *problem;
   if (auto problem = read_overrides(words, flags)) return *problem;
-  if (auto problem = read_output(words, around, flags)) return *problem;
+  if (auto problem = read_output(words, env, flags)) return *problem;
   if (auto problem = read_limits(words, flags)) return *problem;
   if (flags.shard) {
     flags.format = Format::jsonl;
@@ -321,9 +321,9 @@ std::variant<RunFlags, UsageError> read_run_flags(const RunWords& words,
 std::optional<SeedRange> parse_seeds(const std::string& text) {
   const std::size_t dots = text.find("..");
   SeedRange range;
-  if (!parse_whole(std::string_view(text).substr(0, dots), range.first)) return std::nullopt;
+  if (!parse_unsigned(std::string_view(text).substr(0, dots), range.first)) return std::nullopt;
   if (dots == std::string::npos) return SeedRange{range.first, range.first};
-  if (!parse_whole(std::string_view(text).substr(dots + 2), range.last)) return std::nullopt;
+  if (!parse_unsigned(std::string_view(text).substr(dots + 2), range.last)) return std::nullopt;
   return range.first <= range.last ? std::optional(range) : std::nullopt;
 }
 
@@ -344,7 +344,7 @@ std::optional<std::uint64_t> parse_count(const std::string& text) {
   if (text.ends_with('G')) unit = 1'000'000'000;
   if (unit != 1) digits.remove_suffix(1);
   std::uint64_t number = 0;
-  if (!parse_whole(digits, number) || number > UINT64_MAX / unit) return std::nullopt;
+  if (!parse_unsigned(digits, number) || number > UINT64_MAX / unit) return std::nullopt;
   return number * unit;
 }
 

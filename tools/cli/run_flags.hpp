@@ -18,8 +18,8 @@
 namespace ordeal::tools {
 
 enum class Format : std::uint8_t { human, json, jsonl };
-/// Selects which runs are saved. `standard` saves single runs and the failures of a sweep.
-enum class Keep : std::uint8_t { standard, fail, all, none };
+/// Selects which runs are saved. `default_value` saves single runs and the failures of a sweep.
+enum class Keep : std::uint8_t { default_value, fail, all, none };
 enum class ProgressMode : std::uint8_t { automatic, bar, plain, json, none };
 
 /// A seed range and the source that specified it.
@@ -52,7 +52,7 @@ struct RunFlags {
   std::optional<std::string> picture;  ///< output path for the reported run's diagram
   std::string runs_dir = "runs";
   std::string runs_dir_source = "default";
-  Keep keep = Keep::standard;
+  Keep keep = Keep::default_value;
   int jobs = 1;  ///< defaults to the number of processors
   std::string jobs_source = "default";
   bool quiet = false;
@@ -80,7 +80,7 @@ struct RunFlags {
 };
 
 /// The arguments of `sim run` as typed. `read_run_flags()` validates them.
-struct RunWords {
+struct RunArgs {
   std::vector<std::string> files;
   std::vector<std::string> sets;
   std::vector<std::string> overrides;
@@ -94,12 +94,12 @@ struct RunWords {
   bool quiet = false;
 };
 /// Returns the command-line definition. Parsing it stores the arguments in `words`.
-CommandLine run_command_line(RunWords& words);
+CommandLine run_command_line(RunArgs& words);
 
 /// Validates `words` and fills in missing values from the environment, then from the defaults.
 /// Returns the flags or the first error.
-std::variant<RunFlags, UsageError> read_run_flags(const RunWords& words,
-                                                  const Surroundings& around);
+std::variant<RunFlags, UsageError> read_run_flags(const RunArgs& words,
+                                                  const Environment& env);
 
 /// Parses "17" or an ascending range such as "1..200". Returns nullopt if `text` is malformed.
 std::optional<SeedRange> parse_seeds(const std::string& text);

@@ -9,16 +9,16 @@ namespace {
 
 void list_decisions(RunSession& session, const RunResult& result) {
   std::string list;
-  for (const sim::AskedDecision& decision : result.decisions) {
+  for (const sim::DecisionRecord& decision : result.decisions) {
     list += decision.name + " = " + decision.value;
     list += decision.overridden ? " (overridden)\n" : "\n";
   }
-  session.around().out << list;
+  session.env().out << list;
 }
 
 Json decisions_json(const RunResult& result) {
   Json list = Json::array();
-  for (const sim::AskedDecision& decision : result.decisions) {
+  for (const sim::DecisionRecord& decision : result.decisions) {
     list.push_back(
         {{"name", decision.name}, {"value", decision.value}, {"overridden", decision.overridden}});
   }
@@ -26,7 +26,7 @@ Json decisions_json(const RunResult& result) {
 }
 
 bool is_kept(Keep keep, bool passed) {
-  return keep == Keep::standard || keep == Keep::all || (keep == Keep::fail && !passed);
+  return keep == Keep::default_value || keep == Keep::all || (keep == Keep::fail && !passed);
 }
 
 }  // namespace
@@ -55,7 +55,7 @@ void run_one_seed(RunSession& session, const ReadyScenario& ready, std::uint64_t
   if (!is_news && session.is_human()) {
     session.show(header_text(session.style(), ready.scenario, run.record()));
   }
-  run.tell(is_news);
+  run.print_outcome(is_news);
   session.note(ready, run.record(), flags.decisions ? decisions_json(run.result()) : Json());
   warn_of_unused(session, ready, seed, run.record().unused_overrides, stacks);
   session.close(ready, tally);

@@ -13,7 +13,7 @@ void run_regression(RunSession& session, const ReadyScenario& ready) {
   sudden_end() = {&session, &shown, &nothing};
   sim::StackPool stacks(ready.scenario.stack_size);
   const auto take = [&](const Scenario& run) {
-    const bool is_kept = run.luck == ready.scenario.luck;
+    const bool is_kept = run.randomness == ready.scenario.randomness;
     shown.scenario = run;
     shown.sets = is_kept ? std::vector<std::string>{} : std::vector<std::string>{"luck=drawn"};
   };

@@ -24,19 +24,19 @@ std::string counts_line(std::uint64_t passed, std::uint64_t failed, std::uint64_
 }
 
 RunSession::RunSession(const RunFlags& flags, std::vector<std::string> arguments,
-                       Surroundings& around)
+                       Environment& env)
     : flags_(flags),
       arguments_(std::move(arguments)),
-      around_(around),
-      style_(style_for(around, flags.color, around.out_is_terminal)) {
+      env_(env),
+      style_(style_for(env, flags.color, env.out_is_terminal)) {
   if (flags.keep == Keep::none) return;
   campaign_ = std::make_unique<Campaign>(std::filesystem::path(flags.runs_dir) / kCampaignFile);
 }
 
 void RunSession::show(const std::string& page) {
   const bool is_long = std::count(page.begin(), page.end(), '\n') > 3;
-  if (shown_anything_ && (is_long || last_was_long_)) around_.out << '\n';
-  around_.out << for_terminal(style_, page) << std::flush;
+  if (shown_anything_ && (is_long || last_was_long_)) env_.out << '\n';
+  env_.out << for_terminal(style_, page) << std::flush;
   shown_anything_ = true;
   last_was_long_ = is_long;
 }
@@ -45,14 +45,14 @@ void RunSession::explain(const std::string& page) { page_ += (page_.empty() ? ""
 
 void RunSession::warn(const std::string& text) {
   if (!warned_.insert(text).second) return;
-  const Style style = style_for(around_, flags_.color, around_.err_is_terminal);
-  around_.err << listed_line(style.painted(Tint::doubt, "warning:") + ' ', text);
+  const Style style = style_for(env_, flags_.color, env_.err_is_terminal);
+  env_.err << listed_line(style.painted(Tint::doubt, "warning:") + ' ', text);
 }
 
-void RunSession::tell_picture(const std::string& problem) {
+void RunSession::report_picture(const std::string& problem) {
   has_picture_ = true;
   if (!problem.empty()) return warn(problem + "; the verdict is not affected");
-  if (is_human()) around_.out << command_lines("  picture  ", *flags_.picture) << std::flush;
+  if (is_human()) env_.out << command_lines("  picture  ", *flags_.picture) << std::flush;
 }
 
 std::string RunSession::overrides_text() const {
@@ -99,7 +99,7 @@ void RunSession::note(const ReadyScenario& ready, const RunRecord& record, const
   if (!decisions.is_null()) json["decisions"] = decisions;
   if (flags_.format == Format::jsonl) {
     add_origin(origin_of(ready.scenario), json);
-    around_.out << on_one_line(json) << '\n';
+    env_.out << on_one_line(json) << '\n';
   } else {
     runs_.push_back(std::move(json));
   }
@@ -152,11 +152,11 @@ void RunSession::close(const ReadyScenario& ready, const Tally& tally) {
       {"seeds", std::to_string(tally.range().first) + ".." + std::to_string(tally.range().last)},
       {"run", tally.run()},
       {"digest_of_digests", sim::digest_text(tally.digest_of_digests())}};
-  tally.add_worth(ready.marks(), json);
+  tally.add_worth(ready.failpoints(), json);
   scenarios_.push_back(std::move(json));
 }
 
-void RunSession::tell_empty(const std::string& folder) {
+void RunSession::report_empty(const std::string& folder) {
   const std::string text = empty_folder_text(folder);
   warn(text);
   end_with(ExitCode::inconclusive);
@@ -180,16 +180,16 @@ void RunSession::report_cases() {
     std::error_code ignored;  // the write below reports a clearer error
     std::filesystem::create_directories(std::filesystem::path(*flags_.junit).parent_path(),
                                         ignored);
-    const std::string problem = write_whole_file(*flags_.junit, junit_xml(cases_));
+    const std::string problem = write_file_atomically(*flags_.junit, junit_xml(cases_));
     if (!problem.empty()) {
       warn(problem);
       if (exit_ == ExitCode::ok) exit_ = ExitCode::output_lost;
     }
   }
-  if (!around_.has("GITHUB_ACTIONS")) return;
-  around_.err << github_annotations(cases_) << std::flush;
-  if (!around_.has("GITHUB_STEP_SUMMARY")) return;
-  std::ofstream(*around_.variable("GITHUB_STEP_SUMMARY"), std::ios::binary | std::ios::app)
+  if (!env_.has("GITHUB_ACTIONS")) return;
+  env_.err << github_annotations(cases_) << std::flush;
+  if (!env_.has("GITHUB_STEP_SUMMARY")) return;
+  std::ofstream(*env_.variable("GITHUB_STEP_SUMMARY"), std::ios::binary | std::ios::app)
       << github_summary(cases_);
 }
 
@@ -203,7 +203,7 @@ ExitCode RunSession::finish() {
   const bool is_lesser = worse(exit_, ExitCode::violation) != exit_;
   const ExitCode exit = is_interrupted() && is_lesser ? interrupted_by(interrupted_by_) : exit_;
   if (is_human()) {
-    around_.out << counts_line(passed_, failed_, skipped_, stale_, vacuous_) << std::flush;
+    env_.out << counts_line(passed_, failed_, skipped_, stale_, vacuous_) << std::flush;
   } else if (flags_.format == Format::json) {
     Json document = {{"format", "sim-run"}, {"version", 1}, {"sim", sim_version()}};
     document["runs"] = std::move(runs_);
@@ -218,9 +218,9 @@ ExitCode RunSession::finish() {
     }
     if (!empty_folders_.empty()) document["empty_folders"] = empty_folders_;
     document["exit"] = static_cast<int>(exit);
-    around_.out << document.dump(2, ' ', false, Json::error_handler_t::replace) << '\n';
+    env_.out << document.dump(2, ' ', false, Json::error_handler_t::replace) << '\n';
   }
-  around_.out << std::flush;
+  env_.out << std::flush;
   return exit;
 }
 

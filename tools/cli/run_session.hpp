@@ -25,13 +25,13 @@ namespace ordeal::tools {
 
 class RunSession {
  public:
-  RunSession(const RunFlags& flags, std::vector<std::string> arguments, Surroundings& around);
+  RunSession(const RunFlags& flags, std::vector<std::string> arguments, Environment& env);
 
   const RunFlags& flags() const { return flags_; }
   const Style& style() const { return style_; }
   /// Returns the colorless style used for reports that are written to files.
   Style plain_style() const { return {.color = false, .unicode = style_.unicode}; }
-  Surroundings& around() { return around_; }
+  Environment& env() { return env_; }
   const std::vector<std::string>& arguments() const { return arguments_; }
 
   // Output
@@ -42,7 +42,7 @@ class RunSession {
   void explain(const std::string& page);
   /// Reports the outcome of writing the `--picture` file. `problem` is empty on success. An error
   /// is printed as a warning and does not change the verdict.
-  void tell_picture(const std::string& problem);
+  void report_picture(const std::string& problem);
   /// Prints a warning to stderr, suppressing duplicates.
   void warn(const std::string& text);
   /// Returns the command that reruns `seeds` with this session's settings, e.g. "sim run FILE
@@ -67,7 +67,7 @@ class RunSession {
   /// Adds a finished scenario's counts to the session's totals and exit code.
   void close(const ReadyScenario& ready, const Tally& tally);
   /// Reports a directory that contains no scenario. This counts as inconclusive, not as a pass.
-  void tell_empty(const std::string& folder);
+  void report_empty(const std::string& folder);
   /// Counts a scenario as skipped, with `runs` runs that were not executed.
   void skip(const ReadyScenario& ready, std::uint64_t runs);
   /// Raises the exit code to `exit` if that is more severe.
@@ -89,7 +89,7 @@ class RunSession {
 
   const RunFlags& flags_;
   std::vector<std::string> arguments_;
-  Surroundings& around_;
+  Environment& env_;
   Style style_;
   std::unique_ptr<Campaign> campaign_;
   MadeRuns made_runs_;

@@ -67,9 +67,9 @@ ShownRun::ShownRun(RunSession& session, const ReadyScenario& ready, std::uint64_
     : session_(session),
       ready_(ready),
       stacks_(stacks),
-      wish_{seed, session.flags().overrides, false, lists_decisions},
-      run_(perform(ready, wish_, stacks)) {
-  wish_.decisions = false;
+      requested_{seed, session.flags().overrides, false, lists_decisions},
+      run_(perform(ready, requested_, stacks)) {
+  requested_.decisions = false;
 }
 
 void ShownRun::conclude(const Replay& replay) {
@@ -94,13 +94,13 @@ void ShownRun::conclude(const Replay& replay) {
 }
 
 std::uint64_t ShownRun::trace_again(bool keeps_events) {
-  if (!keeps_events) return retrace(ready_, wish_, nullptr, stacks_);
+  if (!keeps_events) return retrace(ready_, requested_, nullptr, stacks_);
   folder_->begin_events();
   traced_ = untraced(ready_, run_.result);
   const OnEvent keep = std::bind_front(&RunFolder::add_event, &*folder_);
   const std::uint64_t digest = ready_.scenario.protocol == kExec
                                    ? recall(run_.result, keep, &*traced_)
-                                   : retrace(ready_, wish_, keep, stacks_, &*traced_);
+                                   : retrace(ready_, requested_, keep, stacks_, &*traced_);
   const bool was_cut_short = RunWatch::interrupted() != 0;
   if (!folder_->finish_events(digest, was_cut_short) && !was_cut_short) {
     session_.warn("no room for the events of the run; " + as_typed("trace") + " makes them again");
@@ -113,27 +113,27 @@ void ShownRun::make_again(bool keeps_events) {
     if (keeps_events && !passed()) trace_again(true);
     return;
   }
-  const bool is_same = passed() ? begins_alike(ready_, wish_, run_.result, stacks_)
+  const bool is_same = passed() ? begins_alike(ready_, requested_, run_.result, stacks_)
                                 : trace_again(keeps_events) == run_.result.digest;
   if (is_same || RunWatch::interrupted()) return;
-  break_as_nondeterministic(ready_, wish_, run_, stacks_);
+  break_as_nondeterministic(ready_, requested_, run_, stacks_);
   if (keeps_events) run_.record.digest = run_.result.digest = trace_again(true);
 }
 
 void ShownRun::examine(Care care) {
   if (care.keeps) {
-    folder_.emplace(session_.flags().runs_dir, ready_.scenario, wish_.seed, wish_.overrides);
+    folder_.emplace(session_.flags().runs_dir, ready_.scenario, requested_.seed, requested_.overrides);
   }
   check_determinism();
   if (care.makes_again) {
     make_again(care.keeps && run_.result.event_count <= kKeptEventsMax);
-    find_causes(ready_, wish_, run_, stacks_);
-    find_waits(ready_, wish_, run_, stacks_);
+    find_causes(ready_, requested_, run_, stacks_);
+    find_waits(ready_, requested_, run_, stacks_);
   }
   find_borders(ready_, run_);
 }
 
-std::vector<Blame> ShownRun::blames() {
+std::vector<FaultAttribution> ShownRun::blames() {
   const RunResult& result = run_.result;
   const bool has_time = !session_.is_interrupted() && !RunWatch::interrupted();
   const bool has_few = result.faults.size() <= kBlamedFaultsMax;
@@ -141,10 +141,10 @@ std::vector<Blame> ShownRun::blames() {
   if (!is_wanted || is_recorded()) return {};
   RunOptions options;
   options.seed = result.seed;
-  options.overrides = wish_.overrides;
+  options.overrides = requested_.overrides;
   options.stacks = &stacks_;
   options.on_world = RunWatch::hook();
-  std::vector<Blame> blames = blame_faults(ready_.scenario, *ready_.room, result, options);
+  std::vector<FaultAttribution> blames = blame_faults(ready_.scenario, *ready_.spec, result, options);
   if (RunWatch::interrupted()) blames.clear();  // some of the reruns were interrupted
   return blames;
 }
@@ -157,14 +157,14 @@ void ShownRun::find_small_run() {
   if (run_.result.verdict != RunVerdict::violation || !has_time || is_small) return;
   // `sim shrink` searches for longer, so its file is replaced only by a better one.
   std::optional<Scenario> known;
-  if (folder_) known = read_small_file(folder_->place() / kSmallFile, *ready_.room);
-  small_ = quick_small_run(alone(ready_.scenario, wish_.seed, wish_.overrides), *ready_.room,
+  if (folder_) known = read_small_file(folder_->place() / kSmallFile, *ready_.spec);
+  small_ = quick_small_run(alone(ready_.scenario, requested_.seed, requested_.overrides), *ready_.spec,
                            run_.record, known);
   if (!small_ || !folder_ || (known && known->resolved == resolved_text(small_->scenario))) return;
-  folder_->add_file(kSmallFile, small_file_text(*small_, *ready_.room));
+  folder_->add_file(kSmallFile, small_file_text(*small_, *ready_.spec));
 }
 
-std::string ShownRun::page(const Style& style, const std::vector<Blame>& blames) const {
+std::string ShownRun::page(const Style& style, const std::vector<FaultAttribution>& blames) const {
   std::vector<NextCommand> commands;
   if (!passed()) {
     const bool is_kept = folder_ && folder_->error().empty();
@@ -172,7 +172,7 @@ std::string ShownRun::page(const Style& style, const std::vector<Blame>& blames)
       commands.push_back({"picture", session_.kept_command("open", folder_->reference())});
       commands.push_back({"replay", session_.kept_command("replay", folder_->reference())});
     }
-    commands.push_back({"again", session_.again_command(ready_, {wish_.seed, wish_.seed})});
+    commands.push_back({"again", session_.again_command(ready_, {requested_.seed, requested_.seed})});
     if (is_kept && small_) {
       commands.push_back({"smaller", as_typed("run ") + (folder_->place() / kSmallFile).string()});
     }
@@ -186,21 +186,21 @@ std::string ShownRun::page(const Style& style, const std::vector<Blame>& blames)
 // requested.
 void ShownRun::draw(const std::string& page, bool is_shown) {
   const bool is_wanted = is_shown && session_.flags().picture;
-  if (!traced_ && is_wanted) traced_ = traced(ready_, wish_, run_.result, stacks_);
+  if (!traced_ && is_wanted) traced_ = traced(ready_, requested_, run_.result, stacks_);
   if (!traced_ || RunWatch::interrupted()) return;
   const std::string picture =
-      run_picture({ready_.scenario, *ready_.room, run_.result, run_.record, traced_->space_time,
-                   session_.again_command(ready_, {wish_.seed, wish_.seed}), page,
+      run_picture({ready_.scenario, *ready_.spec, run_.result, run_.record, traced_->space_time,
+                   session_.again_command(ready_, {requested_.seed, requested_.seed}), page,
                    small_ ? &*small_ : nullptr, traced_->counts});
   if (folder_) folder_->add_file(kPictureFile, picture);
   if (!is_wanted) return;
-  const std::string problem = write_whole_file(*session_.flags().picture, picture);
-  session_.tell_picture(problem);
+  const std::string problem = write_file_atomically(*session_.flags().picture, picture);
+  session_.report_picture(problem);
 }
 
-void ShownRun::tell(bool is_shown) {
+void ShownRun::print_outcome(bool is_shown) {
   if (is_shown && session_.is_human() && !session_.flags().quiet) find_small_run();
-  const std::vector<Blame> needed = is_shown && !small_ ? blames() : std::vector<Blame>();
+  const std::vector<FaultAttribution> needed = is_shown && !small_ ? blames() : std::vector<FaultAttribution>();
   for (std::size_t i = 0; i < needed.size(); ++i) run_.record.faults[i].needed = needed[i].needed;
   if (is_shown && session_.is_human()) {
     session_.show(session_.flags().quiet
@@ -217,7 +217,7 @@ void ShownRun::tell(bool is_shown) {
   }
   write_folder(session_, *folder_, ready_, run_.record, &run_.result.history, plain, is_shown);
   if (!passed() && run_.result.event_count > kKeptEventsMax) {
-    session_.warn("seed " + std::to_string(wish_.seed) + " had " +
+    session_.warn("seed " + std::to_string(requested_.seed) + " had " +
                   grouped(run_.result.event_count) + " events, more than are kept; " +
                   as_typed("trace") + " makes them again");
   }
@@ -246,13 +246,13 @@ void attend_died(RunSession& session, const ReadyScenario& ready, const RunRecor
 bool accept_overrides(RunSession& session, const ReadyScenario& ready, const RunRecord& record) {
   if (record.bad_overrides.empty()) return true;
   const Style style =
-      style_for(session.around(), session.flags().color, session.around().err_is_terminal);
+      style_for(session.env(), session.flags().color, session.env().err_is_terminal);
   for (const RunRecord::BadOverride& bad : record.bad_overrides) {
     const bool by_flag = session.flags().overrides.count(bad.name) != 0;
-    tell_usage_error({"CLI009", "the override " + bad.name + '=' + bad.value +
+    report_usage_error({"CLI009", "the override " + bad.name + '=' + bad.value +
                                     (by_flag ? "" : " of " + ready.file) +
                                     " cannot be read: expected " + bad.expected},
-                     "", style, session.around());
+                     "", style, session.env());
     session.end_with(by_flag ? ExitCode::usage : ExitCode::invalid_file);
   }
   return false;
@@ -263,7 +263,7 @@ void warn_of_unused(RunSession& session, const ReadyScenario& ready, std::uint64
   if (unused.empty() || RunWatch::interrupted()) return;
   std::vector<std::string> asked;
   const FinishedRun listed = perform(ready, {seed, session.flags().overrides, false, true}, stacks);
-  for (const sim::AskedDecision& decision : listed.result.decisions) asked.push_back(decision.name);
+  for (const sim::DecisionRecord& decision : listed.result.decisions) asked.push_back(decision.name);
   for (const std::string& name : unused) {
     const std::string meant = probably_meant(name, asked);
     session.warn("the override \"" + name + "\" was never asked for in " + ready.scenario.name +

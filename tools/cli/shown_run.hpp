@@ -29,7 +29,7 @@ class ShownRun {
   void conclude(const Replay& replay);
 
   /// See check_exec_determinism(). examine() includes this.
-  void check_determinism() { check_exec_determinism(ready_, wish_, run_, stacks_); }
+  void check_determinism() { check_exec_determinism(ready_, requested_, run_, stacks_); }
 
   /// Selects how much work `examine()` does.
   struct Care {
@@ -41,24 +41,24 @@ class ShownRun {
   /// Prints the report if `is_shown`, and writes the run directory if the run is to be saved. The
   /// report of a violation includes a minimal counterexample or, failing that, says which faults
   /// were necessary. The latter takes one extra run per fault and is also stored in the record.
-  void tell(bool is_shown);
+  void print_outcome(bool is_shown);
 
  private:
   bool is_recorded() const { return result().determinism == protocols::Determinism::recorded; }
   std::uint64_t trace_again(bool keeps_events);
   void make_again(bool keeps_events);
-  std::vector<Blame> blames();
+  std::vector<FaultAttribution> blames();
   void find_small_run();
-  std::string page(const Style& style, const std::vector<Blame>& blames) const;
+  std::string page(const Style& style, const std::vector<FaultAttribution>& blames) const;
   void draw(const std::string& page, bool is_shown);
 
   RunSession& session_;
   const ReadyScenario& ready_;
   sim::StackPool& stacks_;
-  RunWish wish_;
+  PerformOptions requested_;
   FinishedRun run_;
   std::optional<RunFolder> folder_;
-  std::optional<Shrunk> small_;
+  std::optional<ShrinkResult> small_;
   std::optional<TracedRun> traced_;
 };
 

@@ -9,8 +9,8 @@
 
 namespace ordeal::tools {
 
-SuddenEnd& sudden_end() {
-  static SuddenEnd context;
+CrashContext& sudden_end() {
+  static CrashContext context;
   return context;
 }
 
@@ -22,7 +22,7 @@ void watch_worker(int stall_seconds) {
 }
 
 void report_sudden_end(const sim::Failure& place) {
-  const SuddenEnd& context = sudden_end();
+  const CrashContext& context = sudden_end();
   const Scenario& scenario = context.ready->scenario;
   const RunRecord record = record_of_crash(scenario, place.seed, place.reason(), place.text());
   if (context.worker_fd >= 0) {

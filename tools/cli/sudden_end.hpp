@@ -9,7 +9,7 @@ namespace ordeal::tools {
 
 /// Identifies the run in progress. The pointers are null if there is none; otherwise their targets
 /// must outlive the run.
-struct SuddenEnd {
+struct CrashContext {
   RunSession* session = nullptr;
   const ReadyScenario* ready = nullptr;
   const Tally* tally = nullptr;  ///< counts for the preceding seeds
@@ -17,7 +17,7 @@ struct SuddenEnd {
 };
 
 /// Returns the process-wide context used by `report_sudden_end()`.
-SuddenEnd& sudden_end();
+CrashContext& sudden_end();
 
 /// Installs a `RunWatch` in a worker process so that crashes and stalls are reported before the
 /// process ends. Call once, before the worker's first run.

@@ -17,10 +17,10 @@
 namespace ordeal::tools {
 namespace {
 
-bool speaks_utf8(const Surroundings& around) {
+bool speaks_utf8(const Environment& env) {
   for (const char* name : {"LC_ALL", "LC_CTYPE", "LANG"}) {
-    if (!around.has(name)) continue;
-    const std::string locale = *around.variable(name);
+    if (!env.has(name)) continue;
+    const std::string locale = *env.variable(name);
     std::string letters;
     for (const char c : locale) {
       if (c != '-') letters += static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
@@ -62,54 +62,54 @@ std::vector<std::string> shared_folders() {
 }
 
 // Returns `COLUMNS` if it is set, else the terminal's width, or 0 if stdout is not a terminal.
-std::uint64_t screen_columns(const Surroundings& around) {
+std::uint64_t screen_columns(const Environment& env) {
   std::uint64_t columns = 0;
-  if (around.has("COLUMNS") && parse_whole(*around.variable("COLUMNS"), columns)) return columns;
+  if (env.has("COLUMNS") && parse_unsigned(*env.variable("COLUMNS"), columns)) return columns;
   winsize size{};
   return ::ioctl(STDOUT_FILENO, TIOCGWINSZ, &size) == 0 ? size.ws_col : 0;
 }
 
 }  // namespace
 
-bool Surroundings::has(const std::string& name) const {
+bool Environment::has(const std::string& name) const {
   const std::optional<std::string> value = variable(name);
   return value && !value->empty();
 }
 
-Surroundings process_surroundings() {
-  Surroundings around{std::cin,
+Environment process_environment() {
+  Environment env{std::cin,
                       std::cout,
                       std::cerr,
                       ::isatty(STDOUT_FILENO) == 1,
                       ::isatty(STDERR_FILENO) == 1,
                       &environment_variable,
                       shared_folders()};
-  const std::uint64_t columns = screen_columns(around);
+  const std::uint64_t columns = screen_columns(env);
   if (columns != 0) {
-    around.terminal.is_screen = true;
-    around.terminal.columns = std::clamp<std::size_t>(columns, 40, around.terminal.columns);
+    env.terminal.is_screen = true;
+    env.terminal.columns = std::clamp<std::size_t>(columns, 40, env.terminal.columns);
   }
-  return around;
+  return env;
 }
 
-Style style_for(const Surroundings& around, const std::string& color, bool terminal) {
+Style style_for(const Environment& env, const std::string& color, bool terminal) {
   Style style;
-  style.unicode = speaks_utf8(around);
+  style.unicode = speaks_utf8(env);
   if (color != "auto") {
     style.color = color == "always";
-  } else if (around.has("NO_COLOR")) {
+  } else if (env.has("NO_COLOR")) {
     style.color = false;
-  } else if (around.has("CLICOLOR_FORCE") && *around.variable("CLICOLOR_FORCE") != "0") {
+  } else if (env.has("CLICOLOR_FORCE") && *env.variable("CLICOLOR_FORCE") != "0") {
     style.color = true;
   } else {
-    style.color = terminal && around.variable("TERM").value_or("") != "dumb";
+    style.color = terminal && env.variable("TERM").value_or("") != "dumb";
   }
   return style;
 }
 
-std::filesystem::path find_shared(const Surroundings& around, const std::string& name) {
+std::filesystem::path find_shared(const Environment& env, const std::string& name) {
   std::error_code ignored;
-  for (const std::string& shared : around.shared) {
+  for (const std::string& shared : env.shared) {
     std::filesystem::path place = std::filesystem::path(shared) / name;
     if (std::filesystem::exists(place, ignored)) return place;
   }

@@ -14,7 +14,7 @@
 
 namespace ordeal::tools {
 
-struct Surroundings {
+struct Environment {
   std::istream& in;
   std::ostream& out;  ///< results
   std::ostream& err;  ///< progress, warnings and errors
@@ -32,15 +32,15 @@ struct Surroundings {
 };
 
 /// Returns the environment of the current process.
-Surroundings process_surroundings();
+Environment process_environment();
 
 /// Returns the output style. `color` is the argument of `--color`: auto, always or never. For auto,
 /// `NO_COLOR` disables color; otherwise `CLICOLOR_FORCE` enables it; otherwise color is used if
 /// `terminal` is true and `TERM` is not "dumb". Unicode symbols are used if the locale is UTF-8.
-Style style_for(const Surroundings& around, const std::string& color, bool terminal);
+Style style_for(const Environment& env, const std::string& color, bool terminal);
 
 /// Returns the path of a bundled file or directory such as "guide" or "example/keeper". Empty if it
 /// is not found.
-std::filesystem::path find_shared(const Surroundings& around, const std::string& name);
+std::filesystem::path find_shared(const Environment& env, const std::string& name);
 
 }  // namespace ordeal::tools

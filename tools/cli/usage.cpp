@@ -8,20 +8,20 @@
 
 namespace ordeal::tools {
 
-ExitCode tell_usage_error(const UsageError& error, const std::string& usage, const Style& style,
-                          Surroundings& around) {
+ExitCode report_usage_error(const UsageError& error, const std::string& usage, const Style& style,
+                          Environment& env) {
   std::string text =
       listed_line(style.painted(Tint::bad, "error[" + error.code + "]:") + ' ', error.text);
   if (!usage.empty()) text += listed_line("  usage: ", usage);
-  around.err << text;  // no `for_terminal()`: echo the user's input verbatim
+  env.err << text;  // no `for_terminal()`: echo the user's input verbatim
   return ExitCode::usage;
 }
 
 bool read_arguments(CommandLine& line, const std::vector<std::string>& arguments,
-                    Surroundings& around, ExitCode& exit) {
-  const Style style = style_for(around, "auto", around.err_is_terminal);
+                    Environment& env, ExitCode& exit) {
+  const Style style = style_for(env, "auto", env.err_is_terminal);
   if (const auto error = line.parse(arguments)) {
-    exit = tell_usage_error(*error, line.usage(), style, around);
+    exit = report_usage_error(*error, line.usage(), style, env);
     return false;
   }
   exit = ExitCode::ok;
@@ -29,13 +29,13 @@ bool read_arguments(CommandLine& line, const std::vector<std::string>& arguments
     set_log_level(line.verbosity() == 1 ? LogLevel::kInfo : LogLevel::kDebug);
     log_info("sim ", sim_version(), ", ", compiler_text(), ", ", build_text());
   }
-  around.no_exec = line.no_exec();
+  env.no_exec = line.no_exec();
   if (line.wants_help()) {
-    around.out << for_terminal(style_for(around, "never", false), line.help());
+    env.out << for_terminal(style_for(env, "never", false), line.help());
     return false;
   }
   if (line.wants_short_help()) {
-    around.out << for_terminal(style_for(around, "never", false), line.short_help());
+    env.out << for_terminal(style_for(env, "never", false), line.short_help());
     return false;
   }
   return true;

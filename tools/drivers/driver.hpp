@@ -41,7 +41,7 @@ class Driver {
 constexpr std::int64_t kPollMessagesMax = 1000;
 
 /// The configuration of one driver instance.
-struct DriverPlace {
+struct DriverContext {
   /// The user's addresses, all of one kind. The list is shared by all clients, and drivers append
   /// the cluster members that they discover.
   std::shared_ptr<std::vector<std::string>> addresses;
@@ -57,19 +57,19 @@ struct DriverPlace {
 };
 
 /// The registry entry for one kind of store.
-struct DriverRow {
+struct DriverSpec {
   std::string_view name;  ///< e.g. "PostgreSQL"
   std::span<const std::string_view> schemes;  ///< URL schemes, e.g. "postgres"
   std::span<const std::string_view> isolations;
   /// Returns why the driver is unavailable and what to install, or an empty string if it is
   /// available.
   std::string (*absence)();
-  std::unique_ptr<Driver> (*make)(const DriverPlace& place);
+  std::unique_ptr<Driver> (*make)(const DriverContext& place);
 };
 
-std::span<const DriverRow> driver_table();
+std::span<const DriverSpec> driver_table();
 /// Returns the driver for a URL such as "postgres://...", or null.
-const DriverRow* find_driver(std::string_view address);
+const DriverSpec* find_driver(std::string_view address);
 
 /// Returns true if `operation` is read-only, so that a read-only replica can serve it.
 bool only_reads(const protocols::Operation& operation);

@@ -1,5 +1,5 @@
 #pragma once
-// Declares the factory and availability functions of the drivers in the registry; see `DriverRow`.
+// Declares the factory and availability functions of the drivers in the registry; see `DriverSpec`.
 
 #include <memory>
 #include <string>
@@ -8,12 +8,12 @@
 
 namespace ordeal::tools {
 
-std::unique_ptr<Driver> make_postgres(const DriverPlace& place);
+std::unique_ptr<Driver> make_postgres(const DriverContext& place);
 std::string absence_of_postgres();
 
-std::unique_ptr<Driver> make_mariadb(const DriverPlace& place);
+std::unique_ptr<Driver> make_mariadb(const DriverContext& place);
 std::string absence_of_mariadb();
 
-std::unique_ptr<Driver> make_redis(const DriverPlace& place);
+std::unique_ptr<Driver> make_redis(const DriverContext& place);
 
 }  // namespace ordeal::tools

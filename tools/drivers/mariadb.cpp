@@ -157,7 +157,7 @@ constexpr SqlDialect kMariadb = {
 
 }  // namespace
 
-std::unique_ptr<Driver> make_mariadb(const DriverPlace& place) {
+std::unique_ptr<Driver> make_mariadb(const DriverContext& place) {
   return make_sql_driver(place, kMariadb);
 }
 
@@ -173,7 +173,7 @@ std::string absence_of_mariadb() {
 
 namespace ordeal::tools {
 
-std::unique_ptr<Driver> make_mariadb(const DriverPlace& /*place*/) { return nullptr; }
+std::unique_ptr<Driver> make_mariadb(const DriverContext& /*place*/) { return nullptr; }
 
 std::string absence_of_mariadb() {
   return "this sim was built without MariaDB's client library: apt install libmariadb-dev, and "

@@ -155,7 +155,7 @@ constexpr SqlDialect kPostgres = {
 
 }  // namespace
 
-std::unique_ptr<Driver> make_postgres(const DriverPlace& place) {
+std::unique_ptr<Driver> make_postgres(const DriverContext& place) {
   return make_sql_driver(place, kPostgres);
 }
 
@@ -170,7 +170,7 @@ std::string absence_of_postgres() {
 
 namespace ordeal::tools {
 
-std::unique_ptr<Driver> make_postgres(const DriverPlace& /*place*/) { return nullptr; }
+std::unique_ptr<Driver> make_postgres(const DriverContext& /*place*/) { return nullptr; }
 
 std::string absence_of_postgres() {
   return "this sim was built without PostgreSQL's client library: apt install libpq-dev, and build "

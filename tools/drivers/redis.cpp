@@ -48,7 +48,7 @@ std::string member_address(const std::string& known, const std::string& member) 
 
 class RedisDriver final : public Driver {
  public:
-  explicit RedisDriver(const DriverPlace& place) : place_(place) {}
+  explicit RedisDriver(const DriverContext& place) : place_(place) {}
 
   Outcome run(const Operation& operation, const std::string& id) override {
     const bool reads = only_reads(operation);
@@ -179,14 +179,14 @@ class RedisDriver final : public Driver {
     return !role.elements.empty() && role.elements[0].text == name;
   }
 
-  DriverPlace place_;
+  DriverContext place_;
   std::map<std::string, Node> nodes_;          // by address
   std::map<std::string, std::string> owners_;  // by hash tag: the address that MOVED named
 };
 
 }  // namespace
 
-std::unique_ptr<Driver> make_redis(const DriverPlace& place) {
+std::unique_ptr<Driver> make_redis(const DriverContext& place) {
   return std::make_unique<RedisDriver>(place);
 }
 

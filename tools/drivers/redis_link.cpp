@@ -109,12 +109,12 @@ bool RedisLink::send(std::string_view text) {
 }
 
 bool RedisLink::hear_more() {
-  std::array<char, 16384> room;  // NOLINT: filled by recv()
+  std::array<char, 16384> buffer;  // NOLINT: filled by recv()
   while (true) {
     waiting_.for_socket(socket_, POLLIN);
-    const ssize_t size = ::recv(socket_, room.data(), room.size(), 0);
+    const ssize_t size = ::recv(socket_, buffer.data(), buffer.size(), 0);
     if (size > 0) {
-      heard_.append(room.data(), static_cast<std::size_t>(size));
+      heard_.append(buffer.data(), static_cast<std::size_t>(size));
       return true;
     }
     if (size < 0 && would_wait()) continue;

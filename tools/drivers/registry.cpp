@@ -13,7 +13,7 @@ constexpr std::string_view kIsolations[] = {"read-uncommitted", "read-committed"
 constexpr std::string_view kWorkloads[] = {"set", "register",   "list-append", "rw-register",
                                            "log", "unique-ids", "bank"};
 
-constexpr DriverRow kDrivers[] = {
+constexpr DriverSpec kDrivers[] = {
     {"PostgreSQL", kPostgresSchemes, kIsolations, &absence_of_postgres, &make_postgres},
     {"MariaDB and MySQL", kMariadbSchemes, kIsolations, &absence_of_mariadb, &make_mariadb},
     {"Redis", kRedisSchemes, {}, [] { return std::string(); }, &make_redis},
@@ -21,11 +21,11 @@ constexpr DriverRow kDrivers[] = {
 
 }  // namespace
 
-std::span<const DriverRow> driver_table() { return kDrivers; }
+std::span<const DriverSpec> driver_table() { return kDrivers; }
 
-const DriverRow* find_driver(std::string_view address) {
+const DriverSpec* find_driver(std::string_view address) {
   const std::string_view scheme = address.substr(0, address.find("://"));
-  const auto row = std::ranges::find_if(kDrivers, [&](const DriverRow& each) {
+  const auto row = std::ranges::find_if(kDrivers, [&](const DriverSpec& each) {
     return std::ranges::find(each.schemes, scheme) != each.schemes.end();
   });
   return row == std::end(kDrivers) ? nullptr : row;

@@ -17,7 +17,7 @@ Outcome not_done(const SqlAnswer& answer, bool is_read) {
 
 class SqlDriver final : public Driver {
  public:
-  SqlDriver(const DriverPlace& place, const SqlDialect& dialect)
+  SqlDriver(const DriverContext& place, const SqlDialect& dialect)
       : place_(place), dialect_(dialect), nodes_(place.addresses->size()) {}
 
   Outcome run(const Operation& operation, const std::string& id) override {
@@ -120,14 +120,14 @@ class SqlDriver final : public Driver {
     return answer.end == End::done ? outcome : not_done(answer, is_read);
   }
 
-  DriverPlace place_;
+  DriverContext place_;
   const SqlDialect& dialect_;
   std::vector<Node> nodes_;  // one per address
 };
 
 }  // namespace
 
-std::unique_ptr<Driver> make_sql_driver(const DriverPlace& place, const SqlDialect& dialect) {
+std::unique_ptr<Driver> make_sql_driver(const DriverContext& place, const SqlDialect& dialect) {
   return std::make_unique<SqlDriver>(place, dialect);
 }
 

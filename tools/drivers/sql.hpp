@@ -50,6 +50,6 @@ struct SqlDialect {
   const char* standby_isolation;  ///< strongest level on a read-only standby, or null
 };
 
-std::unique_ptr<Driver> make_sql_driver(const DriverPlace& place, const SqlDialect& dialect);
+std::unique_ptr<Driver> make_sql_driver(const DriverContext& place, const SqlDialect& dialect);
 
 }  // namespace ordeal::tools

@@ -16,7 +16,7 @@ void count_pairs(sim::World& world, std::span<std::uint8_t> counters) {
   };
   world.watch_roles([count](sim::Node& node) { count("role", node); });
   world.watch_notes([count](std::string_view type, sim::Node& node) { count(type, node); });
-  world.watch_marks(
+  world.watch_failpoints(
       [count, &world](std::string_view mark, sim::NodeId id) { count(mark, world.node(id)); });
   world.watch_machines([count, &world](sim::NodeId id) {
     count(!world.is_up(id) ? "down" : world.is_paused(id) ? "paused" : "up", world.node(id));

@@ -28,15 +28,15 @@ std::uint64_t seed_of(std::span<const std::uint8_t> bytes) {
 
 }  // namespace
 
-DrivenCluster::DrivenCluster(const std::string& scenario, std::vector<protocols::Room> rooms)
-    : rooms_(std::move(rooms)) {
-  LoadedScenario loaded = load_scenario(scenario, rooms_, {}, process_surroundings().shared);
+DrivenCluster::DrivenCluster(const std::string& scenario, std::vector<protocols::ProtocolSpec> specs)
+    : specs_(std::move(specs)) {
+  LoadedScenario loaded = load_scenario(scenario, specs_, {}, process_environment().shared);
   if (!loaded.scenario) {
     for (const Diagnostic& diagnostic : loaded.diagnostics) problem_ += render(diagnostic, false);
     return;
   }
   scenario_ = std::move(loaded.scenario);
-  room_ = protocols::find_room(rooms_, scenario_->protocol);
+  spec_ = protocols::find_protocol(specs_, scenario_->protocol);
   stacks_.emplace(scenario_->stack_size);
 }
 
@@ -56,7 +56,7 @@ RunVerdict DrivenCluster::run(std::span<const std::uint8_t> bytes) {
   with_counters.on_world = [this](sim::World* world) {
     if (world != nullptr) count_pairs(*world, counters_);
   };
-  result_ = run_scenario(*scenario_, *room_, with_counters);
+  result_ = run_scenario(*scenario_, *spec_, with_counters);
   wall_ns_ = (std::chrono::steady_clock::now() - begin) / std::chrono::nanoseconds(1);
   return result_->verdict;
 }
@@ -73,12 +73,12 @@ std::string DrivenCluster::save(const std::string& file) {
   RunOptions listing = options();
   listing.list_decisions = true;
   listing.part = RunPart::trace;
-  const RunResult listed = run_scenario(*scenario_, *room_, listing);
+  const RunResult listed = run_scenario(*scenario_, *spec_, listing);
   sim::Overrides answered;
-  for (const sim::AskedDecision& decision : listed.decisions) {
+  for (const sim::DecisionRecord& decision : listed.decisions) {
     if (decision.overridden) answered.emplace(decision.name, decision.value);
   }
-  return write_whole_file(file, brief_text(alone(*scenario_, listing.seed, answered), *room_));
+  return write_file_atomically(file, brief_text(alone(*scenario_, listing.seed, answered), *spec_));
 }
 
 }  // namespace ordeal::tools

@@ -22,7 +22,7 @@ namespace ordeal::tools {
 class DrivenCluster {
  public:
   /// Loads the scenario. If that fails, every run returns `broken` and `text()` gives the reason.
-  DrivenCluster(const std::string& scenario, std::vector<protocols::Room> rooms);
+  DrivenCluster(const std::string& scenario, std::vector<protocols::ProtocolSpec> specs);
   DrivenCluster(const DrivenCluster&) = delete;
   DrivenCluster& operator=(const DrivenCluster&) = delete;
 
@@ -42,10 +42,10 @@ class DrivenCluster {
  private:
   RunOptions options();
 
-  const std::vector<protocols::Room> rooms_;
+  const std::vector<protocols::ProtocolSpec> specs_;
   std::string problem_;  // errors from loading the scenario
   std::optional<Scenario> scenario_;
-  const protocols::Room* room_ = nullptr;
+  const protocols::ProtocolSpec* spec_ = nullptr;
   std::optional<sim::StackPool> stacks_;
   std::vector<std::uint8_t> bytes_;  // input of the last run
   std::optional<RunResult> result_;

@@ -24,8 +24,8 @@ using std::chrono::milliseconds;
 
 constexpr const char* kHarness = "c0";  // sender of `init`
 constexpr const char* kAlarms = "clock";
-constexpr auto kInitPatience = std::chrono::seconds(10);
-constexpr auto kPatience = std::chrono::seconds(2);
+constexpr auto kInitTimeout = std::chrono::seconds(10);
+constexpr auto kSettleTimeout = std::chrono::seconds(2);
 constexpr auto kTick = milliseconds(1);  // poll interval while running in real time
 
 std::string shortened(const std::string& line) {
@@ -58,7 +58,7 @@ void ExecProgram::start() {
       {"type", "init"}, {"msg_id", 1}, {"node_id", node_.name()}, {"node_ids", names_}};
   give({kHarness, on_one_line(init)});
   require_init_answer();
-  node_.after(kInitPatience, [this] {
+  node_.after(kInitTimeout, [this] {
     if (is_initialised_) return;
     fail(Mistake::no_init_answer, node_.name() + " did not answer init within 10 s", last_of_log());
   });
@@ -106,9 +106,9 @@ void ExecProgram::settle() {
   if (keeps_pace_) {
     activity_ = child_->glance(kTick / 4);
   } else {
-    const auto patience = is_initialised_ ? kPatience : kInitPatience;
-    if (options_.pace == ExecOptions::Pace::lockstep) return wait_for_rest(patience);
-    activity_ = settle_child(patience);
+    const auto settle_timeout = is_initialised_ ? kSettleTimeout : kInitTimeout;
+    if (options_.pace == ExecOptions::Pace::lockstep) return wait_for_rest(settle_timeout);
+    activity_ = settle_child(settle_timeout);
     if (options_.pace == ExecOptions::Pace::watched) wait_for_naps();
   }
   take_output();
@@ -134,11 +134,11 @@ void ExecProgram::wait_for_naps() {
   }
 }
 
-Activity ExecProgram::settle_child(std::chrono::nanoseconds patience) {
+Activity ExecProgram::settle_child(std::chrono::nanoseconds settle_timeout) {
   const bool is_lockstep = options_.pace == ExecOptions::Pace::lockstep;
   for (;;) {
     const Activity activity =
-        is_lockstep ? child_->settle(patience, patience) : child_->settle(patience);
+        is_lockstep ? child_->settle(settle_timeout, settle_timeout) : child_->settle(settle_timeout);
     if (!child_->has_stopped_at_output()) return activity;
     take_output();
   }
@@ -146,12 +146,12 @@ Activity ExecProgram::settle_child(std::chrono::nanoseconds patience) {
 
 // Fails the run unless the program becomes idle. Background activity would behave differently on
 // another machine or under load.
-void ExecProgram::wait_for_rest(std::chrono::nanoseconds patience) {
+void ExecProgram::wait_for_rest(std::chrono::nanoseconds settle_timeout) {
   constexpr int kNaps = 10;
-  activity_ = settle_child(patience);
+  activity_ = settle_child(settle_timeout);
   for (int i = 0; i < kNaps && activity_ == Activity::dozes; ++i) {
     std::this_thread::sleep_for(milliseconds(1));
-    activity_ = settle_child(patience);
+    activity_ = settle_child(settle_timeout);
   }
   take_output();
   require_alive();
@@ -242,12 +242,12 @@ void ExecProgram::hear_init_answer(const Json& body) {
   // Use a separate fiber, so that responses to the queued messages come after the output now being
   // processed.
   node_.spawn("early messages", [this] {
-    if (!options_.topology.empty()) tell_topology();
+    if (!options_.topology.empty()) send_topology();
     for (const WireMessage& message : std::exchange(early_, {})) give(message);
   });
 }
 
-void ExecProgram::tell_topology() {
+void ExecProgram::send_topology() {
   const Json message = {
       {"type", "topology"}, {"msg_id", 2}, {"topology", topology_of(options_.topology, names_)}};
   give({kHarness, on_one_line(message)});

@@ -67,16 +67,16 @@ class ExecProgram {
   void launch();
   void give(const WireMessage& message);
   void settle();
-  Activity settle_child(std::chrono::nanoseconds patience);
+  Activity settle_child(std::chrono::nanoseconds settle_timeout);
   void wait_for_naps();
-  void wait_for_rest(std::chrono::nanoseconds patience);
+  void wait_for_rest(std::chrono::nanoseconds settle_timeout);
   void take_output();
   void take_line(const std::string& line);
   void send(const std::string& line, const Json& message);
   void hear_init_answer(const Json& body);
   void set_alarm(const Json& body);
   void keep_pace();
-  void tell_topology();
+  void send_topology();
   void require_alive();
   void require_init_answer();
   [[noreturn]] void fail(Mistake mistake, const std::string& title,

@@ -16,20 +16,20 @@ namespace {
 using Word = std::optional<std::string>;
 
 // Parses argument values and records the first error.
-class MaelstromWords {
+class MaelstromArgs {
  public:
-  explicit MaelstromWords(std::string& problem) : problem_(problem) {}
+  explicit MaelstromArgs(std::string& problem) : problem_(problem) {}
 
-  double number(const char* flag, const Word& word, double standard) {
-    if (!word) return standard;
+  double number(const char* flag, const Word& word, double default_value) {
+    if (!word) return default_value;
     double value = 0;
     const char* end = word->data() + word->size();
     const auto [rest, error] = std::from_chars(word->data(), end, value);
     if (error != std::errc() || rest != end || value < 0) refuse(flag, "a number", *word);
     return value;
   }
-  std::int64_t count(const char* flag, const Word& word, std::int64_t standard) {
-    const double value = number(flag, word, static_cast<double>(standard));
+  std::int64_t count(const char* flag, const Word& word, std::int64_t default_value) {
+    const double value = number(flag, word, static_cast<double>(default_value));
     if (value < 1 || value != std::floor(value)) refuse(flag, "a whole number above 0", *word);
     return static_cast<std::int64_t>(value);
   }
@@ -64,7 +64,7 @@ std::string list_text_of(const std::vector<std::string>& words) {
   return "[" + text + "]";
 }
 
-std::vector<std::string> node_names(const MaelstromTest& test, MaelstromWords& words) {
+std::vector<std::string> node_names(const MaelstromTest& test, MaelstromArgs& words) {
   if (test.nodes && !test.node_count) return split_at_commas(*test.nodes);
   const std::int64_t count = words.count("--node-count", test.node_count, 5);
   const int first = test.node_count ? 0 : 1;  // matches Maelstrom's numbering
@@ -74,7 +74,7 @@ std::vector<std::string> node_names(const MaelstromTest& test, MaelstromWords& w
 }
 
 // Parses `--concurrency`. "4n" means four clients per node.
-std::int64_t client_count(const MaelstromTest& test, std::size_t nodes, MaelstromWords& words) {
+std::int64_t client_count(const MaelstromTest& test, std::size_t nodes, MaelstromArgs& words) {
   const std::string word = test.concurrency.value_or("1n");
   const bool is_per_node = word.ends_with('n');
   const std::int64_t count =
@@ -86,7 +86,7 @@ std::string milliseconds_text(double seconds) {
   return std::to_string(std::llround(seconds * 1000)) + "ms";
 }
 
-std::string latency_text(const MaelstromTest& test, MaelstromWords& words) {
+std::string latency_text(const MaelstromTest& test, MaelstromArgs& words) {
   const double mean = words.number("--latency", test.latency, 0) / 1000;
   const std::string kind = test.latency_dist.value_or("constant");
   if (kind == "uniform") return "0ms.." + milliseconds_text(2 * mean);
@@ -96,7 +96,7 @@ std::string latency_text(const MaelstromTest& test, MaelstromWords& words) {
 }
 
 // Returns the kinds of fault for one nemesis. Like Jepsen's, the partitions cut both directions.
-std::string nemesis_kinds(const std::string& nemesis, std::size_t nodes, MaelstromWords& words) {
+std::string nemesis_kinds(const std::string& nemesis, std::size_t nodes, MaelstromArgs& words) {
   if (nemesis == "partition") return nodes < 3 ? "[isolate]" : "[split, isolate, ring]";
   if (nemesis == "kill") return "[crash]";
   if (nemesis != "pause") words.refuse("--nemesis", "partition, kill or pause", nemesis);
@@ -106,7 +106,7 @@ std::string nemesis_kinds(const std::string& nemesis, std::size_t nodes, Maelstr
 // Returns one generator for each nemesis. As in Jepsen, the first partition starts at once. The
 // first kill or pause waits until the programs have state to lose, but still fits the time limit.
 std::string faults_text_of(const MaelstromTest& test, std::size_t nodes, double time_limit,
-                           MaelstromWords& words) {
+                           MaelstromArgs& words) {
   const double interval = words.number("--nemesis-interval", test.nemesis_interval, 10);
   std::string text;
   for (const std::string& nemesis : split_at_commas(test.nemesis.value_or(""))) {
@@ -121,7 +121,7 @@ std::string faults_text_of(const MaelstromTest& test, std::size_t nodes, double 
 }
 
 void refuse_flags_without_effect(const MaelstromTest& test, const ExecWorkload& workload,
-                                 MaelstromWords& words) {
+                                 MaelstromArgs& words) {
   const bool has_transactions = workload.maelstrom.starts_with("txn");
   words.require("--nemesis-interval", test.nemesis_interval, test.nemesis.has_value(), "--nemesis");
   words.require("--latency-dist", test.latency_dist, test.latency.has_value(), "--latency");
@@ -132,7 +132,7 @@ void refuse_flags_without_effect(const MaelstromTest& test, const ExecWorkload& 
 }
 
 std::string checks_text_of(const MaelstromTest& test, const ExecWorkload& workload,
-                           MaelstromWords& words) {
+                           MaelstromArgs& words) {
   std::string text;
   if (workload.maelstrom.starts_with("txn") && test.consistency_models) {
     for (const std::string& model : split_at_commas(*test.consistency_models)) {
@@ -150,7 +150,7 @@ std::string checks_text_of(const MaelstromTest& test, const ExecWorkload& worklo
 }
 
 std::string workload_text_of(const MaelstromTest& test, const ExecWorkload& workload,
-                             std::int64_t clients, MaelstromWords& words) {
+                             std::int64_t clients, MaelstromArgs& words) {
   const double rate = words.number("--rate", test.rate, 5);
   const auto per_minute = std::llround(rate * 60 / static_cast<double>(clients));
   std::string text = "workload:\n  kind: " + std::string(workload.name) +
@@ -172,7 +172,7 @@ std::string workload_text_of(const MaelstromTest& test, const ExecWorkload& work
 }  // namespace
 
 std::string scenario_of(const MaelstromTest& test, std::string& problem) {
-  MaelstromWords words(problem);
+  MaelstromArgs words(problem);
   const std::string name = test.workload.value_or("lin-kv");
   const ExecWorkload* workload = find_exec_workload(name);
   if (workload == nullptr) {

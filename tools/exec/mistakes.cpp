@@ -7,18 +7,18 @@ namespace ordeal::tools {
 namespace {
 
 constexpr std::array kMistakes = {
-    MistakeRow{Mistake::ended, "NODE001", "a node's program ended before the run did"},
-    MistakeRow{Mistake::not_json, "NODE002",
+    MistakeSpec{Mistake::ended, "NODE001", "a node's program ended before the run did"},
+    MistakeSpec{Mistake::not_json, "NODE002",
                "a node's program wrote a line that is no message to its standard output"},
-    MistakeRow{Mistake::no_newline, "NODE003", "a node's program did not end its line"},
-    MistakeRow{Mistake::not_flushed, "NODE004",
+    MistakeSpec{Mistake::no_newline, "NODE003", "a node's program did not end its line"},
+    MistakeSpec{Mistake::not_flushed, "NODE004",
                "a node's program keeps its answers in a buffer instead of sending them"},
-    MistakeRow{Mistake::no_init_answer, "NODE005", "a node's program did not answer init"},
-    MistakeRow{Mistake::no_destination, "NODE006",
+    MistakeSpec{Mistake::no_init_answer, "NODE005", "a node's program did not answer init"},
+    MistakeSpec{Mistake::no_destination, "NODE006",
                "a node's program sent a message to somebody who does not exist"},
-    MistakeRow{Mistake::never_waits, "NODE007",
+    MistakeSpec{Mistake::never_waits, "NODE007",
                "a node's program was given a message and never asked for the next"},
-    MistakeRow{Mistake::wrong_answer, "RPC001",
+    MistakeSpec{Mistake::wrong_answer, "RPC001",
                "a client was answered something else than it had asked for"},
 };
 
@@ -83,12 +83,12 @@ std::string remedies(Mistake mistake, const std::vector<std::string>& command) {
 
 }  // namespace
 
-std::span<const MistakeRow> mistake_table() { return kMistakes; }
+std::span<const MistakeSpec> mistake_table() { return kMistakes; }
 
 std::string mistake_text(Mistake mistake, const std::string& title,
                          const std::vector<std::string>& shown,
                          const std::vector<std::string>& command) {
-  const MistakeRow& row = *std::ranges::find(kMistakes, mistake, &MistakeRow::mistake);
+  const MistakeSpec& row = *std::ranges::find(kMistakes, mistake, &MistakeSpec::mistake);
   std::string text = std::string(row.code) + ": " + title;
   for (const std::string& line : shown) text += "\n  " + line;
   return text + remedies(mistake, command);

@@ -20,14 +20,14 @@ enum class Mistake {
   never_waits,  ///< the program does not wait for more input
 };
 
-struct MistakeRow {
+struct MistakeSpec {
   Mistake mistake;
   std::string_view code;  ///< e.g. "NODE002"
   std::string_view about;  ///< one sentence for `sim list codes`
 };
 
 /// Returns the descriptors of all mistakes.
-std::span<const MistakeRow> mistake_table();
+std::span<const MistakeSpec> mistake_table();
 
 /// Formats a diagnostic: the code and `title` ("NODE002: n1 wrote ..."), the indented `shown`
 /// lines, and a fix for the language inferred from `command`.

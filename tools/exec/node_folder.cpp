@@ -19,9 +19,9 @@ std::filesystem::path place_of_folders() {
   constexpr std::uintmax_t kPlenty = std::uintmax_t{1} << 30;
   const std::filesystem::path memory = "/dev/shm";
   std::error_code error;
-  const bool has_room = std::filesystem::space(memory, error).available >= kPlenty && !error;
+  const bool has_capacity = std::filesystem::space(memory, error).available >= kPlenty && !error;
   const bool is_ours = std::getenv("TMPDIR") == nullptr && ::access(memory.c_str(), W_OK) == 0;
-  return has_room && is_ours ? memory : std::filesystem::temp_directory_path();
+  return has_capacity && is_ours ? memory : std::filesystem::temp_directory_path();
 }
 
 }  // namespace

@@ -43,7 +43,7 @@ class ExecProperties final : public protocols::Properties {
 };
 
 // Makes file arguments absolute, because each program starts in its own directory.
-std::vector<std::string> whole_paths(std::vector<std::string> command) {
+std::vector<std::string> absolute_paths(std::vector<std::string> command) {
   std::error_code ignored;
   for (std::string& word : command) {
     if (std::filesystem::is_regular_file(word, ignored)) word = std::filesystem::absolute(word);
@@ -55,7 +55,7 @@ ExecOptions options_of(const protocols::Cluster& cluster, sim::NodeId node) {
   using enum ExecOptions::Pace;
   std::shared_ptr<const void>& folder = cluster.shared_by_versions[node];
   if (!folder) folder = std::make_shared<const NodeFolder>();
-  ExecOptions options{whole_paths(command_of(cluster.settings)), cluster.nodes, "", watched,
+  ExecOptions options{absolute_paths(command_of(cluster.settings)), cluster.nodes, "", watched,
                       std::static_pointer_cast<const NodeFolder>(folder)};
   const protocols::Settings& settings = cluster.settings;
   if (settings.at(kWorkloadSetting) == "broadcast") options.topology = settings.at("topology");
@@ -77,19 +77,19 @@ std::vector<std::string> command_of(const protocols::Settings& settings) {
   return Json::parse(settings.at(kCommandSetting)).get<std::vector<std::string>>();
 }
 
-protocols::Room exec_room() {
-  protocols::Room room;
-  room.name = kExec;
-  room.about = "programs in any language that speak Maelstrom's protocol: nodes: {exec: [COMMAND]}";
+protocols::ProtocolSpec exec_protocol() {
+  protocols::ProtocolSpec spec;
+  spec.name = kExec;
+  spec.about = "programs in any language that speak Maelstrom's protocol: nodes: {exec: [COMMAND]}";
   for (const ExecWorkload& workload : exec_workloads()) {
     const bool is_known =
         // one workload can have two Maelstrom names
         find_exec_workload(workload.name) != &workload;
-    if (!is_known) room.workloads.emplace_back(workload.name);
+    if (!is_known) spec.workloads.emplace_back(workload.name);
   }
-  room.unserved = {"delete"};
-  room.roles.emplace();  // no roles
-  room.settings = {
+  spec.unserved = {"delete"};
+  spec.roles.emplace();  // no roles
+  spec.settings = {
       {"time", "watched|lockstep|simulated|real", "watched",
        "how it passes: as it likes while no program has a timer, and none may have one in "
        "lockstep; "
@@ -97,20 +97,20 @@ protocols::Room exec_room() {
       {"topology", std::string(kTopologies), "grid",
        "the neighbours that broadcast nodes are told"},
   };
-  room.prerequisites = {{{"topology"}, protocols::kNeedsWorkload, "broadcast"}};
-  room.boot = [](const protocols::Cluster& cluster, sim::NodeId node) {
+  spec.prerequisites = {{{"topology"}, protocols::kNeedsWorkload, "broadcast"}};
+  spec.boot = [](const protocols::Cluster& cluster, sim::NodeId node) {
     return sim::runs<ExecProgram>(options_of(cluster, node));
   };
-  room.furnish = [](const protocols::Cluster& cluster) { add_services(cluster.world); };
-  room.client = [](const protocols::Cluster& cluster, sim::Node& machine, int process,
+  spec.add_auxiliary_nodes = [](const protocols::Cluster& cluster) { add_services(cluster.world); };
+  spec.client = [](const protocols::Cluster& cluster, sim::Node& machine, int process,
                    const protocols::ClientOptions& client) -> std::unique_ptr<protocols::Client> {
     return std::make_unique<ExecClient>(cluster, machine, process, client);
   };
-  room.properties =
+  spec.properties =
       [](const protocols::Cluster& cluster) -> std::unique_ptr<protocols::Properties> {
     return std::make_unique<ExecProperties>(cluster);
   };
-  return room;
+  return spec;
 }
 
 }  // namespace ordeal::tools

@@ -22,6 +22,6 @@ inline constexpr const char* kWorkloadSetting = "workload";
 std::string command_setting(const std::vector<std::string>& command);
 std::vector<std::string> command_of(const protocols::Settings& settings);
 
-protocols::Room exec_room();
+protocols::ProtocolSpec exec_protocol();
 
 }  // namespace ordeal::tools

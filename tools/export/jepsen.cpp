@@ -70,7 +70,7 @@ class JepsenHistory {
   JepsenHistory(const ExportedRun& run, std::ostream& output)
       : history_(run.result.history), output_(output) {
     for (const sim::FaultRecord& fault : run.result.faults) {
-      if (!fault.befell_somebody) continue;
+      if (!fault.affected_any_node) continue;
       acts_.push_back({fault.began.time_since_epoch().count(), "start", fault.text});
       if (!fault.ended) continue;
       acts_.push_back({fault.ended->time_since_epoch().count(), "stop", fault.text});

@@ -215,7 +215,7 @@ void write_faults(const RunResult& result, sim::Time end, std::size_t process, T
   file.name("process_name", {process, process}, "faults");
   for (std::size_t i = 0; i < result.faults.size(); ++i) {
     const sim::FaultRecord& fault = result.faults[i];
-    if (!fault.befell_somebody) continue;
+    if (!fault.affected_any_node) continue;
     const std::string id = ",\"cat\":\"fault\",\"id\":" + std::to_string(i + 1);
     const Track track{process, process};
     file.add('b', track, fault.began, fault.text, id + told(fault.began_event, 0));

@@ -97,7 +97,7 @@ void write_porcupine(const ExportedRun& run, std::ostream& output) {
   output << "],\n\"Annotations\":[";
   const char* separator = "\n";
   for (const sim::FaultRecord& fault : run.result.faults) {
-    if (!fault.befell_somebody) continue;
+    if (!fault.affected_any_node) continue;
     const std::int64_t end = fault.ended ? fault.ended->time_since_epoch().count() : last;
     output << separator
            << on_one_line(Json{{"Tag", "faults"},

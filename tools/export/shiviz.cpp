@@ -68,7 +68,7 @@ void write_shiviz(const ExportedRun& run, std::ostream& output) {
   RunningClocks clocks(run.result.node_names.size());
   run.retell([&](std::uint64_t index, const sim::TraceEvent& event, sim::NodeNames names) {
     const bool counts = is_in_log(event);
-    const RunningClocks::Knowledge* known = clocks.pass(index, event, counts);
+    const RunningClocks::VisibilityRule* known = clocks.pass(index, event, counts);
     if (!counts) return;
     output << sim::seconds_text(event.time.time_since_epoch()) << ' ' << words_of(event, names)
            << '\n'

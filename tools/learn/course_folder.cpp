@@ -18,9 +18,9 @@ std::string date_text(std::chrono::sys_days day) {
 }
 
 void add_handout_folder(FolderDraft& draft, const std::string& name, const Exercise& exercise,
-                        const Classroom& classroom) {
+                        const CourseContext& course_context) {
   FolderDraft handout(draft.file("handouts/" + name));
-  add_handout(handout, exercise, classroom);
+  add_handout(handout, exercise, course_context);
   if (!handout.publish()) draft.fail(handout.error());
 }
 
@@ -46,7 +46,7 @@ void add_salt(FolderDraft& draft) {
 }  // namespace
 
 void add_course(FolderDraft& draft, const std::vector<Exercise>& exercises,
-                std::chrono::sys_days due, const Classroom& classroom) {
+                std::chrono::sys_days due, const CourseContext& course_context) {
   std::string table = "| | exercise | points | due | begin with |\n|---|---|---|---|---|\n";
   for (const Exercise& exercise : exercises) {
     const std::string number = std::to_string(exercise.number());
@@ -54,11 +54,11 @@ void add_course(FolderDraft& draft, const std::vector<Exercise>& exercises,
              " | " + date_text(due + std::chrono::weeks(exercise.week - 1)) + " | `" +
              as_typed("learn " + number) + "` |\n";
     if (exercise.kind != "program") {
-      add_handout_folder(draft, exercise.name(), exercise, classroom);
+      add_handout_folder(draft, exercise.name(), exercise, course_context);
       continue;
     }
     for (const CourseLanguage& language : course_languages()) {
-      Classroom spoken = classroom;
+      CourseContext spoken = course_context;
       spoken.language = language.name;
       add_handout_folder(draft, exercise.name() + '/' + spoken.language, exercise, spoken);
     }

@@ -25,21 +25,21 @@ AnswerCheck fail_every_check(const std::string& title, const std::string& story)
   };
 }
 
-std::string add_handout(FolderDraft& draft, const Exercise& exercise, const Classroom& classroom) {
+std::string add_handout(FolderDraft& draft, const Exercise& exercise, const CourseContext& course_context) {
   copy_into(draft, exercise.folder / "README.md", "README.md", {});
-  return find_exercise_kind(exercise.kind)->begin(draft, exercise, classroom);
+  return find_exercise_kind(exercise.kind)->begin(draft, exercise, course_context);
 }
 
 ReadyScenario read_check(const Exercise& exercise, const ExerciseCheck& check,
-                         const std::vector<std::string>& sets, const Classroom& classroom) {
+                         const std::vector<std::string>& sets, const CourseContext& course_context) {
   std::vector<std::string> all = sets;
-  if (classroom.seeds) all.push_back("seeds=" + *classroom.seeds);
+  if (course_context.seeds) all.push_back("seeds=" + *course_context.seeds);
   ReadyScenarios ready = read_scenarios({(exercise.folder / check.file).string()}, all,
-                                        classroom.rooms, classroom.around, "auto", "it is ours");
+                                        course_context.specs, course_context.env, "auto", "it is ours");
   if (ready.scenarios.empty()) throw std::logic_error("the exercise " + exercise.name());
   ReadyScenario scenario = std::move(ready.scenarios.front());
-  if (!classroom.salt) return scenario;
-  const std::uint64_t hidden = hidden_seed(*classroom.salt, exercise.name() + '/' + check.name);
+  if (!course_context.salt) return scenario;
+  const std::uint64_t hidden = hidden_seed(*course_context.salt, exercise.name() + '/' + check.name);
   scenario.scenario.seeds.first += hidden;
   scenario.scenario.seeds.last += hidden;
   return scenario;

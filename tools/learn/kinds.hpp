@@ -20,9 +20,9 @@
 namespace ordeal::tools {
 
 /// The context needed to create a handout or check a submission.
-struct Classroom {
-  const std::vector<protocols::Room>& rooms;
-  Surroundings& around;
+struct CourseContext {
+  const std::vector<protocols::ProtocolSpec>& specs;
+  Environment& env;
   std::string language = "python";  ///< for starter files; see course_languages()
   const Sandbox* sandbox = nullptr;  ///< set when grading
   std::optional<std::string> seeds = {};  ///< e.g. "1..50"; overrides the exercise's
@@ -39,11 +39,11 @@ struct ExerciseKind {
   std::string_view name;  ///< as written in exercise.yaml, e.g. "ordeal"
   /// Adds the starter files, other than the instructions, to `draft`. Returns the name of the file
   /// that the student edits.
-  std::string (*begin)(FolderDraft& draft, const Exercise& exercise, const Classroom& classroom);
+  std::string (*begin)(FolderDraft& draft, const Exercise& exercise, const CourseContext& course_context);
   /// Loads the submission in `folder` once for all checks. All arguments must outlive the returned
   /// function. If the submission is invalid, each check reports the error.
   AnswerCheck (*open)(const Exercise& exercise, const std::filesystem::path& folder,
-                      const Classroom& classroom);
+                      const CourseContext& course_context);
 };
 
 /// Returns the kind called `name`, or null.
@@ -51,13 +51,13 @@ const ExerciseKind* find_exercise_kind(std::string_view name);
 
 /// Adds the instructions and starter files, but no solution, to `draft`. Returns the name of the
 /// file that the student edits.
-std::string add_handout(FolderDraft& draft, const Exercise& exercise, const Classroom& classroom);
+std::string add_handout(FolderDraft& draft, const Exercise& exercise, const CourseContext& course_context);
 
 /// Loads the scenario of `check`, applying `sets` and the classroom's seeds and salt. If the
 /// scenario is invalid, prints diagnostics and throws `std::logic_error`, because a broken bundled
 /// exercise is a bug in sim.
 ReadyScenario read_check(const Exercise& exercise, const ExerciseCheck& check,
-                         const std::vector<std::string>& sets, const Classroom& classroom);
+                         const std::vector<std::string>& sets, const CourseContext& course_context);
 
 // The registry entries, each defined in its own file.
 ExerciseKind program_kind();  // write a node program

@@ -52,7 +52,7 @@ std::string drawn(const checkers::History& history) {
   return text;
 }
 
-std::string begin_operation(FolderDraft& draft, const Exercise& exercise, const Classroom&) {
+std::string begin_operation(FolderDraft& draft, const Exercise& exercise, const CourseContext&) {
   std::string text;
   for (const ExerciseCheck& check : exercise.checks) {
     text += check.name + '\n' + drawn(read_asked(exercise, check).history) + '\n';
@@ -71,7 +71,7 @@ std::string begin_operation(FolderDraft& draft, const Exercise& exercise, const 
 std::optional<OperationId> read_number(const Value& value, const checkers::History& history,
                                        std::string& problem) {
   std::uint64_t number = 0;
-  if (parse_whole(value.text, number) && number >= 1 && number <= history.operations().size()) {
+  if (parse_unsigned(value.text, number) && number >= 1 && number <= history.operations().size()) {
     return static_cast<OperationId>(number - 1);
   }
   problem = "the operations have numbers from 1 to " + std::to_string(history.operations().size()) +
@@ -136,7 +136,7 @@ CheckedPart check_answer(const Answers& answers, const Exercise& exercise,
 }
 
 AnswerCheck open_operation(const Exercise& exercise, const std::filesystem::path& folder,
-                           const Classroom&) {
+                           const CourseContext&) {
   const auto answers = std::make_shared<const Answers>(folder);
   return [answers, &exercise](const ExerciseCheck& check) {
     return check_answer(*answers, exercise, check);

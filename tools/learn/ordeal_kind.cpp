@@ -16,7 +16,7 @@ namespace fs = std::filesystem;
 
 constexpr const char* kOrdealFile = "ordeal.yaml";
 
-std::string begin_ordeal(FolderDraft& draft, const Exercise& exercise, const Classroom&) {
+std::string begin_ordeal(FolderDraft& draft, const Exercise& exercise, const CourseContext&) {
   copy_into(draft, exercise.folder / "start", "", {});
   return kOrdealFile;
 }
@@ -35,17 +35,17 @@ void take_world(const Scenario& from, Scenario& to) {
   to.faults = from.faults;
   to.random_faults = from.random_faults;
   to.steps = from.steps;
-  to.luck = from.luck;
+  to.randomness = from.randomness;
   to.overrides = from.overrides;
 }
 
 class Ordeal {
  public:
-  Ordeal(const Exercise& exercise, const fs::path& folder, const Classroom& classroom)
+  Ordeal(const Exercise& exercise, const fs::path& folder, const CourseContext& course_context)
       : exercise_(exercise),
-        classroom_(classroom),
+        classroom_(course_context),
         file_((folder / kOrdealFile).string()),
-        theirs_(load_scenario(file_, classroom.rooms)) {}
+        theirs_(load_scenario(file_, course_context.specs)) {}
 
   CheckedPart check(const ExerciseCheck& check) {
     CheckedPart part;
@@ -84,10 +84,10 @@ class Ordeal {
   // Copies the protocol settings that the student changed from their defaults. The others keep the
   // exercise's values.
   void take_settings(const Scenario& theirs, Scenario& ours) const {
-    const auto room = std::ranges::find(classroom_.rooms, ours.protocol, &protocols::Room::name);
-    for (const protocols::SettingRow& row : room->settings) {
+    const auto spec = std::ranges::find(classroom_.specs, ours.protocol, &protocols::ProtocolSpec::name);
+    for (const protocols::SettingSpec& row : spec->settings) {
       const std::string& value = theirs.settings.at(row.name);
-      if (value != row.standard) ours.settings[row.name] = value;
+      if (value != row.default_value) ours.settings[row.name] = value;
     }
   }
 
@@ -128,15 +128,15 @@ class Ordeal {
   }
 
   const Exercise& exercise_;
-  const Classroom& classroom_;
+  const CourseContext& classroom_;
   const std::string file_;
   const LoadedScenario theirs_;
   std::optional<bool> is_fair_;  // whether the correct protocol passes; computed lazily
 };
 
 AnswerCheck open_ordeal(const Exercise& exercise, const fs::path& folder,
-                        const Classroom& classroom) {
-  const auto ordeal = std::make_shared<Ordeal>(exercise, folder, classroom);
+                        const CourseContext& course_context) {
+  const auto ordeal = std::make_shared<Ordeal>(exercise, folder, course_context);
   return [ordeal](const ExerciseCheck& check) { return ordeal->check(check); };
 }
 

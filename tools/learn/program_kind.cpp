@@ -12,9 +12,9 @@ namespace fs = std::filesystem;
 
 // Adds the starter code in the student's language, and copies of the scenarios to experiment with.
 std::string begin_program(FolderDraft& draft, const Exercise& exercise,
-                          const Classroom& classroom) {
+                          const CourseContext& course_context) {
   const auto language =
-      std::ranges::find(course_languages(), classroom.language, &CourseLanguage::name);
+      std::ranges::find(course_languages(), course_context.language, &CourseLanguage::name);
   std::string command;
   for (const std::string& word : language->command) command += (command.empty() ? "" : ", ") + word;
   const std::string name(language->name), library(language->library);
@@ -29,7 +29,7 @@ std::string begin_program(FolderDraft& draft, const Exercise& exercise,
 }
 
 AnswerCheck open_program(const Exercise& exercise, const fs::path& folder,
-                         const Classroom& classroom) {
+                         const CourseContext& course_context) {
   auto submission = find_submission(folder);
   if (!submission) {
     std::string files;
@@ -38,14 +38,14 @@ AnswerCheck open_program(const Exercise& exercise, const fs::path& folder,
     }
     return fail_every_check("there is no " + files, "");
   }
-  submission->sandbox = classroom.sandbox;
-  const std::string complaint = build(*submission);
-  if (!complaint.empty()) return fail_every_check("it does not compile", complaint);
-  return [&exercise, &classroom, submission = *submission](const ExerciseCheck& check) {
+  submission->sandbox = course_context.sandbox;
+  const std::string error_message = build(*submission);
+  if (!error_message.empty()) return fail_every_check("it does not compile", error_message);
+  return [&exercise, &course_context, submission = *submission](const ExerciseCheck& check) {
     // In lockstep mode a program cannot use real time, so machine load cannot affect the result.
     const std::vector<std::string> sets = {"nodes.exec=" + submission.exec(),
                                            "nodes.settings.time=lockstep"};
-    CheckedPart part = run_check(read_check(exercise, check, sets, classroom), check);
+    CheckedPart part = run_check(read_check(exercise, check, sets, course_context), check);
     if (!part.failed_seed) return part;
     const std::string scenario = shell_word((submission.folder / check.file).string());
     const std::string seed = std::to_string(*part.failed_seed);

@@ -11,9 +11,9 @@ namespace {
 
 FinishedRun first_run(const ReadyScenario& ready) {
   sim::StackPool stacks(ready.scenario.stack_size);
-  const RunWish wish{ready.scenario.seeds.first, {}, false, false};
-  FinishedRun run = perform(ready, wish, stacks);
-  find_causes(ready, wish, run, stacks);
+  const PerformOptions requested{ready.scenario.seeds.first, {}, false, false};
+  FinishedRun run = perform(ready, requested, stacks);
+  find_causes(ready, requested, run, stacks);
   return run;
 }
 
@@ -27,10 +27,10 @@ std::string page_of(const std::string& name, ReadyScenario ready) {
   return run_page({Style{}, ready.scenario, run.result, run.record, {}, {}, ""});
 }
 
-std::string begin_rule(FolderDraft& draft, const Exercise& exercise, const Classroom& classroom) {
+std::string begin_rule(FolderDraft& draft, const Exercise& exercise, const CourseContext& course_context) {
   std::string protocol;
   for (const ExerciseCheck& check : exercise.checks) {
-    const ReadyScenario ready = read_check(exercise, check, {}, classroom);
+    const ReadyScenario ready = read_check(exercise, check, {}, course_context);
     protocol = ready.scenario.protocol;
     draft.write(check.name + ".txt", page_of(check.name, ready));
   }
@@ -42,15 +42,15 @@ std::string begin_rule(FolderDraft& draft, const Exercise& exercise, const Class
 
 // Accepts an answer if that variant produces the same trace digest as the original run. Names are
 // not compared.
-CheckedPart check_rule(const Answers& answers, const Exercise& exercise, const Classroom& classroom,
+CheckedPart check_rule(const Answers& answers, const Exercise& exercise, const CourseContext& course_context,
                        const ExerciseCheck& check) {
   CheckedPart part;
   part.check = &check;
   const Value* answer = answers.answer_to(check.name, part.title);
   if (answer == nullptr) return part;
-  const ReadyScenario asked = read_check(exercise, check, {}, classroom);
+  const ReadyScenario asked = read_check(exercise, check, {}, course_context);
   std::vector<std::string> names;
-  for (const protocols::VariantRow& row : asked.room->variants) names.push_back(row.name);
+  for (const protocols::VariantSpec& row : asked.spec->variants) names.push_back(row.name);
   if (std::ranges::find(names, answer->text) == names.end()) {
     part.title = "no rule of " + asked.scenario.protocol + " is called \"" + answer->text + '"';
     part.story = "there are: " + listed(names);
@@ -58,7 +58,7 @@ CheckedPart check_rule(const Answers& answers, const Exercise& exercise, const C
   }
   const FinishedRun wanted = first_run(asked);
   const FinishedRun found =
-      first_run(read_check(exercise, check, {"nodes.variant=" + answer->text}, classroom));
+      first_run(read_check(exercise, check, {"nodes.variant=" + answer->text}, course_context));
   part.runs = 1;
   part.is_passed = found.record.digest == wanted.record.digest;
   if (part.is_passed) return part;
@@ -70,10 +70,10 @@ CheckedPart check_rule(const Answers& answers, const Exercise& exercise, const C
 }
 
 AnswerCheck open_rule(const Exercise& exercise, const std::filesystem::path& folder,
-                      const Classroom& classroom) {
+                      const CourseContext& course_context) {
   const auto answers = std::make_shared<const Answers>(folder);
-  return [answers, &exercise, &classroom](const ExerciseCheck& check) {
-    return check_rule(*answers, exercise, classroom, check);
+  return [answers, &exercise, &course_context](const ExerciseCheck& check) {
+    return check_rule(*answers, exercise, course_context, check);
   };
 }
 

@@ -41,7 +41,7 @@ void show_interpreter(Line& walls, const fs::path& program) {
   if (all_of_it.has_relative_path()) add(walls, {"--ro-bind", all_of_it, all_of_it});
 }
 
-Line walls_around(const std::vector<fs::path>& hidden) {
+Line isolation_args(const std::vector<fs::path>& hidden) {
   Line walls = {"bwrap",
                 "--die-with-parent",
                 "--unshare-ipc",
@@ -96,9 +96,9 @@ Sandbox::Sandbox(const std::vector<fs::path>& hidden) {
     warning_ = "submissions run with limits, but without a sandbox: bubblewrap is not installed";
     return;
   }
-  walls_ = walls_around(hidden);
+  walls_ = isolation_args(hidden);
   std::string trial = "cd /tmp && ";
-  for (const std::string& word : around({"true"}, "/")) trial += shell_word(word) + ' ';
+  for (const std::string& word : wrap_command({"true"}, "/")) trial += shell_word(word) + ' ';
   const ShellRun run = run_in_shell(trial + "2>&1");
   if (run.is_good) return;
   walls_.clear();
@@ -110,7 +110,7 @@ fs::path Sandbox::seen_folder(const fs::path& folder) const {
   return walls_.empty() ? fs::absolute(folder) : fs::path(kSeenFolder);
 }
 
-std::vector<std::string> Sandbox::around(const Line& command, const fs::path& folder) const {
+std::vector<std::string> Sandbox::wrap_command(const Line& command, const fs::path& folder) const {
   Line line = walls_;
   if (!walls_.empty()) {
     show_interpreter(line, command.front());

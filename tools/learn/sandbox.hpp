@@ -23,7 +23,7 @@ class Sandbox {
   /// The command, as it is run in the sandbox. `folder` is what was handed in: it can be read, as
   /// the folder seen_folder(). The command begins in the folder that it is started in, which is
   /// its /tmp. With or without bubblewrap, it inherits no environment variable except PATH.
-  std::vector<std::string> around(const std::vector<std::string>& command,
+  std::vector<std::string> wrap_command(const std::vector<std::string>& command,
                                   const std::filesystem::path& folder) const;
   /// Returns the path at which the submission `folder` appears inside the sandbox.
   std::filesystem::path seen_folder(const std::filesystem::path& folder) const;

@@ -50,7 +50,7 @@ std::string Submission::exec() const {
     static const std::string path = first_line_of(std::string(language->interpreter));
     if (!path.empty()) words.front() = path;
   }
-  if (sandbox != nullptr) words = sandbox->around(words, folder);
+  if (sandbox != nullptr) words = sandbox->wrap_command(words, folder);
   return nlohmann::json(words).dump();
 }
 
@@ -99,7 +99,7 @@ std::string build(const Submission& submission) {
                                     "made=$PWD && cd " + shell_word(seen.string()) + " && " +
                                         std::string(submission.language->build) + " \"$made\"/" +
                                         std::string(kOutput)};
-  if (sandbox != nullptr) words = sandbox->around(words, folder);
+  if (sandbox != nullptr) words = sandbox->wrap_command(words, folder);
   std::string command = "cd " + shell_word(made.path().string()) + " &&";
   for (const std::string& word : words) command += ' ' + shell_word(word);
   const ShellRun run = run_in_shell(command + " 2>&1");

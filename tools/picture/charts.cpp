@@ -90,7 +90,7 @@ std::string Charts::faults_of(const ChartedRun& run) const {
   const auto place = [this](sim::Time time) { return x_of(time.time_since_epoch().count()); };
   std::string path;
   for (const sim::FaultRecord& fault : run.result.faults) {
-    if (!fault.befell_somebody) continue;
+    if (!fault.affected_any_node) continue;
     const std::int64_t from = place(fault.began);
     const std::int64_t to = fault.ended ? place(*fault.ended) : kChartEdge;
     path += box_path({from, 0}, {std::max(to, from + kLeastWidth), kChartEdge});

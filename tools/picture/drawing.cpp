@@ -63,8 +63,8 @@ std::string shape_of(const Bar& bar) {
 
 class Drawing {
  public:
-  Drawing(const JudgedHistory& judged, const Scene& scene, std::size_t number)
-      : history_(judged.history), scene_(scene), number_(px(static_cast<int>(number))) {}
+  Drawing(const CheckedHistory& evaluated, const Scene& scene, std::size_t number)
+      : history_(evaluated.history), scene_(scene), number_(px(static_cast<int>(number))) {}
 
   std::string run(const std::string& title, const std::string& description) {
     const std::string height = attribute("height", scene_.height);
@@ -259,9 +259,9 @@ class Drawing {
 
 }  // namespace
 
-std::string drawing(const JudgedHistory& judged, const Scene& scene, std::size_t number,
+std::string drawing(const CheckedHistory& evaluated, const Scene& scene, std::size_t number,
                     const std::string& title, const std::string& description) {
-  return Drawing(judged, scene, number).run(title, description);
+  return Drawing(evaluated, scene, number).run(title, description);
 }
 
 std::string spoken_text(const checkers::History& history, const checkers::Operation& operation) {

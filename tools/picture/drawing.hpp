@@ -11,7 +11,7 @@ namespace ordeal::tools {
 /// Returns two adjacent SVG elements of equal height: the lane names, which stay visible while
 /// scrolling, and the lanes. `number` distinguishes the diagrams on one page. Bars link to the
 /// table rows "op<number>-<id>", and reason badges link to "why<number>-<reason>".
-std::string drawing(const JudgedHistory& judged, const Scene& scene, std::size_t number,
+std::string drawing(const CheckedHistory& evaluated, const Scene& scene, std::size_t number,
                     const std::string& title, const std::string& description);
 
 /// Returns the accessible description of a bar, such as "write x = 3, by c1, from 12.004 s to

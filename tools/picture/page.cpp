@@ -34,20 +34,20 @@ class Section {
  public:
   Section(const PictureOf& picture, std::size_t index)
       : picture_(picture),
-        judged_(picture.verdicts[index]),
-        history_(judged_.history),
-        report_(judged_.report),
+        evaluated_(picture.verdicts[index]),
+        history_(evaluated_.history),
+        report_(evaluated_.report),
         number_(index + 1),
-        selection_(select_operations(judged_)),
-        pointed_(read_reasons(judged_)),
-        order_(drawn_order(judged_, selection_)) {}
+        selection_(select_operations(evaluated_)),
+        pointed_(read_reasons(evaluated_)),
+        order_(drawn_order(evaluated_, selection_)) {}
 
   std::string run() {
     std::string out = "<section" + attribute("class", verdict()) + ">\n" + heading();
     if (selection_.operations.empty()) {
       out += element("p", "", "The history has no operations: there is nothing to draw.");
     } else {
-      out += drawing(judged_, lay_out(judged_, selection_, pointed_, order_), number_,
+      out += drawing(evaluated_, lay_out(evaluated_, selection_, pointed_, order_), number_,
                      short_title(), description());
       out += legend() + element("p", "scope", scope());
     }
@@ -118,7 +118,7 @@ class Section {
     facts.push_back("read as " + picture_.format);
     if (!history_.has_real_time()) facts.emplace_back("no real-time order");
     for (const auto& [name, value] : report_.switches) facts.push_back(name + ' ' + value);
-    for (const checkers::FaultNote& fault : judged_.faults) {
+    for (const checkers::FaultNote& fault : evaluated_.faults) {
       facts.push_back((fault.heals ? "healed at " : "fault at ") + simulated_text(fault.time_ns) +
                       ": " + fault.text);
     }
@@ -316,12 +316,12 @@ class Section {
     const Style plain;
     return "<details><summary>All of it in words</summary>\n<pre>" +
            escaped(check_page(plain, picture_.file, picture_.format, history_, report_,
-                              judged_.certification)) +
+                              evaluated_.certification)) +
            "</pre></details>\n";
   }
 
   const PictureOf& picture_;
-  const JudgedHistory& judged_;
+  const CheckedHistory& evaluated_;
   const checkers::History& history_;
   const checkers::Report& report_;
   std::size_t number_;

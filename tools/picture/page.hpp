@@ -15,7 +15,7 @@ struct PictureOf {
   std::string file;  ///< Path of the history, as the user typed it.
   std::string format;  ///< Format in which the file was parsed.
   /// One per checker, all for the same history. Must not be empty.
-  std::vector<JudgedHistory> verdicts;
+  std::vector<CheckedHistory> verdicts;
 };
 
 /// The number of operations drawn, and the total number in the history.

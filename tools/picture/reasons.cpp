@@ -30,8 +30,8 @@ bool says(std::string_view text, std::string_view words) {
 
 class ReasonReader {
  public:
-  explicit ReasonReader(const JudgedHistory& judged)
-      : history_(judged.history), report_(judged.report) {}
+  explicit ReasonReader(const CheckedHistory& evaluated)
+      : history_(evaluated.history), report_(evaluated.report) {}
 
   PointedAt run() {
     for (std::size_t i = 0; i < report_.named.size(); ++i) {
@@ -130,7 +130,7 @@ class ReasonReader {
 
 }  // namespace
 
-PointedAt read_reasons(const JudgedHistory& judged) { return ReasonReader(judged).run(); }
+PointedAt read_reasons(const CheckedHistory& evaluated) { return ReasonReader(evaluated).run(); }
 
 std::string kind_text(const Precedence& precedence) {
   const std::string name(checkers::dependency_name(precedence.kind));

@@ -40,7 +40,7 @@ struct PointedAt {
 /// Returns the elements that the reasons refer to. For a dependency cycle, they come from the
 /// report's structured steps. Otherwise the text of the reasons is searched, and only unambiguous
 /// matches are used: a timestamp shared by two operations of the witness is ignored.
-PointedAt read_reasons(const JudgedHistory& judged);
+PointedAt read_reasons(const CheckedHistory& evaluated);
 
 /// Returns the label of an edge, such as "rw x" or "process".
 std::string kind_text(const Precedence& precedence);

@@ -73,8 +73,8 @@ std::string story_of(const RunPicture& run) {
   if (!run.record.title.empty()) {
     out += "<p class=\"lead\">" + escaped(run.record.title) + "</p>\n";
   }
-  std::optional<SmallRun> small;
-  if (run.small != nullptr) small.emplace(SmallRun{run.small->scenario, run.small->record});
+  std::optional<MinimalCounterexample> small;
+  if (run.small != nullptr) small.emplace(MinimalCounterexample{run.small->scenario, run.small->record});
   const std::string brief = brief_text(run.record, small ? &*small : nullptr);
   if (!brief.empty()) out += "<p class=\"brief\">" + escaped(brief) + "</p>\n";
   return out + "<p class=\"command\">" + escaped(run.replay) + "</p>\n" + facts_of(run);
@@ -106,11 +106,11 @@ std::string operations_of(const RunPicture& run) {
 
 }  // namespace
 
-TellingMoment telling_moment(const RunResult& result) {
+KeyMoment key_moment(const RunResult& result) {
   const CheckResult* check = result.leading_check();
   if (result.failure) return {result.failure->time, result.failure->event};
   if (check == nullptr || check->verdict != RunVerdict::violation) return {};
-  TellingMoment moment{window_of(result, *check).end};
+  KeyMoment moment{window_of(result, *check).end};
   if (check->property) moment.event = check->property->first_break_event;
   if (check->report && check->report->culprit) {
     const checkers::Operation& culprit = result.history.operation(*check->report->culprit);
@@ -134,7 +134,7 @@ std::string run_picture(const RunPicture& run) {
   out += operations_of(run) + charts_section({{"", run.scenario, run.result, run.counts}});
   out += "<section><h2>All of it in words</h2>\n<pre class=\"reading\">" + escaped(run.report) +
          "</pre></section>\n<script type=\"application/json\" id=\"run\">" +
-         run.space_time.data(run.scenario, run.room, run.result) + "</script>\n";
+         run.space_time.data(run.scenario, run.spec, run.result) + "</script>\n";
   return html_page(title, out, kSpaceTimeStyle, kSpaceTimeScript);
 }
 

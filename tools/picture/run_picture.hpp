@@ -16,13 +16,13 @@ namespace ordeal::tools {
 /// The inputs of the page. The referenced objects are borrowed.
 struct RunPicture {
   const Scenario& scenario;
-  const protocols::Room& room;
+  const protocols::ProtocolSpec& spec;
   const RunResult& result;
   const RunRecord& record;
   const SpaceTime& space_time;  ///< Events collected from the run.
   std::string replay;  ///< Command that reproduces the run.
   std::string report;  ///< The terminal report, without colors.
-  const Shrunk* small;  ///< Minimal counterexample; null if none is known.
+  const ShrinkResult* small;  ///< Minimal counterexample; null if none is known.
   const RunCounts& counts;  ///< Event counts of the run.
 };
 
@@ -31,6 +31,6 @@ std::string run_picture(const RunPicture& run);
 
 /// Returns the focus point of the diagram: the moment at which the violation was complete or the
 /// run broke. For any other run, returns the start of the run.
-TellingMoment telling_moment(const RunResult& result);
+KeyMoment key_moment(const RunResult& result);
 
 }  // namespace ordeal::tools

@@ -42,15 +42,15 @@ std::size_t columns_in(int width) {
 
 class Layout {
  public:
-  Layout(const JudgedHistory& judged, const Selection& selection, const PointedAt& pointed,
+  Layout(const CheckedHistory& evaluated, const Selection& selection, const PointedAt& pointed,
          const DrawnOrder& order)
-      : history_(judged.history),
-        report_(judged.report),
+      : history_(evaluated.history),
+        report_(evaluated.report),
         selection_(selection),
         pointed_(pointed),
         order_(order),
-        faults_(judged.faults),
-        timeline_(judged.history, selection) {}
+        faults_(evaluated.faults),
+        timeline_(evaluated.history, selection) {}
 
   Scene run() {
     write_labels();
@@ -243,8 +243,8 @@ class Layout {
       dot.x = (bar->begin + bar->end) / 2;
       if (order_.keeps_time) {
         const std::size_t slot = slots_[i];
-        const int room = places_[slot + 1] - places_[slot];
-        dot.x = places_[slot] + ++placed[slot] * room / (dots_[slot] + 1);
+        const int free_width = places_[slot + 1] - places_[slot];
+        dot.x = places_[slot] + ++placed[slot] * free_width / (dots_[slot] + 1);
       }
       scene_.dots.push_back(std::move(dot));
     }
@@ -304,9 +304,9 @@ std::string bar_text(const checkers::History& history, const checkers::Operation
   return result == "ok" ? text : text + ' ' + result;
 }
 
-Scene lay_out(const JudgedHistory& judged, const Selection& selection, const PointedAt& pointed,
+Scene lay_out(const CheckedHistory& evaluated, const Selection& selection, const PointedAt& pointed,
               const DrawnOrder& order) {
-  return Layout(judged, selection, pointed, order).run();
+  return Layout(evaluated, selection, pointed, order).run();
 }
 
 }  // namespace ordeal::tools

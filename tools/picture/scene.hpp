@@ -82,7 +82,7 @@ struct Scene {
 };
 
 /// Computes the layout of the selected operations.
-Scene lay_out(const JudgedHistory& judged, const Selection& selection, const PointedAt& pointed,
+Scene lay_out(const CheckedHistory& evaluated, const Selection& selection, const PointedAt& pointed,
               const DrawnOrder& order);
 
 /// Returns the untruncated label of an operation's bar, worded as in the tables.

@@ -15,8 +15,8 @@ using Part = DrawnOperation::Part;
 
 class Selector {
  public:
-  explicit Selector(const JudgedHistory& judged)
-      : history_(judged.history), report_(judged.report) {}
+  explicit Selector(const CheckedHistory& evaluated)
+      : history_(evaluated.history), report_(evaluated.report) {}
 
   Selection run() {
     if (report_.witness.empty()) {
@@ -187,6 +187,6 @@ class Selector {
 
 }  // namespace
 
-Selection select_operations(const JudgedHistory& judged) { return Selector(judged).run(); }
+Selection select_operations(const CheckedHistory& evaluated) { return Selector(evaluated).run(); }
 
 }  // namespace ordeal::tools

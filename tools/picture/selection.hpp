@@ -16,7 +16,7 @@ namespace ordeal::tools {
 
 /// A history and its checker report, both borrowed. `report` must have been computed from
 /// `history`.
-struct JudgedHistory {
+struct CheckedHistory {
   const checkers::History& history;
   const checkers::Report& report;
   const checkers::Certification* certification = nullptr;  ///< Null if not certified.
@@ -54,6 +54,6 @@ struct Selection {
 
 /// Returns the operations to draw. Takes a few passes over the history and 4 bytes of memory per
 /// operation.
-Selection select_operations(const JudgedHistory& judged);
+Selection select_operations(const CheckedHistory& evaluated);
 
 }  // namespace ordeal::tools

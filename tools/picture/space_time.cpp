@@ -21,7 +21,7 @@ std::int64_t nanoseconds(sim::Time time) { return time.time_since_epoch().count(
 // Timer, wake, disk, failpoint and operation events are not drawn; they only propagate causality.
 bool is_drawn(sim::EventKind kind) {
   using enum sim::EventKind;
-  return kind != timer && kind != wake && kind != disk && kind != mark && kind != operation;
+  return kind != timer && kind != wake && kind != disk && kind != failpoint && kind != operation;
 }
 
 bool is_node(const Scenario& scenario, const std::string& name) {
@@ -154,7 +154,7 @@ Json faults_of(const RunResult& result, std::int64_t from, std::int64_t to) {
   Json all = Json::array();
   for (const sim::FaultRecord& fault : result.faults) {
     const std::int64_t ended = fault.ended ? nanoseconds(*fault.ended) : to;
-    if (!fault.befell_somebody || nanoseconds(fault.began) > to || ended < from) continue;
+    if (!fault.affected_any_node || nanoseconds(fault.began) > to || ended < from) continue;
     all.push_back({{"from", nanoseconds(fault.began)},
                    {"to", fault.ended ? Json(ended) : Json()},
                    {"text", fault.text},
@@ -228,7 +228,7 @@ void SpaceTime::forget_first() {
 // Returns the index in `events_` of the last drawn event up to the focus point. A client that
 // records a response may send its next request at the same instant, so if a node is given, its
 // first `note` event at that instant is chosen.
-std::size_t SpaceTime::telling_place() const {
+std::size_t SpaceTime::key_event_index() const {
   std::size_t place = 0;
   bool is_noted = false;
   for (std::size_t i = 0; i < events_.size() && events_[i].event.time <= moment_.time; ++i) {
@@ -243,8 +243,8 @@ std::size_t SpaceTime::telling_place() const {
   return place;
 }
 
-const sim::TraceEvent* SpaceTime::telling_event() const {
-  return events_.empty() ? nullptr : &events_[telling_place()].event;
+const sim::TraceEvent* SpaceTime::key_event() const {
+  return events_.empty() ? nullptr : &events_[key_event_index()].event;
 }
 
 std::vector<SpaceTime::Arrow> SpaceTime::last_arrows(std::size_t most) const {
@@ -252,7 +252,7 @@ std::vector<SpaceTime::Arrow> SpaceTime::last_arrows(std::size_t most) const {
   const std::uint64_t first = events_.front().index;
   std::set<std::size_t> causes;  // Indices into `events_`, including the focus event.
   std::set<sim::NodeId> lanes;
-  for (std::size_t place = telling_place(); causes.insert(place).second;) {
+  for (std::size_t place = key_event_index(); causes.insert(place).second;) {
     const sim::TraceEvent& event = events_[place].event;
     lanes.insert(event.node);
     if (event.cause >= first) place = event.cause - first;
@@ -289,7 +289,7 @@ std::optional<SpaceTime::Arrow> SpaceTime::arrow_to(std::size_t place) const {
                is_lost};
 }
 
-std::string SpaceTime::data(const Scenario& scenario, const protocols::Room& room,
+std::string SpaceTime::data(const Scenario& scenario, const protocols::ProtocolSpec& spec,
                             const RunResult& result) const {
   const sim::Time end = events_.empty() ? sim::Time{} : events_.back().event.time;
   const std::int64_t from = all_ == kept() ? 0 : nanoseconds(events_.front().event.time);
@@ -297,7 +297,7 @@ std::string SpaceTime::data(const Scenario& scenario, const protocols::Room& roo
   // For each kept event, its 1-based row in the output or, if it is not drawn, the row of its
   // nearest drawn cause.
   std::vector<std::size_t> shown(events_.size());
-  const std::size_t telling = events_.empty() ? 0 : telling_place();
+  const std::size_t telling = events_.empty() ? 0 : key_event_index();
   std::size_t count = 0, moment = 0;
   for (std::size_t i = 0; i < events_.size(); ++i) {
     const auto& [index, event] = events_[i];
@@ -314,7 +314,7 @@ std::string SpaceTime::data(const Scenario& scenario, const protocols::Room& roo
   Json out = {{"from", from}, {"to", nanoseconds(end)}, {"moment", moment}};
   out["tells"] = moment_.time != sim::Time{};
   out["usual"] = usual_latency(scenario.network.latency).count();
-  out["roles"] = room.roles.value_or(std::vector<std::string>());
+  out["roles"] = spec.roles.value_or(std::vector<std::string>());
   out["lanes"] = Json::array();
   for (std::size_t i = 0; i < result.node_names.size(); ++i) {
     const Before before = i < before_.size() ? before_[i] : Before{};

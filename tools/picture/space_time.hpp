@@ -16,7 +16,7 @@
 namespace ordeal::tools {
 
 /// The focus point of a diagram: the moment at which it opens, usually that of the failure.
-struct TellingMoment {
+struct KeyMoment {
   sim::Time time;
   std::uint64_t event = 0;  ///< Trace index; 0 means the last event up to `time`.
   sim::NodeId node = sim::kNoNode;  ///< Node of the event; `kNoNode` means any node.
@@ -26,7 +26,7 @@ struct TellingMoment {
 /// cut to 50,000 events, of which at most 40,000 precede the focus point.
 class SpaceTime {
  public:
-  explicit SpaceTime(const TellingMoment& moment) : moment_(moment) {}
+  explicit SpaceTime(const KeyMoment& moment) : moment_(moment) {}
 
   /// Adds the next event of the trace.
   void add(std::uint64_t index, const sim::TraceEvent& event);
@@ -35,7 +35,7 @@ class SpaceTime {
                  const std::vector<protocols::StateRow>& rows);
   /// Records the reading and drift of the node's clock, which apply from `now` on.
   void add_clock(sim::Time now, const sim::Node& node);
-  /// Records that the event `index` belongs to the cut named `cut`. See `protocols::TellCut`.
+  /// Records that the event `index` belongs to the cut named `cut`. See `protocols::CutCallback`.
   void add_cut(std::uint64_t index, const std::string& cut, const std::string& words);
   /// A message shown in the static diagram.
   struct Arrow {
@@ -49,14 +49,14 @@ class SpaceTime {
   /// chain, up to half of `most`. If there are no such messages, returns the first messages kept.
   std::vector<Arrow> last_arrows(std::size_t most) const;
   /// Returns the event at the focus point, or null if there are no events.
-  const sim::TraceEvent* telling_event() const;
+  const sim::TraceEvent* key_event() const;
   /// Return the number of events kept and the total number of events.
   std::uint64_t kept() const { return events_.size(); }
   std::uint64_t all() const { return all_; }
 
   /// Returns the data as JSON with '<' escaped, so that it can be embedded in a script element.
   /// REQUIRES: `result` belongs to the run whose events were added.
-  std::string data(const Scenario& scenario, const protocols::Room& room,
+  std::string data(const Scenario& scenario, const protocols::ProtocolSpec& spec,
                    const RunResult& result) const;
 
  private:
@@ -88,11 +88,11 @@ class SpaceTime {
   };
 
   bool is_full() const;
-  std::size_t telling_place() const;
+  std::size_t key_event_index() const;
   std::optional<Arrow> arrow_to(std::size_t place) const;
   void forget_first();
 
-  TellingMoment moment_;
+  KeyMoment moment_;
   std::deque<Kept> events_;
   std::uint64_t all_ = 0;
   bool is_over_ = false;  // The focus point has passed.

@@ -30,10 +30,10 @@ class Still {
   Still(const SpaceTime& space_time, const std::vector<std::string>& names, std::size_t nodes)
       : names_(names),
         arrows_(space_time.last_arrows(kArrowsMax)),
-        telling_(*space_time.telling_event()) {
-    times_.insert(telling_.time);
+        key_event_(*space_time.key_event()) {
+    times_.insert(key_event_.time);
     std::set<sim::NodeId> lanes;
-    if (telling_.node != sim::kNoNode) lanes.insert(telling_.node);
+    if (key_event_.node != sim::kNoNode) lanes.insert(key_event_.node);
     for (const SpaceTime::Arrow& one : arrows_) {
       times_.insert({one.sent, one.ended});
       lanes.insert({one.from, one.to});
@@ -109,17 +109,17 @@ class Still {
     return "";
   }
   std::string moment(int tall) const {
-    const int x = x_of(telling_.time);
+    const int x = x_of(key_event_.time);
     std::string out = stroke("moment", x, 20, x, tall);
-    if (telling_.node != sim::kNoNode) {
-      out += shape("circle", "here", {{"cx", x}, {"cy", y_of(telling_.node)}, {"r", 6}}) + "/>\n";
+    if (key_event_.node != sim::kNoNode) {
+      out += shape("circle", "here", {{"cx", x}, {"cy", y_of(key_event_.node)}, {"r", 6}}) + "/>\n";
     }
-    return out + caption("at", x, 13, sim::seconds_text(telling_.time.time_since_epoch()));
+    return out + caption("at", x, 13, sim::seconds_text(key_event_.time.time_since_epoch()));
   }
 
   const std::vector<std::string>& names_;
   std::vector<SpaceTime::Arrow> arrows_;
-  const sim::TraceEvent& telling_;
+  const sim::TraceEvent& key_event_;
   std::set<sim::Time> times_;
   std::vector<sim::NodeId> lanes_;  // Clients first, as in the interactive diagram.
 };
@@ -128,7 +128,7 @@ class Still {
 
 std::string still_picture(const SpaceTime& space_time, const std::vector<std::string>& node_names,
                           std::size_t nodes) {
-  if (space_time.telling_event() == nullptr || space_time.last_arrows(1).empty()) return "";
+  if (space_time.key_event() == nullptr || space_time.last_arrows(1).empty()) return "";
   return Still(space_time, node_names, nodes).text();
 }
 

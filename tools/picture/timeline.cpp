@@ -18,7 +18,7 @@ constexpr int kStepLonger = 20;  // Maximum extra distance for a long interval.
 constexpr int kDot = 19;  // Width of an order marker.
 constexpr int kGap = 150;  // Width of a "not drawn" label.
 constexpr int kRightEdge = 12;
-constexpr std::uint64_t kToldGap = 4;  // Fewer omitted operations get no label.
+constexpr std::uint64_t kMinShownGap = 4;  // Fewer omitted operations get no label.
 
 }  // namespace
 
@@ -43,7 +43,7 @@ void Timeline::add_moments(const checkers::History& history, const Selection& se
       Moment& moment = found[event];
       moment.event = event;
       moment.time_ns = time_ns;
-      if (has_order) moment.text = std::move(text) + (checkers::tells_times(history) ? " s" : "");
+      if (has_order) moment.text = std::move(text) + (checkers::has_timestamps(history) ? " s" : "");
       moment.is_of_witness |= drawn.part == DrawnOperation::Part::witness;
     };
     add(begins.back(), operation.invoked_ns, checkers::invoked_text(history, operation));
@@ -74,7 +74,7 @@ void Timeline::find_gaps(const Selection& selection) {
   for (std::size_t i = 1; i < begins_.size(); ++i) {
     const std::size_t moment = begins_[i];
     const std::uint64_t left_out = selection.operations[i].left_out_before;
-    if (under_way[moment] == 0 && left_out >= kToldGap) moments_[moment].left_out = left_out;
+    if (under_way[moment] == 0 && left_out >= kMinShownGap) moments_[moment].left_out = left_out;
   }
 }
 

@@ -9,13 +9,13 @@ namespace {
 using checkers::OperationId;
 
 // Returns the report's per-key orders or, if it has none, the certificate's orders.
-std::vector<std::span<const OperationId>> known_orders(const JudgedHistory& judged) {
+std::vector<std::span<const OperationId>> known_orders(const CheckedHistory& evaluated) {
   std::vector<std::span<const OperationId>> orders;
-  for (const checkers::KeyReport& key : judged.report.keys) {
+  for (const checkers::KeyReport& key : evaluated.report.keys) {
     if (!key.order.empty()) orders.emplace_back(key.order);
   }
-  if (!orders.empty() || judged.certification == nullptr) return orders;
-  const checkers::Certificate& certificate = judged.certification->certificate;
+  if (!orders.empty() || evaluated.certification == nullptr) return orders;
+  const checkers::Certificate& certificate = evaluated.certification->certificate;
   // Skip these orders: in a causal order, a read need not observe the latest preceding write.
   if (certificate.is_by_process || certificate.is_causal_order) return orders;
   for (const auto& order : certificate.orders) orders.emplace_back(order);
@@ -24,17 +24,17 @@ std::vector<std::span<const OperationId>> known_orders(const JudgedHistory& judg
 
 }  // namespace
 
-DrawnOrder drawn_order(const JudgedHistory& judged, const Selection& selection) {
+DrawnOrder drawn_order(const CheckedHistory& evaluated, const Selection& selection) {
   DrawnOrder drawn;
-  if (judged.report.verdict != checkers::Verdict::kValid) return drawn;
-  const auto orders = known_orders(judged);
-  drawn.keeps_time = judged.history.has_real_time();
+  if (evaluated.report.verdict != checkers::Verdict::kValid) return drawn;
+  const auto orders = known_orders(evaluated);
+  drawn.keeps_time = evaluated.history.has_real_time();
   bool has_snapshots = false;
-  if (judged.certification != nullptr) {
-    has_snapshots = judged.certification->certificate.has_snapshots;
-    drawn.is_commit_order = judged.certification->certificate.is_commit_order;
+  if (evaluated.certification != nullptr) {
+    has_snapshots = evaluated.certification->certificate.has_snapshots;
+    drawn.is_commit_order = evaluated.certification->certificate.is_commit_order;
   }
-  std::vector<bool> is_drawn(judged.history.operations().size());
+  std::vector<bool> is_drawn(evaluated.history.operations().size());
   for (const DrawnOperation& one : selection.operations) is_drawn[one.id] = true;
   for (const auto order : orders) {
     const auto first = drawn.places.size();
@@ -42,7 +42,7 @@ DrawnOrder drawn_order(const JudgedHistory& judged, const Selection& selection) 
     checkers::EventNumber after = 0;
     for (std::size_t i = 0; i < order.size(); ++i) {
       const OperationId id = order[i];
-      const checkers::Operation& operation = judged.history.operation(id);
+      const checkers::Operation& operation = evaluated.history.operation(id);
       after = std::max(after, operation.invoke_event);
       if (!is_drawn[id]) continue;
       if (after >= operation.effect_before()) drawn.keeps_time = false;

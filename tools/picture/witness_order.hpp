@@ -32,6 +32,6 @@ struct DrawnOrder {
 
 /// Returns the positions of the drawn operations. The result is empty if no order is known or if
 /// the certificate has a separate order for each process.
-DrawnOrder drawn_order(const JudgedHistory& judged, const Selection& selection);
+DrawnOrder drawn_order(const CheckedHistory& evaluated, const Selection& selection);
 
 }  // namespace ordeal::tools

@@ -75,14 +75,14 @@ void reap_ended() {
   std::erase_if(killed_programs(), [](pid_t pid) { return ::waitpid(pid, nullptr, WNOHANG) != 0; });
 }
 
-ClientProgram::ClientProgram(const std::vector<std::string>& command, int complaints,
+ClientProgram::ClientProgram(const std::vector<std::string>& command, int stderr_fd,
                              std::string& error) {
   const Pipe requests;
   const Pipe answers;
   if (answers.read < 0) {
     error = "no more files can be opened: fewer clients, or a higher ulimit -n";
   } else {
-    pid_ = start_process(command, requests.read, answers.write, complaints, error);
+    pid_ = start_process(command, requests.read, answers.write, stderr_fd, error);
   }
   for (const int end : {requests.read, answers.write}) {
     if (end >= 0) ::close(end);
@@ -103,7 +103,7 @@ ClientProgram::~ClientProgram() {
 }
 
 // This does not block: a request is smaller than the pipe buffer, and at most one is outstanding.
-bool ClientProgram::tell(std::string_view line) {
+bool ClientProgram::send_line(std::string_view line) {
   while (!line.empty()) {
     const ssize_t written = ::write(to_, line.data(), line.size());
     if (written < 0 && errno == EINTR) continue;
@@ -114,14 +114,14 @@ bool ClientProgram::tell(std::string_view line) {
 }
 
 std::optional<std::string> ClientProgram::heard() {
-  std::array<char, 65536> room;  // NOLINT: filled by read()
+  std::array<char, 65536> buffer;  // NOLINT: filled by read()
   while (true) {
-    const ssize_t size = ::read(from_, room.data(), room.size());
+    const ssize_t size = ::read(from_, buffer.data(), buffer.size());
     if (size < 0 && errno == EINTR) continue;
     if (size == 0) has_ended_ = true;
     if (size <= 0) break;
-    text_.append(room.data(), static_cast<std::size_t>(size));
-    if (static_cast<std::size_t>(size) < room.size()) break;
+    text_.append(buffer.data(), static_cast<std::size_t>(size));
+    if (static_cast<std::size_t>(size) < buffer.size()) break;
   }
   const std::size_t end = text_.find('\n');
   if (end == std::string::npos) return std::nullopt;

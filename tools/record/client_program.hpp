@@ -15,9 +15,9 @@ namespace ordeal::tools {
 /// it.
 class ClientProgram {
  public:
-  /// Starts `command`, with stderr redirected to the descriptor `complaints`. On failure, sets
+  /// Starts `command`, with stderr redirected to the descriptor `stderr_fd`. On failure, sets
   /// `error`, and `is_running()` returns false.
-  ClientProgram(const std::vector<std::string>& command, int complaints, std::string& error);
+  ClientProgram(const std::vector<std::string>& command, int stderr_fd, std::string& error);
   ClientProgram(const ClientProgram&) = delete;
   ClientProgram& operator=(const ClientProgram&) = delete;
   /// Kills the process group without waiting; `reap_ended()` reaps the process later.
@@ -28,7 +28,7 @@ class ClientProgram {
   int output() const { return from_; }
 
   /// Writes `line`, which must include its newline. Returns false if the program's stdin is closed.
-  bool tell(std::string_view line);
+  bool send_line(std::string_view line);
   /// Returns the next line of output without blocking. Returns nullopt if there is no complete line
   /// yet or the program has exited; see `has_ended()`.
   std::optional<std::string> heard();

@@ -28,7 +28,7 @@ bool is_nil_token(std::string_view token) {
 
 // Parses items such as "17 nil [1, 2]". Accepts the list syntax of common languages: [1 2], (1, 2)
 // or {1,2}. Returns nullopt if `text` is malformed.
-std::optional<std::vector<Told>> read_told(std::string_view text) {
+std::optional<std::vector<Told>> parse_reported(std::string_view text) {
   std::vector<Told> told;
   bool in_list = false;
   while (true) {
@@ -66,7 +66,7 @@ bool sees_something(Function function) {
 // Stores the parsed items in `outcome`. A transaction has one item per read. Other operations have
 // a single item, except that a set's elements may appear without brackets. Returns false if the
 // items do not match the operation.
-bool take_told(const protocols::Operation& operation, std::vector<Told> told, Outcome& outcome) {
+bool take_reported(const protocols::Operation& operation, std::vector<Told> told, Outcome& outcome) {
   if (operation.function == protocols::Function::transaction) {
     std::size_t next = 0;
     for (const protocols::MicroOperation& part : operation.parts) {
@@ -92,7 +92,7 @@ bool take_messages(std::string text, Outcome& outcome) {
     return std::string_view("[](){}").find(c) != std::string_view::npos;
   };
   std::ranges::replace_if(text, is_bracket, ' ');
-  const auto items = read_told(text);
+  const auto items = parse_reported(text);
   if (!items) return false;
   if (items->size() == 1) return items->front().values.empty();  // nil
   for (std::size_t i = 0; i + 1 < items->size(); i += 2) {
@@ -130,14 +130,14 @@ bool take_result(const protocols::Operation& operation, Function function, std::
   }
   if (operation.function == protocols::Function::generate)
     return !is_bare && take_id(text, outcome);
-  auto items = read_told(text);
+  auto items = parse_reported(text);
   if (!items) return false;
   if (function == Function::kRead && !operation.parts.empty() && items->size() == 1) {
     const std::vector<std::int64_t> balances = std::move(items->front().values);  // as one list
     items->clear();
     for (const std::int64_t balance : balances) items->push_back({{balance}});
   }
-  return take_told(operation, std::move(*items), outcome);
+  return take_reported(operation, std::move(*items), outcome);
 }
 
 // The arguments of operations of logs and banks, which the history does not show in full. Empty

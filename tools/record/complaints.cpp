@@ -9,13 +9,13 @@
 
 namespace ordeal::tools {
 
-Complaints::Complaints() {
+StderrCapture::StderrCapture() {
   std::string name = "/tmp/sim-record-XXXXXX";
   file_ = ::mkostemp(name.data(), O_APPEND | O_CLOEXEC);
   if (file_ >= 0) ::unlink(name.c_str());
 }
 
-Complaints::~Complaints() { ::close(file_); }
+StderrCapture::~StderrCapture() { ::close(file_); }
 
 std::string quoted_output(const std::vector<std::string>& lines) {
   std::string text;

@@ -16,12 +16,12 @@ std::vector<std::string> last_lines(int file, off_t offset = 0);
 std::string quoted_output(const std::vector<std::string>& lines);
 
 /// An unlinked temporary file, which disappears when it is closed.
-class Complaints {
+class StderrCapture {
  public:
-  Complaints();
-  Complaints(const Complaints&) = delete;
-  Complaints& operator=(const Complaints&) = delete;
-  ~Complaints();
+  StderrCapture();
+  StderrCapture(const StderrCapture&) = delete;
+  StderrCapture& operator=(const StderrCapture&) = delete;
+  ~StderrCapture();
 
   int file() const { return file_; }
   /// Returns up to five distinct lines from the end of the file.

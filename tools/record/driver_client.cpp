@@ -25,12 +25,12 @@ struct DriverFibers {
 
 class DriverClient final : public SystemClient, SocketWait {
  public:
-  DriverClient(std::shared_ptr<DriverFibers> pools, const DriverRow& row, DriverPlace place,
-               std::string mark, bool failed_cas_is_evidence, int complaints)
+  DriverClient(std::shared_ptr<DriverFibers> pools, const DriverSpec& row, DriverContext place,
+               std::string mark, bool failed_cas_is_evidence, int stderr_fd)
       : pools_(std::move(pools)),
         mark_(std::move(mark)),
         failed_cas_is_evidence_(failed_cas_is_evidence),
-        complaints_(complaints) {
+        stderr_fd_(stderr_fd) {
     place.waiting = this;
     driver_ = row.make(place);
   }
@@ -40,7 +40,7 @@ class DriverClient final : public SystemClient, SocketWait {
     if (fiber_ != nullptr) pools_->fibers.kill(*fiber_);
   }
 
-  void invoke(const AskedOperation& asked) override {
+  void invoke(const PendingOperation& asked) override {
     operation_ = asked.operation;
     operation_.key += mark_;
     for (protocols::MicroOperation& part : operation_.parts) part.key += mark_;
@@ -51,7 +51,7 @@ class DriverClient final : public SystemClient, SocketWait {
 
   pollfd awaits() const override { return awaits_; }
 
-  std::optional<Outcome> answer(const AskedOperation* /*asked*/) override {
+  std::optional<Outcome> answer(const PendingOperation* /*asked*/) override {
     if (fiber_ != nullptr) go_on();
     if (fiber_ != nullptr) return std::nullopt;
     if (outcome_ && outcome_->ending != protocols::Ending::ok && !outcome_->is_refusal) {
@@ -59,7 +59,7 @@ class DriverClient final : public SystemClient, SocketWait {
         outcome_->ending = protocols::Ending::info;
       }
       const std::string line = outcome_->error + '\n';
-      [[maybe_unused]] const ssize_t written = ::write(complaints_, line.data(), line.size());
+      [[maybe_unused]] const ssize_t written = ::write(stderr_fd_, line.data(), line.size());
     }
     return std::exchange(outcome_, std::nullopt);
   }
@@ -81,7 +81,7 @@ class DriverClient final : public SystemClient, SocketWait {
   std::shared_ptr<DriverFibers> pools_;
   std::string mark_;
   bool failed_cas_is_evidence_;
-  int complaints_;
+  int stderr_fd_;
   std::unique_ptr<Driver> driver_;
   Operation operation_;
   std::string id_;
@@ -92,21 +92,21 @@ class DriverClient final : public SystemClient, SocketWait {
 
 }  // namespace
 
-StartClient start_drivers(const DriverPlan& plan, const std::string& mark, int complaints) {
-  const DriverRow* row = find_driver(plan.addresses.front());
+StartClient start_drivers(const DriverPlan& plan, const std::string& mark, int stderr_fd) {
+  const DriverSpec* row = find_driver(plan.addresses.front());
   const auto addresses = std::make_shared<std::vector<std::string>>(plan.addresses);
   return [=, pools = std::make_shared<DriverFibers>()](
-             std::size_t client, std::size_t life,
+             std::size_t client, std::size_t incarnation,
              std::string& /*error*/) -> std::unique_ptr<SystemClient> {
     // A client that is restarted after getting no response moves to the next address.
-    const std::size_t home = (client + life) % addresses->size();
+    const std::size_t home = (client + incarnation) % addresses->size();
     const StoreAddress address = read_store_address((*addresses)[home]);  // without the password
-    log_at(life == 0 ? LogLevel::kInfo : LogLevel::kDebug, "client ", client, " uses the ",
+    log_at(incarnation == 0 ? LogLevel::kInfo : LogLevel::kDebug, "client ", client, " uses the ",
            row->name, " driver with ", address.host,
            address.port == 0 ? "" : ':' + std::to_string(address.port));
-    const DriverPlace place{addresses, home, plan.workload, plan.isolation, plan.deduplicates};
+    const DriverContext place{addresses, home, plan.workload, plan.isolation, plan.deduplicates};
     return std::make_unique<DriverClient>(pools, *row, place, mark, plan.failed_cas_is_evidence,
-                                          complaints);
+                                          stderr_fd);
   };
 }
 

@@ -16,15 +16,15 @@ struct DriverPlan {
   std::vector<std::string>
       addresses;  ///< URLs of one kind of store; empty if no driver is used
   std::string workload;
-  std::string isolation;      ///< see DriverPlace
-  bool deduplicates = false;  ///< see DriverPlace
+  std::string isolation;      ///< see DriverContext
+  bool deduplicates = false;  ///< see DriverContext
   /// The checker takes a failed cas as evidence of another value. A cas that fails for any other
   /// reason is then recorded as indeterminate.
   bool failed_cas_is_evidence = false;
 };
 
 /// Returns a factory for driver clients. `mark` is the key suffix; see `request_line()`. The errors
-/// of unsuccessful operations are written to the descriptor `complaints`.
-StartClient start_drivers(const DriverPlan& plan, const std::string& mark, int complaints);
+/// of unsuccessful operations are written to the descriptor `stderr_fd`.
+StartClient start_drivers(const DriverPlan& plan, const std::string& mark, int stderr_fd);
 
 }  // namespace ordeal::tools

@@ -31,7 +31,7 @@ class BackgroundCommand {
   StepState poll();
 
  private:
-  Complaints output_;
+  StderrCapture output_;
   std::string command_;
   pid_t pid_ = -1;
   StepState state_;

@@ -16,7 +16,7 @@ namespace {
 class GrowingText final : public std::streambuf {
  public:
   GrowingText(const std::string& name, const std::atomic<bool>& is_whole)
-      : file_(::open(name.c_str(), O_RDONLY | O_CLOEXEC)), is_whole_(is_whole), room_(1 << 18) {}
+      : file_(::open(name.c_str(), O_RDONLY | O_CLOEXEC)), is_whole_(is_whole), buffer_(1 << 18) {}
   GrowingText(const GrowingText&) = delete;
   GrowingText& operator=(const GrowingText&) = delete;
   ~GrowingText() override { ::close(file_); }
@@ -24,20 +24,20 @@ class GrowingText final : public std::streambuf {
  private:
   int_type underflow() override {
     while (true) {
-      const bool was_whole = is_whole_;
-      const ssize_t size = ::read(file_, room_.data(), room_.size());
+      const bool was_healthy = is_whole_;
+      const ssize_t size = ::read(file_, buffer_.data(), buffer_.size());
       if (size > 0) {
-        setg(room_.data(), room_.data(), room_.data() + size);
-        return traits_type::to_int_type(room_.front());
+        setg(buffer_.data(), buffer_.data(), buffer_.data() + size);
+        return traits_type::to_int_type(buffer_.front());
       }
-      if (size < 0 || was_whole) return traits_type::eof();
+      if (size < 0 || was_healthy) return traits_type::eof();
       std::this_thread::sleep_for(std::chrono::milliseconds(20));
     }
   }
 
   int file_;
   const std::atomic<bool>& is_whole_;
-  std::vector<char> room_;
+  std::vector<char> buffer_;
 };
 
 }  // namespace

@@ -33,20 +33,20 @@ struct Key {
   bool is_drained = true;
 };
 
-class HarmCount {
+class LostWriteCounter {
  public:
-  explicit HarmCount(const checkers::History& history) : history_(history) {}
+  explicit LostWriteCounter(const checkers::History& history) : history_(history) {}
 
-  Harm run() {
+  LostWrites run() {
     for (OperationId id = 0; id < history_.operations().size(); ++id) take(id);
     for (auto& [name, key] : keys_) {
       count_lost(key);
       if (!key.written.empty()) count_stale(key);
     }
-    std::ranges::sort(harm_.acknowledged);
-    std::ranges::sort(harm_.lost);
-    std::ranges::sort(harm_.stale);
-    return std::move(harm_);
+    std::ranges::sort(lost_writes_.acknowledged);
+    std::ranges::sort(lost_writes_.lost);
+    std::ranges::sort(lost_writes_.stale);
+    return std::move(lost_writes_);
   }
 
  private:
@@ -110,15 +110,15 @@ class HarmCount {
       }
     }
     std::ranges::sort(there);
-    const std::size_t lost_before = harm_.lost.size();
+    const std::size_t lost_before = lost_writes_.lost.size();
     for (const Write& add : key.added) {
       const checkers::Operation& operation = history_.operation(add.by);
       if (!operation.is_ok() || operation.complete_event > looked_at) continue;
-      harm_.acknowledged.push_back(add.by);
-      if (!std::ranges::binary_search(there, add.value)) harm_.lost.push_back(add.by);
+      lost_writes_.acknowledged.push_back(add.by);
+      if (!std::ranges::binary_search(there, add.value)) lost_writes_.lost.push_back(add.by);
     }
-    if (!key.is_drained || harm_.lost.size() - lost_before <= key.dequeues_in_doubt) {
-      harm_.lost.resize(lost_before);
+    if (!key.is_drained || lost_writes_.lost.size() - lost_before <= key.dequeues_in_doubt) {
+      lost_writes_.lost.resize(lost_before);
     }
   }
 
@@ -145,8 +145,8 @@ class HarmCount {
       if (next == key.written.end()) continue;
       const OperationId by = earliest[static_cast<std::size_t>(next - key.written.begin())];
       if (over(by) >= began(read.by)) continue;
-      harm_.stale.push_back(read.by);
-      harm_.stale_for_ns = std::max(harm_.stale_for_ns, history_.operation(read.by).invoked_ns -
+      lost_writes_.stale.push_back(read.by);
+      lost_writes_.stale_for_ns = std::max(lost_writes_.stale_for_ns, history_.operation(read.by).invoked_ns -
                                                             history_.operation(by).completed_ns);
     }
   }
@@ -156,11 +156,11 @@ class HarmCount {
 
   const checkers::History& history_;
   std::map<Value, Key> keys_;
-  Harm harm_;
+  LostWrites lost_writes_;
 };
 
 }  // namespace
 
-Harm harm_of(const checkers::History& history) { return HarmCount(history).run(); }
+LostWrites count_lost_writes(const checkers::History& history) { return LostWriteCounter(history).run(); }
 
 }  // namespace ordeal::tools

@@ -9,7 +9,7 @@
 
 namespace ordeal::tools {
 
-struct Harm {
+struct LostWrites {
   /// Operations that added an element to a set, list or queue and were acknowledged before its last
   /// read began. An operation appears once per element.
   std::vector<checkers::OperationId> acknowledged;
@@ -23,6 +23,6 @@ struct Harm {
 
 /// Finds the lost writes and stale reads in `history`.
 /// REQUIRES: each value is written at most once.
-Harm harm_of(const checkers::History& history);
+LostWrites count_lost_writes(const checkers::History& history);
 
 }  // namespace ordeal::tools

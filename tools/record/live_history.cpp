@@ -35,11 +35,11 @@ void LiveHistory::begin(std::int64_t time_ns, std::int64_t process, std::string_
   text_.append(",\"type\":\"").append(type).append("\",\"f\":");
 }
 
-AskedOperation LiveHistory::invoke(std::int64_t time_ns, std::int64_t process,
+PendingOperation LiveHistory::invoke(std::int64_t time_ns, std::int64_t process,
                                    const protocols::Operation& operation, OperationRole role) {
   if (++ids_ % kWordsMax == 0) words_ = checkers::HistoryBuilder();
   const checkers::Invocation invocation = generator_.invocation(words_, operation);
-  AskedOperation asked;
+  PendingOperation asked;
   asked.operation = operation;
   asked.function = invocation.function;
   asked.role = role;
@@ -66,7 +66,7 @@ AskedOperation LiveHistory::invoke(std::int64_t time_ns, std::int64_t process,
   return asked;
 }
 
-void LiveHistory::complete(std::int64_t time_ns, std::int64_t process, const AskedOperation& asked,
+void LiveHistory::complete(std::int64_t time_ns, std::int64_t process, const PendingOperation& asked,
                            const protocols::Outcome& outcome) {
   if (asked.role == OperationRole::setup) return;
   begin(time_ns, process, checkers::completion_name(recorded_completion(outcome.ending)));

@@ -19,7 +19,7 @@ enum class OperationRole {
 };
 
 /// An operation that has been invoked and has not completed.
-struct AskedOperation {
+struct PendingOperation {
   protocols::Operation operation;
   checkers::Function function{};
   OperationRole role = OperationRole::ordinary;
@@ -37,10 +37,10 @@ class LiveHistory {
   LiveHistory(const std::string& file, const Generator& generator, std::string mark);
 
   /// Appends an invocation event and returns the state to pass to `complete()`.
-  AskedOperation invoke(std::int64_t time_ns, std::int64_t process,
+  PendingOperation invoke(std::int64_t time_ns, std::int64_t process,
                         const protocols::Operation& operation, OperationRole role);
   /// Appends the completion event of `asked`.
-  void complete(std::int64_t time_ns, std::int64_t process, const AskedOperation& asked,
+  void complete(std::int64_t time_ns, std::int64_t process, const PendingOperation& asked,
                 const protocols::Outcome& outcome);
   /// Appends a nemesis event for the start or healing of a fault, and flushes.
   void note_fault(std::int64_t time_ns, std::string_view command, bool heals);

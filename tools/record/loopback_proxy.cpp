@@ -30,13 +30,13 @@ sockaddr_in loopback(int port) {
 }
 
 void pass_on(int from, int to) {
-  std::array<char, 65536> room;  // NOLINT: filled by read()
+  std::array<char, 65536> buffer;  // NOLINT: filled by read()
   const int on = 1;
   ::setsockopt(to, IPPROTO_TCP, TCP_NODELAY, &on, sizeof on);
-  for (ssize_t size = 0; (size = ::read(from, room.data(), room.size())) > 0;) {
+  for (ssize_t size = 0; (size = ::read(from, buffer.data(), buffer.size())) > 0;) {
     for (ssize_t sent = 0; sent < size;) {
       const ssize_t written =
-          ::write(to, room.data() + sent, static_cast<std::size_t>(size - sent));
+          ::write(to, buffer.data() + sent, static_cast<std::size_t>(size - sent));
       if (written <= 0) return;
       sent += written;
     }
@@ -114,6 +114,6 @@ bool LoopbackProxy::is_in_use() const {
   return ::poll(&waiting, 1, 0) > 0 || std::distance(begin(open), end(open)) > 1;
 }
 
-void LoopbackProxy::mend() { ::kill(process_, SIGCONT); }
+void LoopbackProxy::heal_fault() { ::kill(process_, SIGCONT); }
 
 }  // namespace ordeal::tools

@@ -21,10 +21,10 @@ class LoopbackProxy {
   ~LoopbackProxy();
 
   /// Stops forwarding. After this returns, no data gets through and neither endpoint is notified.
-  /// Data that is sent is delayed until `mend()`, as with TCP retransmission.
+  /// Data that is sent is delayed until `heal_fault()`, as with TCP retransmission.
   void cut();
   /// Resumes forwarding.
-  void mend();
+  void heal_fault();
   /// Whether a connection is open or waits to be accepted. REQUIRES: the link is cut.
   bool is_in_use() const;
 

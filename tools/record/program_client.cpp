@@ -8,17 +8,17 @@ namespace ordeal::tools {
 
 using protocols::Outcome;
 
-void Oddities::note(const std::string& line) {
+void MalformedResponses::note(const std::string& line) {
   constexpr std::size_t kMost = 3;
   if (lines_.contains(line) || lines_.size() < kMost) ++lines_[line];
 }
 
-void ProgramClient::invoke(const AskedOperation& asked) {
+void ProgramClient::invoke(const PendingOperation& asked) {
   // If the program has exited, answer() reports that.
-  program_.tell(asked.request + (sends_ids_ ? " id=" + asked.id : "") + '\n');
+  program_.send_line(asked.request + (sends_ids_ ? " id=" + asked.id : "") + '\n');
 }
 
-std::optional<Outcome> ProgramClient::answer(const AskedOperation* asked) {
+std::optional<Outcome> ProgramClient::answer(const PendingOperation* asked) {
   const std::optional<std::string> line = program_.heard();
   if (!line) {
     if (!program_.has_ended()) return std::nullopt;
@@ -32,9 +32,9 @@ std::optional<Outcome> ProgramClient::answer(const AskedOperation* asked) {
   return outcome;
 }
 
-StartClient start_programs(std::vector<std::string> command, bool sends_ids, int complaints,
-                           Oddities& oddities) {
-  return [command = std::move(command), sends_ids, complaints, &oddities](
+StartClient start_programs(std::vector<std::string> command, bool sends_ids, int stderr_fd,
+                           MalformedResponses& oddities) {
+  return [command = std::move(command), sends_ids, stderr_fd, &oddities](
              std::size_t client, std::size_t /*life*/,
              std::string& error) -> std::unique_ptr<SystemClient> {
     constexpr std::string_view kNumber = "{client}";
@@ -44,7 +44,7 @@ StartClient start_programs(std::vector<std::string> command, bool sends_ids, int
         word.replace(at, kNumber.size(), std::to_string(client + 1));
       }
     }
-    auto started = std::make_unique<ProgramClient>(words, sends_ids, complaints, oddities, error);
+    auto started = std::make_unique<ProgramClient>(words, sends_ids, stderr_fd, oddities, error);
     if (!error.empty()) return nullptr;
     return started;
   };

@@ -18,7 +18,7 @@ constexpr sim::Duration kRepeatPauseMax = std::chrono::seconds(2);
 // A client that is behind its rate catches up by this much, which makes up for late timers.
 constexpr sim::Duration kCatchUpMax = std::chrono::milliseconds(20);
 
-sim::WorldOptions luck_of(std::uint64_t seed) {
+sim::WorldOptions random_options(std::uint64_t seed) {
   sim::WorldOptions options;
   options.seed = seed;
   return options;
@@ -73,11 +73,11 @@ void PollOffsets::advance(std::size_t client, const Operation& operation, const 
   offsets_[{client, operation.key}] = outcome.parts.back().front() + 1;
 }
 
-WorkQuestions::WorkQuestions(Generator& generator, const Workload& workload, std::size_t clients,
+WorkloadSource::WorkloadSource(Generator& generator, const Workload& workload, std::size_t clients,
                              std::uint64_t seed)
     : generator_(generator),
       workload_(workload),
-      dice_(luck_of(seed)),
+      dice_(random_options(seed)),
       asked_(clients),
       due_ns_(clients) {
   for (std::size_t i = 0; i < clients; ++i) {
@@ -85,7 +85,7 @@ WorkQuestions::WorkQuestions(Generator& generator, const Workload& workload, std
   }
 }
 
-std::optional<Operation> WorkQuestions::next(std::size_t client, std::int64_t now_ns) {
+std::optional<Operation> WorkloadSource::next(std::size_t client, std::int64_t now_ns) {
   if (is_stopped_ || now_ns < due_ns_[client]) return std::nullopt;
   if (workload_.operations_per_minute > 0) {
     const auto mean = sim::Duration(std::chrono::minutes(1)) / workload_.operations_per_minute;
@@ -94,14 +94,14 @@ std::optional<Operation> WorkQuestions::next(std::size_t client, std::int64_t no
     due_ns_[client] =
         std::max(due_ns_[client], now_ns - kCatchUpMax.count()) + static_cast<std::int64_t>(pause);
   }
-  const Asker asker{*machines_[client], client, asked_[client]};
+  const RequestContext asker{*machines_[client], client, asked_[client]};
   ++asked_[client];
   Operation operation = generator_.as_asked(asker, generator_.next(asker));
   offsets_.fill(client, operation);
   return operation;
 }
 
-void WorkQuestions::ended(std::size_t client, const Operation& operation, const Outcome& outcome,
+void WorkloadSource::ended(std::size_t client, const Operation& operation, const Outcome& outcome,
                           std::int64_t /*now_ns*/) {
   using protocols::Function;
   generator_.learn({*machines_[client], client, asked_[client]}, operation, outcome);
@@ -116,7 +116,7 @@ void WorkQuestions::ended(std::size_t client, const Operation& operation, const 
   }
 }
 
-ExpectedElements WorkQuestions::take_expected() {
+ExpectedElements WorkloadSource::take_expected() {
   for (const auto& [key, values] : dequeued_) {
     auto& expected = expected_[key];
     for (const std::int64_t value : values) expected.erase(value);
@@ -124,7 +124,7 @@ ExpectedElements WorkQuestions::take_expected() {
   return std::move(expected_);
 }
 
-LastReads::LastReads(const Generator& generator, ExpectedElements expected, std::size_t clients,
+FinalReadSource::FinalReadSource(const Generator& generator, ExpectedElements expected, std::size_t clients,
                      sim::Duration settle, bool is_marked, std::int64_t now_ns)
     : generator_(generator),
       expected_(std::move(expected)),
@@ -138,7 +138,7 @@ LastReads::LastReads(const Generator& generator, ExpectedElements expected, std:
   }
 }
 
-std::optional<Operation> LastReads::next(std::size_t client, std::int64_t now_ns) {
+std::optional<Operation> FinalReadSource::next(std::size_t client, std::int64_t now_ns) {
   const auto read = std::ranges::find_if(reads_, [&](const Read& each) {
     return !each.is_in_progress && each.client.value_or(client) == client && now_ns >= each.due_ns;
   });
@@ -150,7 +150,7 @@ std::optional<Operation> LastReads::next(std::size_t client, std::int64_t now_ns
 }
 
 // A read of a set returns all elements at once; dequeues and polls return them bit by bit.
-std::size_t LastReads::count_missing(const Operation& read, const Outcome& outcome) {
+std::size_t FinalReadSource::count_missing(const Operation& read, const Outcome& outcome) {
   auto& expected = expected_[read.key];
   if (expected.empty()) return 0;
   if (read.function == protocols::Function::read) {
@@ -163,7 +163,7 @@ std::size_t LastReads::count_missing(const Operation& read, const Outcome& outco
   return expected.size();
 }
 
-void LastReads::ended(std::size_t client, const Operation& operation, const Outcome& outcome,
+void FinalReadSource::ended(std::size_t client, const Operation& operation, const Outcome& outcome,
                       std::int64_t now_ns) {
   const auto read = std::ranges::find_if(
       reads_, [&](const Read& each) { return each.is_in_progress && each.client == client; });
@@ -194,7 +194,7 @@ void LastReads::ended(std::size_t client, const Operation& operation, const Outc
   read->due_ns = now_ns + std::min(pause, settle_ - waited).count();
 }
 
-std::vector<Operation> LastReads::unfinished() const {
+std::vector<Operation> FinalReadSource::unfinished() const {
   std::vector<Operation> operations;
   for (const Read& read : reads_) operations.push_back(read.operation);
   return operations;

@@ -16,9 +16,9 @@
 namespace ordeal::tools {
 
 /// A source of operations that learns their outcomes. Times are those of the history.
-class Questions {
+class OperationSource {
  public:
-  virtual ~Questions() = default;
+  virtual ~OperationSource() = default;
   /// The client's next operation, or nothing if it has to wait.
   virtual std::optional<protocols::Operation> next(std::size_t client, std::int64_t now_ns) = 0;
   virtual void ended(std::size_t client, const protocols::Operation& operation,
@@ -28,7 +28,7 @@ class Questions {
 
 /// Creates the workload's initial state, such as the accounts of a bank, and then has every client
 /// read until it sees that state: a replica may lag. None of this is part of the history.
-class Setup final : public Questions {
+class Setup final : public OperationSource {
  public:
   Setup(Generator& generator, std::size_t clients);
   std::optional<protocols::Operation> next(std::size_t client, std::int64_t now_ns) override;
@@ -65,10 +65,10 @@ class PollOffsets {
 using ExpectedElements = std::map<std::string, std::unordered_set<std::int64_t>>;
 
 /// The operations of a workload, drawn as simulated clients draw them and at the same rate.
-class WorkQuestions final : public Questions {
+class WorkloadSource final : public OperationSource {
  public:
   /// REQUIRES: the generator outlives it, and was made for `workload` and that many clients.
-  WorkQuestions(Generator& generator, const Workload& workload, std::size_t clients,
+  WorkloadSource(Generator& generator, const Workload& workload, std::size_t clients,
                 std::uint64_t seed);
   std::optional<protocols::Operation> next(std::size_t client, std::int64_t now_ns) override;
   void ended(std::size_t client, const protocols::Operation& operation,
@@ -94,11 +94,11 @@ class WorkQuestions final : public Questions {
 /// The final reads. A failed read is retried. A read that finds nothing more while acknowledged
 /// elements are missing is repeated, because a correct system may show them late (replication lag,
 /// delayed delivery, visibility timeouts).
-class LastReads final : public Questions {
+class FinalReadSource final : public OperationSource {
  public:
   /// Missing elements of a key are lost when none has appeared for `settle`. `is_marked`: the
   /// history marks the reads as final.
-  LastReads(const Generator& generator, ExpectedElements expected, std::size_t clients,
+  FinalReadSource(const Generator& generator, ExpectedElements expected, std::size_t clients,
             sim::Duration settle, bool is_marked, std::int64_t now_ns);
   std::optional<protocols::Operation> next(std::size_t client, std::int64_t now_ns) override;
   void ended(std::size_t client, const protocols::Operation& read,

@@ -49,10 +49,10 @@ class Recorder {
         history_(plan.file, *generator_, mark_),
         reading_(plan.file),
         work_(*generator_, plan.workload, plan.clients, plan.seed),
-        clients_(plan.command.empty() ? start_drivers(plan.stores, mark_, complaints_.file())
+        clients_(plan.command.empty() ? start_drivers(plan.stores, mark_, stderr_capture_.file())
                                       : start_programs(plan.command, plan.retries > 0,
-                                                       complaints_.file(), oddities_),
-                 plan.clients, plan.patience, plan.retries, history_) {
+                                                       stderr_capture_.file(), oddities_),
+                 plan.clients, plan.client_timeout, plan.retries, history_) {
     if (!plan.fault) return;
     fault_.emplace(*plan.fault, history_, std::filesystem::path(plan.file).parent_path());
   }
@@ -81,13 +81,13 @@ class Recorder {
     recording_.retried = clients_.retried_count();
     recording_.signal = StopSignal::first();
     recording_.oddities = oddities_.lines();
-    recording_.complaints = complaints_.latest();
+    recording_.stderr_lines = stderr_capture_.latest();
     return std::move(recording_);
   }
 
  private:
-  void turn(Questions* questions, sim::Duration most = kTurn) {
-    clients_.serve(questions, fault_ ? fault_->time_to_next_step(clients_.now_ns(), most) : most);
+  void turn(OperationSource* operation_source, sim::Duration most = kTurn) {
+    clients_.serve(operation_source, fault_ ? fault_->time_to_next_step(clients_.now_ns(), most) : most);
     if (fault_) fault_->advance(clients_.now_ns(), clients_.latest_writer());
     history_.flush();
     if (plan_.on_progress) plan_.on_progress(clients_.now_ns(), history_.operation_count());
@@ -104,7 +104,7 @@ class Recorder {
 
   bool set_up() {
     Setup setup(*generator_, plan_.clients);
-    while (goes_on() && (!setup.is_over() || clients_.is_anybody_busy())) turn(&setup);
+    while (goes_on() && (!setup.is_over() || clients_.is_any_client_busy())) turn(&setup);
     recording_.error = clients_.error();
     if (recording_.error.empty() && (!setup.has_succeeded() || !goes_on())) {
       recording_.error = "cannot set up the workload: is the system up, and does the client work?";
@@ -148,7 +148,7 @@ class Recorder {
     work_.stop();
     if (fault_) fault_->cancel();
     while (fault_ && !fault_->is_over()) turn(&work_);
-    while (clients_.is_anybody_busy() && is_worth_waiting()) turn(&work_);
+    while (clients_.is_any_client_busy() && is_worth_waiting()) turn(&work_);
     since_fault_ = clients_.take_disturbance();
     clients_.renew_all();
   }
@@ -157,7 +157,7 @@ class Recorder {
     if (generator_->final_reads().empty()) return;
     const std::int64_t quiet_until = clients_.now_ns() + plan_.quiet_period.count();
     while (clients_.now_ns() < quiet_until && is_worth_waiting()) turn(nullptr);
-    LastReads reads(*generator_, work_.take_expected(), plan_.clients, plan_.settle,
+    FinalReadSource reads(*generator_, work_.take_expected(), plan_.clients, plan_.settle,
                     plan_.marks_final_reads, clients_.now_ns());
     while (!reads.unfinished().empty() && is_worth_waiting() &&
            clients_.now_ns() - reads.last_progress_ns() < kFinalReadTimeout.count()) {
@@ -199,9 +199,9 @@ class Recorder {
   std::string mark_;
   LiveHistory history_;
   GrowingFile reading_;
-  Complaints complaints_;
-  Oddities oddities_;
-  WorkQuestions work_;
+  StderrCapture stderr_capture_;
+  MalformedResponses oddities_;
+  WorkloadSource work_;
   WorkingClients clients_;
   std::optional<FaultInjector> fault_;
   Disturbance before_fault_, since_fault_;

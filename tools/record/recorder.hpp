@@ -34,11 +34,11 @@ struct RecordingPlan {
   Workload workload;
   std::size_t clients = 10;
   sim::Duration length{};  ///< from the end of the fault, or else from the clients' first responses
-  std::vector<sim::Duration> patience;  ///< timeouts, assigned round-robin to clients
+  std::vector<sim::Duration> client_timeout;  ///< timeouts, assigned round-robin to clients
   int retries = 0;  ///< how often an operation with an unknown outcome is sent again
   std::optional<FaultPlan> fault;
   sim::Duration quiet_period{};    ///< between the last operation and the final reads
-  sim::Duration settle{};          ///< see LastReads
+  sim::Duration settle{};          ///< see FinalReadSource
   bool marks_final_reads = false;  ///< for checkers of eventual consistency
   std::string file;  ///< path of the history file
   std::uint64_t seed = 1;
@@ -50,17 +50,17 @@ struct Recording {
   std::string error;  ///< set if the recording failed and is unusable
   std::uint64_t operations = 0;
   checkers::HistoryFile history;  ///< the file's parsed contents
-  Silence silence;  ///< longest outage before the final reads
+  UnavailablePeriod silence;  ///< longest outage before the final reads
   int signal = 0;  ///< the signal that interrupted it, or 0
   /// counts of the first few unrecognized responses
   std::map<std::string, std::uint64_t> oddities;
-  std::vector<std::string> complaints;  ///< the last lines of the programs' stderr
+  std::vector<std::string> stderr_lines;  ///< the last lines of the programs' stderr
   std::vector<std::string> fault_failures;        ///< see FaultInjector::failures()
   bool is_server_lost = false;                    ///< it did not come back after the fault
   std::vector<std::string> warnings;
   std::uint64_t retried = 0;  ///< operations that were sent more than once
   std::uint64_t unread = 0;   ///< final reads that were not completed
-  std::uint64_t missing = 0;  ///< see LastReads::missing()
+  std::uint64_t missing = 0;  ///< see FinalReadSource::missing()
 };
 
 /// Makes a recording. Even if it ends early, faults are healed and the file contains all completed

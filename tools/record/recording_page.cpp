@@ -16,7 +16,7 @@ using checkers::FaultNote;
 using checkers::History;
 using checkers::OperationId;
 
-std::string worth_text(const Worth& worth, const Silence& silence) {
+std::string worth_text(const RecordingQuality& worth, const UnavailablePeriod& silence) {
   std::string text = "recorded " + counted(worth.operations, "operation") + " in " +
                      simulated_text(worth.length_ns) + ": " +
                      rate_text(worth.operations, worth.length_ns) + " a second, " +
@@ -44,44 +44,44 @@ std::string when_text(const checkers::HistoryFile& file, std::span<const Operati
 
 }  // namespace
 
-std::string recording_text(const checkers::HistoryFile& file, const Silence& silence) {
+std::string recording_text(const checkers::HistoryFile& file, const UnavailablePeriod& silence) {
   const History& history = *file.history;
   std::string text = hanging("", worth_text(worth_of(history), silence));
   for (const FaultNote& fault : file.faults) {
     text += hanging(fault.heals ? "  healed  " : "  fault   ",
                     simulated_text(fault.time_ns) + "  " + fault.text);
   }
-  const Harm harm = harm_of(history);
-  if (!harm.lost.empty()) {
+  const LostWrites lost_writes = count_lost_writes(history);
+  if (!lost_writes.lost.empty()) {
     text +=
-        hanging("  lost    ", grouped(harm.lost.size()) + " of " +
-                                  grouped(harm.acknowledged.size()) + " that were acknowledged, " +
-                                  when_text(file, harm.lost, &checkers::Operation::completed_ns));
+        hanging("  lost    ", grouped(lost_writes.lost.size()) + " of " +
+                                  grouped(lost_writes.acknowledged.size()) + " that were acknowledged, " +
+                                  when_text(file, lost_writes.lost, &checkers::Operation::completed_ns));
   }
-  if (!harm.stale.empty()) {
+  if (!lost_writes.stale.empty()) {
     text +=
-        hanging("  stale   ", counted(harm.stale.size(), "read") + " of values that were up to " +
-                                  wall_text(harm.stale_for_ns) + " old, " +
-                                  when_text(file, harm.stale, &checkers::Operation::invoked_ns));
+        hanging("  stale   ", counted(lost_writes.stale.size(), "read") + " of values that were up to " +
+                                  wall_text(lost_writes.stale_for_ns) + " old, " +
+                                  when_text(file, lost_writes.stale, &checkers::Operation::invoked_ns));
   }
   return text;
 }
 
-std::vector<std::string> harms_by_patience(const History& history, std::size_t clients,
-                                           std::size_t patiences) {
-  const Harm harm = harm_of(history);
+std::vector<std::string> lost_writes_by_timeout(const History& history, std::size_t clients,
+                                           std::size_t timeout_count) {
+  const LostWrites lost_writes = count_lost_writes(history);
   std::vector<std::string> texts;
-  for (std::size_t patience = 0; patience < patiences; ++patience) {
+  for (std::size_t client_timeout = 0; client_timeout < timeout_count; ++client_timeout) {
     const auto count = [&](const std::vector<OperationId>& ids) {
       return static_cast<std::uint64_t>(std::ranges::count_if(ids, [&](OperationId id) {
         const checkers::Value process = history.process_value(history.operation(id).process);
         const auto client = static_cast<std::size_t>(process.as_integer() - 1) % clients;
-        return client % patiences == patience;
+        return client % timeout_count == client_timeout;
       }));
     };
-    const std::uint64_t lost = count(harm.lost);
-    const std::uint64_t stale = count(harm.stale);
-    texts.push_back(lost > 0 ? grouped(lost) + " of " + grouped(count(harm.acknowledged)) + " lost"
+    const std::uint64_t lost = count(lost_writes.lost);
+    const std::uint64_t stale = count(lost_writes.stale);
+    texts.push_back(lost > 0 ? grouped(lost) + " of " + grouped(count(lost_writes.acknowledged)) + " lost"
                     : stale > 0 ? counted(stale, "stale read")
                                 : "none lost");
   }
@@ -89,13 +89,13 @@ std::vector<std::string> harms_by_patience(const History& history, std::size_t c
 }
 
 std::string sweep_table(const std::vector<HeldFault>& rows,
-                        const std::vector<std::string>& patiences) {
+                        const std::vector<std::string>& timeout_count) {
   std::vector<std::vector<std::string>> table = {{"held"}};
-  for (const std::string& patience : patiences) table[0].push_back("patient for " + patience);
+  for (const std::string& client_timeout : timeout_count) table[0].push_back("patient for " + client_timeout);
   for (const char* title : {"operations", "silence", "verdict"}) table[0].emplace_back(title);
   for (const HeldFault& row : rows) {
     std::vector<std::string>& cells = table.emplace_back(std::vector<std::string>{row.hold});
-    cells.insert(cells.end(), row.harms.begin(), row.harms.end());
+    cells.insert(cells.end(), row.lost_write_notes.begin(), row.lost_write_notes.end());
     cells.push_back(grouped(row.operations));
     cells.push_back(wall_text(row.silence.length_ns));
     cells.push_back(row.verdict);

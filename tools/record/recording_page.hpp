@@ -13,26 +13,26 @@ namespace ordeal::tools {
 
 /// Returns the summary lines printed above the `sim check` report.
 /// REQUIRES: `file.history` is set.
-std::string recording_text(const checkers::HistoryFile& file, const Silence& silence);
+std::string recording_text(const checkers::HistoryFile& file, const UnavailablePeriod& silence);
 
 /// One recording in a sweep over fault durations.
 struct HeldFault {
   std::string hold;  ///< fault duration, e.g. "3s"
   std::string verdict;  ///< e.g. "invalid  SET001 lost element"
   std::uint64_t operations = 0;
-  Silence silence;
+  UnavailablePeriod silence;
   /// One summary per client timeout, e.g. "1,204 of 3,010 lost" or "none lost".
-  std::vector<std::string> harms;
+  std::vector<std::string> lost_write_notes;
 };
 
 /// Summarizes lost writes or stale reads for each group of clients that share a timeout. `clients`
-/// is the total number of clients and `patiences` is the number of timeouts.
-std::vector<std::string> harms_by_patience(const checkers::History& history, std::size_t clients,
-                                           std::size_t patiences);
+/// is the total number of clients and `timeout_count` is the number of timeouts.
+std::vector<std::string> lost_writes_by_timeout(const checkers::History& history, std::size_t clients,
+                                           std::size_t timeout_count);
 
-/// Formats a sweep as a table with one row per recording. `patiences` holds the timeouts as text,
+/// Formats a sweep as a table with one row per recording. `timeout_count` holds the timeouts as text,
 /// e.g. "1s" and "10s".
 std::string sweep_table(const std::vector<HeldFault>& rows,
-                        const std::vector<std::string>& patiences);
+                        const std::vector<std::string>& timeout_count);
 
 }  // namespace ordeal::tools

@@ -80,7 +80,7 @@ bool ServerFault::needs_heal() const {
 
 std::string ServerFault::begin(std::string_view writer) {
   beginning_ = {};
-  harmed_.reset();
+  target_process_.reset();
   if (!proxies_.empty()) {
     for (const auto& proxy : proxies_) proxy->cut();
     return "cut " + std::to_string(proxies_.size()) + (proxies_.size() == 1 ? " link" : " links");
@@ -101,14 +101,14 @@ std::string ServerFault::begin(std::string_view writer) {
     } else {
       beginning_ = kind_.action == Action::pause ? server.pause() : server.kill();
     }
-    harmed_ = std::move(server);
-    return std::string(kind_.name) + ' ' + harmed_->name();
+    target_process_ = std::move(server);
+    return std::string(kind_.name) + ' ' + target_process_->name();
   }
   return std::string(kind_.name);
 }
 
 StepState ServerFault::poll_begin() {
-  if (beginning_.kind == StepState::Kind::running) beginning_ = harmed_->poll_shutdown();
+  if (beginning_.kind == StepState::Kind::running) beginning_ = target_process_->poll_shutdown();
   return beginning_;
 }
 
@@ -124,22 +124,22 @@ std::string ServerFault::why_ineffective() const {
 }
 
 std::string ServerFault::end(const std::optional<std::string>& log_folder) {
-  for (const auto& proxy : proxies_) proxy->mend();
+  for (const auto& proxy : proxies_) proxy->heal_fault();
   if (!proxies_.empty()) return "mended";
-  if (!harmed_) return "";
+  if (!target_process_) return "";
   if (!stops_server()) {
-    harmed_->wake();
-    return "wake " + harmed_->name();
+    target_process_->wake();
+    return "wake " + target_process_->name();
   }
   if (beginning_.kind != StepState::Kind::done) return "";
   if (log_folder) {
-    harmed_->start(*log_folder + "/server-" + std::to_string(places_.front().to) + ".log");
+    target_process_->start(*log_folder + "/server-" + std::to_string(places_.front().to) + ".log");
   } else {
-    harmed_->await_start();
+    target_process_->await_start();
   }
-  return "start " + harmed_->name();
+  return "start " + target_process_->name();
 }
 
-StepState ServerFault::poll_end() { return harmed_->poll_start(); }
+StepState ServerFault::poll_end() { return target_process_->poll_start(); }
 
 }  // namespace ordeal::tools

@@ -49,7 +49,7 @@ class ServerFault {
   /// After the fault has been held: why it had no effect, or empty.
   std::string why_ineffective() const;
   /// Does not block. False while a restart should wait; see LocalServer::is_awaiting_reaper().
-  bool is_ready_to_end() { return !harmed_ || !harmed_->is_awaiting_reaper(); }
+  bool is_ready_to_end() { return !target_process_ || !target_process_->is_awaiting_reaper(); }
   /// Begins to heal and returns a description of that; empty if there is nothing to heal. If
   /// `log_folder` is unset, a command of the user starts the server.
   std::string end(const std::optional<std::string>& log_folder);
@@ -67,7 +67,7 @@ class ServerFault {
   int signal_;
   std::vector<Link> places_;  // of servers, only `to`; the affected one comes first
   std::vector<std::unique_ptr<LoopbackProxy>> proxies_;
-  std::optional<LocalServer> harmed_;
+  std::optional<LocalServer> target_process_;
   StepState beginning_;
 };
 

@@ -20,19 +20,19 @@ class SystemClient {
 
   /// Starts an operation.
   /// REQUIRES: the previous operation has completed.
-  virtual void invoke(const AskedOperation& asked) = 0;
+  virtual void invoke(const PendingOperation& asked) = 0;
   /// Returns the descriptor and events to poll before calling `answer()`. A descriptor of -1 means
   /// that `answer()` can be called immediately.
   virtual pollfd awaits() const = 0;
   /// Returns the outcome of the pending operation `asked`, or nullopt if it is still in progress.
   /// If `asked` is null (nothing is pending), any outcome means that this client is no longer
   /// usable.
-  virtual std::optional<protocols::Outcome> answer(const AskedOperation* asked) = 0;
+  virtual std::optional<protocols::Outcome> answer(const PendingOperation* asked) = 0;
 };
 
-/// Starts a client for a process: `client` counts from 0 and stays, `life` counts from 0 how often
+/// Starts a client for a process: `client` counts from 0 and stays, `incarnation` counts from 0 how often
 /// it was started again. Null, with the reason in `error`, where none can be started.
 using StartClient = std::function<std::unique_ptr<SystemClient>(
-    std::size_t client, std::size_t life, std::string& error)>;
+    std::size_t client, std::size_t incarnation, std::string& error)>;
 
 }  // namespace ordeal::tools

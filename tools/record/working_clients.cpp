@@ -28,10 +28,10 @@ std::int64_t steady_ns() {
 }  // namespace
 
 WorkingClients::WorkingClients(StartClient start, std::size_t count,
-                               std::vector<sim::Duration> patience, int retries,
+                               std::vector<sim::Duration> client_timeout, int retries,
                                LiveHistory& history)
     : start_(std::move(start)),
-      patience_(std::move(patience)),
+      client_timeouts_(std::move(client_timeout)),
       retries_(retries),
       history_(history),
       clients_(count),
@@ -42,12 +42,12 @@ WorkingClients::WorkingClients(StartClient start, std::size_t count,
 
 std::int64_t WorkingClients::now_ns() const { return steady_ns() - began_ns_; }
 
-std::int64_t WorkingClients::patience_ns(std::size_t index) const {
-  const std::int64_t patience = patience_[index % patience_.size()].count();
-  return clients_[index].is_new ? patience + start_allowance_ns_ : patience;
+std::int64_t WorkingClients::client_timeout_ns(std::size_t index) const {
+  const std::int64_t client_timeout = client_timeouts_[index % client_timeouts_.size()].count();
+  return clients_[index].is_new ? client_timeout + start_allowance_ns_ : client_timeout;
 }
 
-bool WorkingClients::is_anybody_busy() const {
+bool WorkingClients::is_any_client_busy() const {
   return std::ranges::any_of(clients_, [](const Client& each) { return each.asked.has_value(); });
 }
 
@@ -61,8 +61,8 @@ bool WorkingClients::is_all_in_vain() const {
          std::ranges::all_of(clients_, [](const Client& each) { return each.in_vain >= kOften; });
 }
 
-Silence WorkingClients::longest_silence() const {
-  const Silence now{now_ns() - latest_ok_ns_, latest_ok_ns_};
+UnavailablePeriod WorkingClients::longest_silence() const {
+  const UnavailablePeriod now{now_ns() - latest_ok_ns_, latest_ok_ns_};
   return ok_ > 0 && now.length_ns > silence_.length_ns ? now : silence_;
 }
 
@@ -73,17 +73,17 @@ bool WorkingClients::start(std::size_t index) {
   return client.system != nullptr;
 }
 
-void WorkingClients::ask(std::size_t index, Questions& questions) {
+void WorkingClients::ask(std::size_t index, OperationSource& operation_source) {
   Client& client = clients_[index];
-  const std::optional<protocols::Operation> operation = questions.next(index, now_ns());
+  const std::optional<protocols::Operation> operation = operation_source.next(index, now_ns());
   if (!operation || !start(index)) return;
   client.since_ns = now_ns();
   client.retries = 0;
-  client.asked = history_.invoke(client.since_ns, client.process, *operation, questions.role());
+  client.asked = history_.invoke(client.since_ns, client.process, *operation, operation_source.role());
   client.system->invoke(*client.asked);
 }
 
-void WorkingClients::listen(std::size_t index, Questions* questions) {
+void WorkingClients::listen(std::size_t index, OperationSource* operation_source) {
   Client& client = clients_[index];
   const std::optional<Outcome> outcome =
       client.system->answer(client.asked ? &*client.asked : nullptr);
@@ -99,12 +99,12 @@ void WorkingClients::listen(std::size_t index, Questions* questions) {
     client.is_new = false;
     client.has_answered |= client.asked->role != OperationRole::setup;
   }
-  end_attempt(index, *outcome, questions);
+  end_attempt(index, *outcome, operation_source);
 }
 
 // Schedules a retry or concludes the operation. After an attempt with an unknown outcome, only
 // success is definite: the earlier attempt may take effect although a later one fails.
-void WorkingClients::end_attempt(std::size_t index, Outcome outcome, Questions* questions) {
+void WorkingClients::end_attempt(std::size_t index, Outcome outcome, OperationSource* operation_source) {
   Client& client = clients_[index];
   const bool is_served = outcome.ending == Ending::ok || outcome.is_refusal;
   disturbance_.unserved += !is_served;
@@ -112,7 +112,7 @@ void WorkingClients::end_attempt(std::size_t index, Outcome outcome, Questions* 
     outcome = Outcome::in_doubt("the retry failed: " + outcome.error);
   }
   if (outcome.ending != Ending::info || is_served || client.retries == retries_) {
-    return conclude(index, outcome, questions);
+    return conclude(index, outcome, operation_source);
   }
   retried_ += client.retries == 0;
   client.rests_until_ns = now_ns() + (kRetryPauseMin << std::min(client.retries++, 4));
@@ -122,13 +122,13 @@ void WorkingClients::end_attempt(std::size_t index, Outcome outcome, Questions* 
 
 // Records the outcome. After an unsuccessful operation the client backs off exponentially, so that
 // it does not retry 100,000 times a second.
-void WorkingClients::conclude(std::size_t index, const Outcome& outcome, Questions* questions) {
+void WorkingClients::conclude(std::size_t index, const Outcome& outcome, OperationSource* operation_source) {
   Client& client = clients_[index];
-  const AskedOperation asked = std::move(*client.asked);
+  const PendingOperation asked = std::move(*client.asked);
   client.asked.reset();
   const std::int64_t now = now_ns();
   history_.complete(now, client.process, asked, outcome);
-  if (questions != nullptr) questions->ended(index, asked.operation, outcome, now);
+  if (operation_source != nullptr) operation_source->ended(index, asked.operation, outcome, now);
   if (outcome.ending == Ending::ok && asked.role == OperationRole::setup) {
     client.in_vain = 0;
   } else if (outcome.ending == Ending::ok) {
@@ -144,7 +144,7 @@ void WorkingClients::conclude(std::size_t index, const Outcome& outcome, Questio
     if (outcome.ending == Ending::info) renew(client);
     return;
   }
-  if (questions != nullptr) ask(index, *questions);
+  if (operation_source != nullptr) ask(index, *operation_source);
 }
 
 void WorkingClients::renew(Client& client) {
@@ -167,31 +167,31 @@ void WorkingClients::record_in_doubt(const protocols::Operation& operation,
   conclude(0, Outcome::in_doubt(why), nullptr);
 }
 
-void WorkingClients::look_after(std::size_t index, Questions* questions) {
+void WorkingClients::look_after(std::size_t index, OperationSource* operation_source) {
   Client& client = clients_[index];
   const std::int64_t now = now_ns();
   if (client.asked && client.system == nullptr) {  // it waits to retry
     if (now < client.rests_until_ns) return;
-    if (!start(index)) return conclude(index, Outcome::in_doubt(error_), questions);
+    if (!start(index)) return conclude(index, Outcome::in_doubt(error_), operation_source);
     client.since_ns = now;
     client.system->invoke(*client.asked);
   } else if (client.asked) {
-    if (now - client.since_ns > patience_ns(index)) {
-      end_attempt(index, Outcome::in_doubt("no answer"), questions);
+    if (now - client.since_ns > client_timeout_ns(index)) {
+      end_attempt(index, Outcome::in_doubt("no answer"), operation_source);
     }
-  } else if (questions != nullptr && now >= client.rests_until_ns) {
-    ask(index, *questions);
+  } else if (operation_source != nullptr && now >= client.rests_until_ns) {
+    ask(index, *operation_source);
   }
 }
 
-void WorkingClients::serve(Questions* questions, sim::Duration most) {
+void WorkingClients::serve(OperationSource* operation_source, sim::Duration most) {
   const std::int64_t end = now_ns() + most.count();
   std::vector<pollfd> ready;
   std::vector<std::size_t> whose;
   while (true) {
     const std::int64_t now = now_ns();
     if (now >= next_look_ns_) {
-      for (std::size_t i = 0; i < clients_.size(); ++i) look_after(i, questions);
+      for (std::size_t i = 0; i < clients_.size(); ++i) look_after(i, operation_source);
       next_look_ns_ = now + kLookEvery;
     }
     if (now >= end) break;
@@ -208,7 +208,7 @@ void WorkingClients::serve(Questions* questions, sim::Duration most) {
     }
     if (::poll(ready.data(), ready.size(), wait_ms) < 0) continue;
     for (std::size_t i = 0; i < ready.size(); ++i) {
-      if (ready[i].revents != 0 || ready[i].fd < 0) listen(whose[i], questions);
+      if (ready[i].revents != 0 || ready[i].fd < 0) listen(whose[i], operation_source);
     }
   }
   reap_ended();

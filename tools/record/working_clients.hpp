@@ -18,7 +18,7 @@
 namespace ordeal::tools {
 
 /// The longest period in which no operation succeeded although clients were issuing requests.
-struct Silence {
+struct UnavailablePeriod {
   std::int64_t length_ns = 0;
   std::int64_t since_ns = 0;
 };
@@ -31,14 +31,14 @@ struct Disturbance {
 
 class WorkingClients {
  public:
-  /// `patience`: the clients have them in turn. `retries`: how often an operation with an unknown
+  /// `client_timeout`: the clients have them in turn. `retries`: how often an operation with an unknown
   /// outcome is sent again, with the same id. All attempts are one operation of the history.
-  WorkingClients(StartClient start, std::size_t count, std::vector<sim::Duration> patience,
+  WorkingClients(StartClient start, std::size_t count, std::vector<sim::Duration> client_timeout,
                  int retries, LiveHistory& history);
 
-  /// Runs the event loop for about `most`. Idle clients get operations from `questions`, and
-  /// overdue operations time out. If `questions` is null, no new operations are started.
-  void serve(Questions* questions, sim::Duration most);
+  /// Runs the event loop for about `most`. Idle clients get operations from `operation_source`, and
+  /// overdue operations time out. If `operation_source` is null, no new operations are started.
+  void serve(OperationSource* operation_source, sim::Duration most);
 
   /// Every client goes on as a new process, by a client started anew. Operations in progress end
   /// as indeterminate.
@@ -52,7 +52,7 @@ class WorkingClients {
   /// slowest startup seen so far.
   void know_start() { start_allowance_ns_ = slowest_start_ns_; }
 
-  bool is_anybody_busy() const;
+  bool is_any_client_busy() const;
   /// Returns the number of clients that have received a definite (ok or fail) response.
   std::size_t answered_count() const;
   std::uint64_t ok_count() const { return ok_; }
@@ -60,7 +60,7 @@ class WorkingClients {
   /// Returns true if every client has tried several times and no operation has ever succeeded.
   bool is_all_in_vain() const;
   /// Returns the longest outage between the first successful operation and now.
-  Silence longest_silence() const;
+  UnavailablePeriod longest_silence() const;
   /// Returns the node that served the last write, as named by the client. Empty if no client has
   /// reported a node.
   const std::string& latest_writer() const { return latest_writer_; }
@@ -73,7 +73,7 @@ class WorkingClients {
   struct Client {
     std::unique_ptr<SystemClient> system;
     std::int64_t process = 0;
-    std::optional<AskedOperation> asked;
+    std::optional<PendingOperation> asked;
     std::size_t starts = 0;     // of `system`
     int retries = 0;            // of `asked`
     std::int64_t since_ns = 0;  // of the current attempt
@@ -83,17 +83,17 @@ class WorkingClients {
     bool has_answered = false;
   };
 
-  void ask(std::size_t index, Questions& questions);
+  void ask(std::size_t index, OperationSource& operation_source);
   bool start(std::size_t index);
-  void end_attempt(std::size_t index, protocols::Outcome outcome, Questions* questions);
-  void listen(std::size_t index, Questions* questions);
-  void conclude(std::size_t index, const protocols::Outcome& outcome, Questions* questions);
-  void look_after(std::size_t index, Questions* questions);
+  void end_attempt(std::size_t index, protocols::Outcome outcome, OperationSource* operation_source);
+  void listen(std::size_t index, OperationSource* operation_source);
+  void conclude(std::size_t index, const protocols::Outcome& outcome, OperationSource* operation_source);
+  void look_after(std::size_t index, OperationSource* operation_source);
   void renew(Client& client);
-  std::int64_t patience_ns(std::size_t index) const;
+  std::int64_t client_timeout_ns(std::size_t index) const;
 
   StartClient start_;
-  std::vector<sim::Duration> patience_;
+  std::vector<sim::Duration> client_timeouts_;
   int retries_;
   LiveHistory& history_;
   std::vector<Client> clients_;
@@ -106,7 +106,7 @@ class WorkingClients {
   Disturbance disturbance_;
   std::int64_t latest_ok_ns_ = 0;
   std::string latest_writer_;
-  Silence silence_;
+  UnavailablePeriod silence_;
   std::string error_;
 };
 

@@ -5,8 +5,8 @@
 
 namespace ordeal::tools {
 
-Worth worth_of(const checkers::History& history) {
-  Worth worth;
+RecordingQuality worth_of(const checkers::History& history) {
+  RecordingQuality worth;
   worth.operations = history.operations().size();
   std::vector<std::int8_t> steps(history.event_end());  // change in concurrency at each event
   for (const checkers::Operation& operation : history.operations()) {

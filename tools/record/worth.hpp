@@ -8,13 +8,13 @@
 
 namespace ordeal::tools {
 
-struct Worth {
+struct RecordingQuality {
   std::uint64_t operations = 0;
   std::uint64_t unanswered = 0;  ///< indeterminate (info) operations
   std::uint64_t at_once = 0;  ///< maximum number of concurrent operations
   std::int64_t length_ns = 0;
 };
 
-Worth worth_of(const checkers::History& history);
+RecordingQuality worth_of(const checkers::History& history);
 
 }  // namespace ordeal::tools

@@ -156,7 +156,7 @@ std::string border_of(const Chapter& chapter, std::string_view lanes) {
   std::vector<std::string_view> forbidding;
   for (const std::string_view name : chapter.models) {
     const std::string_view model = checkers::registered_name(name);
-    const checkers::Report report = checkers::judged_by(model, lanes);
+    const checkers::Report report = checkers::checked_by(model, lanes);
     if (report.verdict == checkers::Verdict::kValid) allowing.push_back(model);
     if (report.verdict == checkers::Verdict::kInvalid) forbidding.push_back(model);
   }
@@ -180,7 +180,7 @@ std::string histories_of(const Chapter& chapter) {
 
 std::string surprises() {
   std::string text(kSurprises);
-  for (const checkers::AtlasSurprise& surprise : checkers::atlas_surprises()) {
+  for (const checkers::AtlasNonImplication& surprise : checkers::atlas_surprises()) {
     std::string together;
     for (const std::string_view model : surprise.together) {
       together += (together.empty() ? "" : " + ") + std::string(model);

@@ -18,7 +18,7 @@ std::string seconds(sim::Time time) {
   return std::string(text.size() < 12 ? 12 - text.size() : 0, ' ') + text + "  ";
 }
 
-std::string bar_line(const Style& style, const FailingShare& share) {
+std::string bar_line(const Style& style, const FailureRate& share) {
   const auto failed = static_cast<std::size_t>(share.failed);
   const auto all = static_cast<std::size_t>(std::max(share.continued, 1));
   const std::string percent = std::to_string(100 * failed / all) + "%";
@@ -29,8 +29,8 @@ std::string bar_line(const Style& style, const FailingShare& share) {
 
 // Selects the bars to print: both ends of the decisive interval, plus an evenly spaced sample of
 // about `kBarsMax` points.
-std::vector<FailingShare> told(const BoundToCome& bound) {
-  std::vector<FailingShare> shares;
+std::vector<FailureRate> told(const FailureProbability& bound) {
+  std::vector<FailureRate> shares;
   const std::size_t step = (bound.shares.size() + kBarsMax - 1) / kBarsMax;
   for (std::size_t i = 0; i < bound.shares.size(); ++i) {
     const sim::Time from = bound.shares[i].from;
@@ -49,7 +49,7 @@ std::string between(const RunResult& result, sim::Time begin, sim::Time end) {
   };
   for (const sim::FaultRecord& fault : result.faults) {
     add(fault.began, fault.text);
-    if (fault.ended) add(*fault.ended, fault.text + ": " + fault.mended);
+    if (fault.ended) add(*fault.ended, fault.text + ": " + fault.heal_verb);
   }
   for (const RoleChange& change : result.roles) {
     add(change.time, change.node + " becomes " + role_text(change, result.role_number));
@@ -63,7 +63,7 @@ std::string between(const RunResult& result, sim::Time begin, sim::Time end) {
 
 }  // namespace
 
-std::string bound_text(const Style& style, const BoundToCome& bound, const RunResult& result) {
+std::string bound_text(const Style& style, const FailureProbability& bound, const RunResult& result) {
   const std::string run = "seed " + std::to_string(result.seed);
   const std::string tries = std::to_string(bound.open.continued);
   if (bound.open.from == bound.bound.from) {
@@ -74,7 +74,7 @@ std::string bound_text(const Style& style, const BoundToCome& bound, const RunRe
       hanging("  ", "Since when was " + run + " bound to fail? Continued " + tries +
                         " times with fresh luck from each of these instants, it fails "
                         "in so many:");
-  for (const FailingShare& share : told(bound)) out += bar_line(style, share);
+  for (const FailureRate& share : told(bound)) out += bar_line(style, share);
   const auto instant = [](sim::Time time) { return sim::seconds_text(time.time_since_epoch()); };
   const std::string happened = between(result, bound.open.from, bound.bound.from);
   return out +

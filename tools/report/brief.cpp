@@ -28,7 +28,7 @@ std::string why_text(const RunRecord& record) {
   return check->reasons.size() == 1 ? last : sentence(check->reasons.front()) + ' ' + last;
 }
 
-std::string small_text(const SmallRun& small) {
+std::string small_text(const MinimalCounterexample& small) {
   std::vector<std::string> faults;
   for (const RunRecord::FaultLine& fault : small.record.faults) faults.push_back(fault.text);
   return "It takes no more than " + size_text(small.scenario) +
@@ -49,7 +49,7 @@ std::string needed_text(const RunRecord& record) {
 
 }  // namespace
 
-std::string brief_text(const RunRecord& record, const SmallRun* small) {
+std::string brief_text(const RunRecord& record, const MinimalCounterexample* small) {
   if (record.verdict != RunVerdict::violation) return "";
   const std::string why = why_text(record);
   const std::string takes = small != nullptr ? small_text(*small) : needed_text(record);

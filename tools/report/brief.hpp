@@ -9,7 +9,7 @@
 namespace ordeal::tools {
 
 /// The scenario and run record of a minimal counterexample.
-struct SmallRun {
+struct MinimalCounterexample {
   const Scenario& scenario;
   const RunRecord& record;
 };
@@ -17,6 +17,6 @@ struct SmallRun {
 /// Returns the checker's explanation of the violation in `record`, followed by the conditions that
 /// trigger it: the minimal counterexample `small` or, if `small` is null, the faults known to be
 /// necessary. Returns an empty string if the verdict is not a violation.
-std::string brief_text(const RunRecord& record, const SmallRun* small);
+std::string brief_text(const RunRecord& record, const MinimalCounterexample* small);
 
 }  // namespace ordeal::tools

@@ -10,7 +10,7 @@ bool is_of_process(const sim::TraceEvent& event) {
   return event.node != sim::kNoNode && event.kind != sim::EventKind::drop;
 }
 
-void learn(RunningClocks::Knowledge& mine, const RunningClocks::Knowledge& other) {
+void learn(RunningClocks::VisibilityRule& mine, const RunningClocks::VisibilityRule& other) {
   mine.lamport = std::max(mine.lamport, other.lamport);
   for (std::size_t i = 0; i < mine.clock.size(); ++i) {
     mine.clock[i] = std::max(mine.clock[i], other.clock[i]);
@@ -22,10 +22,10 @@ void learn(RunningClocks::Knowledge& mine, const RunningClocks::Knowledge& other
 RunningClocks::RunningClocks(std::size_t processes)
     : now_(processes, {0, std::vector<std::uint32_t>(processes, 0)}) {}
 
-const RunningClocks::Knowledge* RunningClocks::pass(std::uint64_t index,
+const RunningClocks::VisibilityRule* RunningClocks::pass(std::uint64_t index,
                                                     const sim::TraceEvent& event, bool counts) {
   if (!is_of_process(event)) return nullptr;
-  Knowledge& mine = now_[event.node.value];
+  VisibilityRule& mine = now_[event.node.value];
   if (event.kind == sim::EventKind::deliver) {
     const auto message = sent_.find(event.cause);
     if (message != sent_.end()) learn(mine, message->second);
@@ -49,7 +49,7 @@ Causality::Causality(const std::vector<sim::TraceEvent>& events, std::size_t pro
   for (std::uint64_t index = 1; index <= events.size(); ++index) {
     const sim::TraceEvent& event = events[index - 1];
     const bool is_counted = is_of_process(event) && counts(event);
-    const RunningClocks::Knowledge* known = running.pass(index, event, is_counted);
+    const RunningClocks::VisibilityRule* known = running.pass(index, event, is_counted);
     if (!is_counted) continue;
     row_[index] = static_cast<std::uint32_t>(lamport_.size());
     lamport_.push_back(known->lamport);

@@ -23,7 +23,7 @@ namespace ordeal::tools {
 class RunningClocks {
  public:
   /// The current clocks of a process, or the clocks attached to a message when it was sent.
-  struct Knowledge {
+  struct VisibilityRule {
     std::uint64_t lamport = 0;
     std::vector<std::uint32_t> clock;
   };
@@ -34,11 +34,11 @@ class RunningClocks {
   /// Returns the clocks of the event's process, valid until the next call, or null if the event
   /// belongs to no process.
   /// REQUIRES: events are passed in trace order.
-  const Knowledge* pass(std::uint64_t index, const sim::TraceEvent& event, bool counts);
+  const VisibilityRule* pass(std::uint64_t index, const sim::TraceEvent& event, bool counts);
 
  private:
-  std::vector<Knowledge> now_;  // Indexed by process.
-  std::unordered_map<std::uint64_t, Knowledge> sent_;  // Keyed by the send event's index.
+  std::vector<VisibilityRule> now_;  // Indexed by process.
+  std::unordered_map<std::uint64_t, VisibilityRule> sent_;  // Keyed by the send event's index.
 };
 
 /// Answers happened-before queries about a stored trace.

@@ -21,7 +21,7 @@ std::string numbers_text(const std::string& title, const std::vector<ComparedNum
                          std::uint64_t seeds);
 
 /// Returns the events around the first divergence of two traces, and the node states just before
-/// it. If `parting` is empty, reports that all `events` events are identical.
-std::string parting_text(const std::optional<Parting>& parting, std::uint64_t events);
+/// it. If `found_divergence` is empty, reports that all `events` events are identical.
+std::string describe_divergence(const std::optional<Divergence>& found_divergence, std::uint64_t events);
 
 }  // namespace ordeal::tools

@@ -22,14 +22,14 @@ std::uint64_t clean_seeds_needed(std::uint64_t failed, std::uint64_t run) {
 }
 
 void Evidence::add(const RunRecord& record) {
-  marks_.insert(record.marks.begin(), record.marks.end());
+  failpoints_.insert(record.failpoints.begin(), record.failpoints.end());
   merge_effects(record.fault_effects, effects_);
 }
 
-std::vector<std::string> Evidence::never_reached(const std::vector<std::string>& marks) const {
+std::vector<std::string> Evidence::never_reached(const std::vector<std::string>& failpoints) const {
   std::vector<std::string> missing;
-  std::ranges::copy_if(marks, std::back_inserter(missing),
-                       [&](const std::string& mark) { return !marks_.contains(mark); });
+  std::ranges::copy_if(failpoints, std::back_inserter(missing),
+                       [&](const std::string& mark) { return !failpoints_.contains(mark); });
   return missing;
 }
 

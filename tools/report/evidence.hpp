@@ -28,8 +28,8 @@ class Evidence {
  public:
   void add(const RunRecord& record);
 
-  /// Returns the failpoints in `marks` that no run reached.
-  std::vector<std::string> never_reached(const std::vector<std::string>& marks) const;
+  /// Returns the failpoints in `failpoints` that no run reached.
+  std::vector<std::string> never_reached(const std::vector<std::string>& failpoints) const;
   /// Returns the effects of the requested faults, summed over all runs.
   const std::vector<FaultEffect>& fault_effects() const { return effects_; }
   /// Returns the requested kinds of fault that took effect in no run, in alphabetical order.
@@ -38,7 +38,7 @@ class Evidence {
   bool is_vacuous() const;
 
  private:
-  std::set<std::string> marks_;
+  std::set<std::string> failpoints_;
   std::vector<FaultEffect> effects_;
 };
 

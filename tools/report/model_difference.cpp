@@ -51,7 +51,7 @@ std::string way_text(const Style& style, std::string_view from, std::string_view
   std::string text = hanging("", lead + ": " + std::string(history->shows)) + '\n' +
                      lanes_text(style, "    ", *checkers::history_of(lanes).history) + '\n' +
                      hanging("  ", new_model + " allows it. " + old_model + " forbids it:");
-  const checkers::Report report = checkers::judged_by(from, lanes);
+  const checkers::Report report = checkers::checked_by(from, lanes);
   for (std::size_t i = 0; i < report.reasons.size(); ++i) {
     text += hanging("    " + std::to_string(i + 1) + ". ", report.reasons[i]);
   }
@@ -82,7 +82,7 @@ Json way_json(std::string_view from, std::string_view to) {
           {"size", checkers::size_of(history->lanes)},
           {"allowed_by", to},
           {"forbidden_by", from},
-          {"reasons", checkers::judged_by(from, history->lanes).reasons}};
+          {"reasons", checkers::checked_by(from, history->lanes).reasons}};
 }
 
 }  // namespace

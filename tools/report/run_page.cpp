@@ -83,7 +83,7 @@ std::string checks_line(const Style& style, const RunResult& result) {
   return facts_line(facts, 2);
 }
 
-std::string also_violated(const RunPage& page, const CheckResult& leading) {
+std::string also_violated(const RunReportInput& page, const CheckResult& leading) {
   std::string out;
   for (const CheckResult& check : page.result.checks) {
     if (&check == &leading || check.verdict != RunVerdict::violation) continue;
@@ -103,7 +103,7 @@ std::string commands_text(const Style& style, const std::vector<NextCommand>& co
 // Prefixes a non-empty section with a blank line.
 std::string part(const std::string& text) { return text.empty() ? text : '\n' + text; }
 
-std::string property_text(const RunPage& page, const protocols::Property& property) {
+std::string property_text(const RunReportInput& page, const protocols::Property& property) {
   const std::string out =
       hanging("  ", "False for the first time at " +
                         sim::seconds_text(property.first_break_at.time_since_epoch()) +
@@ -115,14 +115,14 @@ std::string property_text(const RunPage& page, const protocols::Property& proper
   return out + part(causes_text(page.result));
 }
 
-std::string violation_text(const RunPage& page) {
+std::string violation_text(const RunReportInput& page) {
   const CheckResult& check = *page.result.leading_check();
   std::string out = '\n' + error_line(page.style, check.code, check.title);
   out += place_line(page.scenario, check);
   if (check.report) out += part(witness_text(page.style, page.result.history, *check.report));
   if (check.property) out += part(property_text(page, *check.property));
   const Window window = window_of(page.result, check);
-  if (page.scenario.luck == sim::Luck::none) {
+  if (page.scenario.randomness == sim::Randomness::none) {
     out += part(happenings_text(page.style, page.result, window, kHappeningLinesMax));
     return out + also_violated(page, check) + part(page.small);
   }
@@ -157,7 +157,7 @@ std::string borders_text(const RunResult& result) {
   return out;
 }
 
-std::string inconclusive_text(const RunPage& page) {
+std::string inconclusive_text(const RunReportInput& page) {
   const CheckResult* check = page.result.leading_check();
   if (check == nullptr) return {};
   std::string out;
@@ -179,7 +179,7 @@ std::string program_text(const Style& style, const std::string& message) {
          (end == message.size() ? "" : message.substr(end + 1) + '\n');
 }
 
-std::string broken_text(const RunPage& page) {
+std::string broken_text(const RunReportInput& page) {
   if (!page.result.failure) return {};
   const sim::Failure& failure = *page.result.failure;
   if (failure.kind == sim::FailureKind::program) return program_text(page.style, failure.message);
@@ -233,7 +233,7 @@ std::string expectation_text(const Expectation& expectation) {
                                   : "expected violation " + expectation.what;
 }
 
-std::string run_page(const RunPage& page) {
+std::string run_page(const RunReportInput& page) {
   std::string out = header_text(page.style, page.scenario, page.record);
   switch (page.record.verdict) {
     case RunVerdict::pass:

@@ -19,12 +19,12 @@ struct NextCommand {
 };
 
 /// The inputs of a report. The referenced objects are borrowed and are not retained.
-struct RunPage {
+struct RunReportInput {
   const Style& style;
   const Scenario& scenario;
   const RunResult& result;
   const RunRecord& record;  ///< Record of `result`, with wall-clock time set.
-  const std::vector<Blame>& blames;  ///< Empty if fault necessity was not analyzed.
+  const std::vector<FaultAttribution>& blames;  ///< Empty if fault necessity was not analyzed.
   const std::vector<NextCommand>& commands;
   std::string small;  ///< Description of the minimal counterexample; may be empty.
 };
@@ -35,7 +35,7 @@ std::string header_text(const Style& style, const Scenario& scenario, const RunR
 
 /// Returns the full report, which ends in a newline. It is at most 100 columns wide and about 40
 /// lines long.
-std::string run_page(const RunPage& page);
+std::string run_page(const RunReportInput& page);
 
 /// Returns the record's warnings as "warning[EVD001]: ..." lines, or an empty string if it has
 /// none.

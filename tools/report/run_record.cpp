@@ -109,7 +109,7 @@ void read_lists(const Json& json, RunRecord& record) {
     record.faults.back().has_acted = line.value("has_acted", true);
   }
   record.fault_effects = fault_effects_from_json(json);
-  record.marks = json.value("marks", std::vector<std::string>());
+  record.failpoints = json.value("marks", std::vector<std::string>());
   if (json.contains("findings")) {
     for (const Json& finding : json["findings"]) {
       record.findings.push_back({finding.at("title"), finding.at("lines")});
@@ -208,7 +208,7 @@ RunRecord record_of(const Scenario& scenario, const RunResult& result) {
     record.faults.back().has_acted = fault.has_acted;
   }
   record.fault_effects = result.fault_effects;
-  record.marks.assign(result.marks.begin(), result.marks.end());
+  record.failpoints.assign(result.failpoints.begin(), result.failpoints.end());
   record.findings = result.findings;
   record.warnings = result.warnings;
   record.unused_overrides = result.unused_overrides;
@@ -274,7 +274,7 @@ Json to_json(const RunRecord& record) {
   json["ok"] = record.ok;
   json["checks"] = checks_json(record);
   add_faults_json(record, json);
-  if (!record.marks.empty()) json["marks"] = record.marks;
+  if (!record.failpoints.empty()) json["marks"] = record.failpoints;
   for (const protocols::Finding& finding : record.findings) {
     json["findings"].push_back({{"title", finding.title}, {"lines", finding.lines}});
   }

@@ -84,7 +84,7 @@ struct RunRecord {
   std::vector<CheckLine> checks;
   std::vector<FaultLine> faults;
   std::vector<FaultEffect> fault_effects;
-  std::vector<std::string> marks;  ///< Failpoints that were reached.
+  std::vector<std::string> failpoints;  ///< Failpoints that were reached.
   std::vector<protocols::Finding> findings;
   std::vector<Number> numbers;  ///< Metrics; empty unless the events were analyzed.
   std::vector<std::string> warnings;

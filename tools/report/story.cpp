@@ -23,9 +23,9 @@ std::string time_cell(sim::Time time) {
 
 const std::string kTimeIndent(14, ' ');  // Same width as a time cell.
 
-std::string mended_word(const std::string& kind) {
-  const sim::FaultRow* row = sim::find_fault(kind);
-  return row == nullptr || row->mended.empty() ? "ended" : std::string(row->mended);
+std::string heal_verb_of(const std::string& kind) {
+  const sim::FaultSpec* row = sim::find_fault(kind);
+  return row == nullptr || row->heal_verb.empty() ? "ended" : std::string(row->heal_verb);
 }
 
 // Truncates randomly drawn durations for readability: "0s..295612121ns" becomes "0s..295ms".
@@ -41,10 +41,10 @@ std::string in_milliseconds(std::string text) {
 std::string fault_words(const sim::FaultRecord& fault) {
   const std::string text = in_milliseconds(fault.text);
   if (!fault.ended) return text;
-  return text + ", " + mended_word(fault.kind) + ' ' + clock_text(*fault.ended);
+  return text + ", " + heal_verb_of(fault.kind) + ' ' + clock_text(*fault.ended);
 }
 
-std::string fault_line(const Style& style, const sim::FaultRecord& fault, const Blame* blame) {
+std::string fault_line(const Style& style, const sim::FaultRecord& fault, const FaultAttribution* blame) {
   constexpr std::size_t kNeedColumns = 12;
   const std::string text = fault_words(fault);
   if (blame == nullptr) return hanging(time_cell(fault.began), text);
@@ -61,9 +61,9 @@ std::string fault_line(const Style& style, const sim::FaultRecord& fault, const 
   return out;
 }
 
-const Blame* blame_of(const std::vector<Blame>& blames, const std::string& id) {
+const FaultAttribution* blame_of(const std::vector<FaultAttribution>& blames, const std::string& id) {
   const auto blame =
-      std::find_if(blames.begin(), blames.end(), [&](const Blame& each) { return each.id == id; });
+      std::find_if(blames.begin(), blames.end(), [&](const FaultAttribution& each) { return each.id == id; });
   return blame == blames.end() ? nullptr : &*blame;
 }
 
@@ -101,7 +101,7 @@ bool holds_at(const std::vector<RoleChange>& roles, std::size_t index, sim::Time
 
 // Returns the indices of the role changes worth printing: roles (such as leader) still held when
 // the window opened, and all changes within the window. Changes to the initial role are omitted.
-std::vector<std::size_t> telling_roles(const std::vector<RoleChange>& roles, const Window& window) {
+std::vector<std::size_t> relevant_roles(const std::vector<RoleChange>& roles, const Window& window) {
   std::vector<std::size_t> telling;
   for (std::size_t i = 0; i < roles.size() && roles[i].time <= window.end; ++i) {
     if (roles[i].role == roles.front().role) continue;
@@ -118,7 +118,7 @@ std::vector<const sim::FaultRecord*> faults_until(const RunResult& result, sim::
   for (const sim::FaultRecord& fault : result.faults) {
     if (fault.began > end) {
       ++*later;
-    } else if (fault.befell_somebody) {
+    } else if (fault.affected_any_node) {
       faults.push_back(&fault);
     }
   }
@@ -146,12 +146,12 @@ Window window_of(const RunResult& result, const CheckResult& check) {
 }
 
 std::string faults_text(const Style& style, const RunResult& result, const Window& window,
-                        const std::vector<Blame>& blames, std::size_t lines_max) {
+                        const std::vector<FaultAttribution>& blames, std::size_t lines_max) {
   std::size_t later = 0;
   std::vector<const sim::FaultRecord*> faults = faults_until(result, window.end, &later);
   if (faults.empty()) return {};
   const auto is_needed = [&](const sim::FaultRecord* fault) {
-    const Blame* blame = blame_of(blames, fault->id);
+    const FaultAttribution* blame = blame_of(blames, fault->id);
     return blame != nullptr && blame->needed;
   };
   const auto others = std::stable_partition(faults.begin(), faults.end(), is_needed);
@@ -182,7 +182,7 @@ std::string faults_text(const Style& style, const RunResult& result, const Windo
 std::string roles_text(const RunResult& result, const CheckResult& check, const Window& window,
                        std::size_t lines_max) {
   if (result.roles.empty()) return {};
-  std::vector<std::size_t> telling = telling_roles(result.roles, window);
+  std::vector<std::size_t> telling = relevant_roles(result.roles, window);
   if (telling.size() > lines_max) {
     telling.erase(telling.begin(), telling.end() - static_cast<std::ptrdiff_t>(lines_max));
   }
@@ -205,7 +205,7 @@ std::string happenings_text(const Style& style, const RunResult& result, const W
                             std::size_t lines_max) {
   std::vector<std::pair<sim::Time, std::string>> lines;
   for (const sim::FaultRecord& fault : result.faults) {
-    if (fault.befell_somebody) lines.emplace_back(fault.began, fault_words(fault));
+    if (fault.affected_any_node) lines.emplace_back(fault.began, fault_words(fault));
   }
   for (const checkers::Operation& operation : result.history.operations()) {
     lines.emplace_back(at(operation.invoked_ns), operation_words(style, result.history, operation));

@@ -30,7 +30,7 @@ inline constexpr std::size_t kBlamedFaultsMax = 8;
 /// If `blames` is empty, necessity is not shown. Returns an empty string if there are no such
 /// faults.
 std::string faults_text(const Style& style, const RunResult& result, const Window& window,
-                        const std::vector<Blame>& blames, std::size_t lines_max);
+                        const std::vector<FaultAttribution>& blames, std::size_t lines_max);
 
 /// Returns a description such as "leader of term 5". `role_number` is the protocol's name for the
 /// number ("term"); if it is empty, the number is omitted.

@@ -260,18 +260,18 @@ std::uint64_t Tally::clean_seeds_needed() const {
   return rarest == 0 ? 0 : tools::clean_seeds_needed(rarest, run_);
 }
 
-std::string Tally::worth_text(const std::vector<std::string>& marks) const {
+std::string Tally::worth_text(const std::vector<std::string>& failpoints) const {
   if (const std::uint64_t needed = clean_seeds_needed(); needed > 1) {
     return "  once mended, " + counted(needed, "clean seed") + " in a row say so (95%)\n";
   }
   if (!is_clean() || vacuous() != 0) return "";
-  const std::string reached = listed("never reached", evidence_.never_reached(marks));
+  const std::string reached = listed("never reached", evidence_.never_reached(failpoints));
   const std::string bound =
       "  at most " + share_text(failure_bound(run_)) + " of all seeds fail (95%)\n";
   return reached.empty() ? bound : bound + hanging("  ", reached);
 }
 
-void Tally::add_worth(const std::vector<std::string>& marks, Json& json) const {
+void Tally::add_worth(const std::vector<std::string>& failpoints, Json& json) const {
   if (const std::uint64_t needed = clean_seeds_needed()) json["clean_seeds_needed"] = needed;
   if (const auto& effects = evidence_.fault_effects(); !effects.empty() && run_ > 1) {
     json["fault_effects"] = fault_effects_json(effects);
@@ -283,7 +283,7 @@ void Tally::add_worth(const std::vector<std::string>& marks, Json& json) const {
   } else {
     json["failure_bound"] = failure_bound(run_);
   }
-  json["never_reached"] = evidence_.never_reached(marks);
+  json["never_reached"] = evidence_.never_reached(failpoints);
   json["without_effect"] = evidence_.without_effect();
 }
 

@@ -97,11 +97,11 @@ class Tally {
   std::string text(const Style& style, std::int64_t wall_ns, bool interrupted) const;
   /// Returns the statistical note printed below the summary. If all seeds passed, it gives an upper
   /// bound on the failure rate and the gaps in coverage. If some failed, it gives the number of
-  /// passing seeds needed to confirm a fix. `marks` lists the protocol's failpoints. Returns an
+  /// passing seeds needed to confirm a fix. `failpoints` lists the protocol's failpoints. Returns an
   /// empty string for a search.
-  std::string worth_text(const std::vector<std::string>& marks) const;
+  std::string worth_text(const std::vector<std::string>& failpoints) const;
   /// Adds the data behind `worth_text()` to `json`.
-  void add_worth(const std::vector<std::string>& marks, Json& json) const;
+  void add_worth(const std::vector<std::string>& failpoints, Json& json) const;
 
  private:
   struct Warning {

@@ -25,33 +25,33 @@ std::string clock_text(std::span<const std::uint32_t> clock) {
 
 class TracePage {
  public:
-  TracePage(const RunResult& result, const TraceWish& wish)
+  TracePage(const RunResult& result, const TraceViewOptions& requested)
       : result_(result),
-        wish_(wish),
+        requested_(requested),
         causality_(result.events, result.node_names.size(),
-                   [&](const sim::TraceEvent& event) { return is_wished(event.kind); }) {}
+                   [&](const sim::TraceEvent& event) { return is_requested_kind(event.kind); }) {}
 
   std::string text() const {
-    if (wish_.between) return between_text(wish_.between->first, wish_.between->second);
-    if (wish_.history) return history_text(*wish_.history);
-    if (wish_.is_json) return json_lines();
+    if (requested_.between) return between_text(requested_.between->first, requested_.between->second);
+    if (requested_.history) return history_text(*requested_.history);
+    if (requested_.is_json) return json_lines();
     return legend() + events_text();
   }
 
  private:
-  bool is_wished(sim::EventKind kind) const {
-    return wish_.kinds.empty() || has(wish_.kinds, kind);
+  bool is_requested_kind(sim::EventKind kind) const {
+    return requested_.kinds.empty() || has(requested_.kinds, kind);
   }
   bool is_shown(std::uint64_t index) const {
     const sim::TraceEvent& event = result_.events[index - 1];
-    if (index < wish_.first || index > wish_.last || !is_wished(event.kind)) return false;
-    if (event.time < wish_.from || event.time > wish_.to) return false;
-    if (wish_.nodes.empty()) return true;
-    return event.node != sim::kNoNode && has(wish_.nodes, result_.node_names[event.node.value]);
+    if (index < requested_.first || index > requested_.last || !is_requested_kind(event.kind)) return false;
+    if (event.time < requested_.from || event.time > requested_.to) return false;
+    if (requested_.nodes.empty()) return true;
+    return event.node != sim::kNoNode && has(requested_.nodes, result_.node_names[event.node.value]);
   }
 
   std::string legend() const {
-    if (!wish_.is_causal) return "";
+    if (!requested_.is_causal) return "";
     std::string names;
     for (const std::string& name : result_.node_names) names += (names.empty() ? "" : ",") + name;
     return hanging("  ", "L: the Lamport time; [" + names +
@@ -85,9 +85,9 @@ class TracePage {
   std::string line(std::uint64_t index) const {
     std::string text = std::to_string(index);
     text = std::string(7 - std::min<std::size_t>(text.size(), 7), ' ') + text + "  ";
-    if (wish_.is_causal) text += padded(clocks(index), clock_columns());
+    if (requested_.is_causal) text += padded(clocks(index), clock_columns());
     const std::string event = sim::Trace::text(result_.events[index - 1], {&result_.node_names});
-    return wish_.is_whole ? text + event + '\n' : listed_line(text, event);
+    return requested_.is_whole ? text + event + '\n' : listed_line(text, event);
   }
 
   std::string clocks(std::uint64_t index) const {
@@ -111,8 +111,8 @@ class TracePage {
     if (first > second) std::swap(first, second);  // In a trace, causes precede their effects.
     std::string text = line(first) + line(second) + '\n';
     for (const std::uint64_t index : {first, second}) {
-      const std::string complaint = no_event_of_process(index);
-      if (!complaint.empty()) return text + complaint;
+      const std::string error_message = no_event_of_process(index);
+      if (!error_message.empty()) return text + error_message;
     }
     const auto number = [](std::uint64_t index) { return std::to_string(index); };
     const std::uint32_t process = result_.events[first - 1].node.value;
@@ -147,8 +147,8 @@ class TracePage {
   }
 
   std::string history_text(std::uint64_t index) const {
-    const std::string complaint = no_event_of_process(index);
-    if (!complaint.empty()) return line(index) + '\n' + complaint;
+    const std::string error_message = no_event_of_process(index);
+    if (!error_message.empty()) return line(index) + '\n' + error_message;
     std::string text;
     const std::vector<std::uint64_t> history = causality_.history(index);
     std::uint64_t shown = 0;
@@ -164,14 +164,14 @@ class TracePage {
   }
 
   const RunResult& result_;
-  const TraceWish& wish_;
+  const TraceViewOptions& requested_;
   const Causality causality_;
 };
 
 }  // namespace
 
-std::string trace_page(const RunResult& result, const TraceWish& wish) {
-  return TracePage(result, wish).text();
+std::string trace_page(const RunResult& result, const TraceViewOptions& requested) {
+  return TracePage(result, requested).text();
 }
 
 }  // namespace ordeal::tools

@@ -13,7 +13,7 @@
 namespace ordeal::tools {
 
 /// Filters and output options for `trace_page()`.
-struct TraceWish {
+struct TraceViewOptions {
   bool is_causal = false;  ///< Show Lamport timestamps and vector clocks.
   std::vector<sim::EventKind> kinds;  ///< Empty selects all kinds.
   std::vector<std::string> nodes;  ///< Empty selects all, even events without a node.
@@ -32,7 +32,7 @@ struct TraceWish {
 
 /// Returns the answer to the `between` or `history` query if either is set, and otherwise the
 /// selected events.
-/// REQUIRES: `result` has kept its events, and `wish` names only existing events and nodes.
-std::string trace_page(const RunResult& result, const TraceWish& wish);
+/// REQUIRES: `result` has kept its events, and `requested` names only existing events and nodes.
+std::string trace_page(const RunResult& result, const TraceViewOptions& requested);
 
 }  // namespace ordeal::tools

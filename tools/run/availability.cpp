@@ -5,44 +5,44 @@
 namespace ordeal::tools {
 namespace {
 
-constexpr sim::Duration kPatience = std::chrono::milliseconds(500);
+constexpr sim::Duration kSettleTimeout = std::chrono::milliseconds(500);
 constexpr sim::Duration kLongestWait = sim::Duration::max();
 constexpr sim::Duration kStart = std::chrono::seconds(1);
 
 // The interval between two consecutive responses, and the part of it in which clients waited
 // without being served.
-struct Silence {
+struct UnavailablePeriod {
   sim::Time began;
   sim::Time ended;
   std::optional<Outage> waited = {};
 };
 
 // Returns the longest wait that still counts as normal latency.
-sim::Duration patience_of(const std::vector<Waiting>& waits) {
+sim::Duration client_timeout_of(const std::vector<Waiting>& waits) {
   std::vector<sim::Duration> spans;
   for (const Waiting& wait : waits) {
     if (wait.is_served) spans.push_back(wait.ended - wait.began);
   }
-  if (spans.empty()) return kPatience;
+  if (spans.empty()) return kSettleTimeout;
   const auto median = spans.begin() + static_cast<std::ptrdiff_t>(spans.size() / 2);
   std::nth_element(spans.begin(), median, spans.end());
-  return std::max(kPatience, 3 * *median);
+  return std::max(kSettleTimeout, 3 * *median);
 }
 
-// Returns the gaps between responses that exceed `patience`, in chronological order. The first gap
+// Returns the gaps between responses that exceed `client_timeout`, in chronological order. The first gap
 // begins at the end of cluster startup and is included whatever its length.
-std::vector<Silence> silences_of(const std::vector<Waiting>& waits, sim::Time end,
-                                 sim::Duration patience) {
+std::vector<UnavailablePeriod> silences_of(const std::vector<Waiting>& waits, sim::Time end,
+                                 sim::Duration client_timeout) {
   std::vector<sim::Time> answers;
   for (const Waiting& wait : waits) {
     if (wait.is_served && wait.ended < end) answers.push_back(wait.ended);
   }
   answers.push_back(end);
   std::sort(answers.begin(), answers.end());
-  std::vector<Silence> silences;
+  std::vector<UnavailablePeriod> silences;
   sim::Time before = std::min(answers.front(), sim::Time{} + kStart);
   for (const sim::Time answer : answers) {
-    if (answer - before > patience || silences.empty()) silences.push_back({before, answer});
+    if (answer - before > client_timeout || silences.empty()) silences.push_back({before, answer});
     before = answer;
   }
   return silences;
@@ -57,11 +57,11 @@ std::optional<Outage> Availability::longest() const {
 
 Availability availability_of(const std::vector<Waiting>& waits, sim::Time end,
                              std::optional<sim::Duration> allowed) {
-  const sim::Duration patience = std::min(patience_of(waits), allowed.value_or(kLongestWait));
-  std::vector<Silence> silences = silences_of(waits, end, patience);
+  const sim::Duration client_timeout = std::min(client_timeout_of(waits), allowed.value_or(kLongestWait));
+  std::vector<UnavailablePeriod> silences = silences_of(waits, end, client_timeout);
   for (const Waiting& wait : waits) {
-    if (wait.is_served && wait.ended - wait.began <= patience) continue;
-    const auto is_over = [&](const Silence& silence) { return silence.ended <= wait.began; };
+    if (wait.is_served && wait.ended - wait.began <= client_timeout) continue;
+    const auto is_over = [&](const UnavailablePeriod& silence) { return silence.ended <= wait.began; };
     auto silence = std::partition_point(silences.begin(), silences.end(), is_over);
     for (; silence != silences.end() && silence->began < wait.ended; ++silence) {
       const Outage part{std::max(wait.began, silence->began), std::min(wait.ended, silence->ended)};
@@ -72,7 +72,7 @@ Availability availability_of(const std::vector<Waiting>& waits, sim::Time end,
   // A wait that began before the outage ended extends the outage until that wait ends, even if the
   // client was eventually served.
   for (const Waiting& wait : waits) {
-    const auto is_over = [&](const Silence& silence) { return silence.ended < wait.ended; };
+    const auto is_over = [&](const UnavailablePeriod& silence) { return silence.ended < wait.ended; };
     const auto silence = std::partition_point(silences.begin(), silences.end(), is_over);
     if (silence == silences.end() || !silence->waited) continue;
     Outage& all = *silence->waited;
@@ -80,8 +80,8 @@ Availability availability_of(const std::vector<Waiting>& waits, sim::Time end,
   }
   Availability found;
   found.measured = end - silences.front().began;
-  for (const Silence& silence : silences) {
-    if (!silence.waited || silence.waited->length() <= patience) continue;
+  for (const UnavailablePeriod& silence : silences) {
+    if (!silence.waited || silence.waited->length() <= client_timeout) continue;
     found.down += silence.waited->length();
     found.outages.push_back(*silence.waited);
   }

@@ -66,7 +66,7 @@ constexpr std::array<std::pair<std::string_view, FaultOutcome>, 7> kIdleOutcomes
 
 FaultOutcome outcome_of(const sim::FaultRecord& record) {
   if (record.has_acted) return FaultOutcome::took_effect;
-  if (!record.befell_somebody) return FaultOutcome::no_target;
+  if (!record.affected_any_node) return FaultOutcome::no_target;
   for (const auto& [kind, outcome] : kIdleOutcomes) {
     if (kind == record.kind) return outcome;
   }
@@ -111,7 +111,7 @@ std::vector<FaultEffect> requested_faults(const Scenario& scenario) {
 }
 
 // Returns "stall: n1, file: wal".
-std::string flow_text(const sim::FaultWords& words) {
+std::string flow_text(const sim::FaultFields& words) {
   std::string text;
   for (const auto& [key, value] : words) text += (text.empty() ? "" : ", ") + key + ": " + value;
   return text;

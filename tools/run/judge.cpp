@@ -36,8 +36,8 @@ RunVerdict run_verdict(checkers::Verdict verdict) {
 }
 
 // Verifies the verdict's certificate. If the verifier rejects it, the verdict becomes `broken`.
-void certify_verdict(checkers::Judge& judge, const checkers::Report& report, CheckResult& outcome) {
-  const checkers::Certification proof = certify(judge, report);
+void certify_verdict(checkers::HistoryChecker& history_checker, const checkers::Report& report, CheckResult& outcome) {
+  const checkers::Certification proof = certify(history_checker, report);
   outcome.certificate = certificate_text(proof);
   if (proof.verification.outcome != checkers::Verification::Outcome::kRefused) return;
   outcome.verdict = RunVerdict::broken;
@@ -111,10 +111,10 @@ CheckResult ask_checker(const Check& check, const Scenario& scenario, RunResult&
   CheckResult outcome;
   outcome.check = check;
   outcome.name = check.name;
-  const checkers::CheckerRow* row = checkers::find_checker(check.name);
+  const checkers::CheckerSpec* row = checkers::find_checker(check.name);
   sim::require(row != nullptr, "a scenario's checkers exist");
-  checkers::Judge judge(result.history, check_options_of(check, scenario.workload));
-  checkers::Report report = judge.ask(*row);
+  checkers::HistoryChecker history_checker(result.history, check_options_of(check, scenario.workload));
+  checkers::Report report = history_checker.ask(*row);
   if (relies_on_final_reads(report) && lacks_final_state(scenario, result)) {
     if (finds_only_missing_updates(report)) return unknown_final_state(check, scenario, result);
     if (!result.has_final_reads && !result.failure && report.verdict == checkers::Verdict::kValid) {
@@ -141,7 +141,7 @@ CheckResult ask_checker(const Check& check, const Scenario& scenario, RunResult&
       result.warnings.push_back(warning.code + ": " + warning.text);
     }
   }
-  if (check.verify) certify_verdict(judge, report, outcome);
+  if (check.verify) certify_verdict(history_checker, report, outcome);
   outcome.report = std::move(report);
   return outcome;
 }
@@ -206,14 +206,14 @@ checkers::CheckOptions check_options_of(const Check& check, const Workload& work
   return options;
 }
 
-void judge(const Scenario& scenario, RunResult& result) {
+void check_run(const Scenario& scenario, RunResult& result) {
   for (const Check& check : scenario.checks) {
     switch (check.kind) {
       case Check::Kind::checker:
         result.checks.push_back(ask_checker(check, scenario, result));
         break;
       case Check::Kind::available:
-        result.checks.push_back(judge_availability(scenario, check, result));
+        result.checks.push_back(check_availability(scenario, check, result));
         break;
       case Check::Kind::properties:
       case Check::Kind::property:
@@ -242,8 +242,8 @@ void find_borders(const Scenario& scenario, RunResult& result) {
     if (!check.report || (!is_violated && !check.check.border)) continue;
     const checkers::BorderLimits limits =
         check.check.border ? checkers::kWholeBorder : checkers::BorderLimits();
-    checkers::Judge judge(result.history, check_options_of(check.check, scenario.workload));
-    complete_border(judge, limits, *check.report);
+    checkers::HistoryChecker history_checker(result.history, check_options_of(check.check, scenario.workload));
+    complete_border(history_checker, limits, *check.report);
   }
 }
 

@@ -12,7 +12,7 @@ checkers::CheckOptions check_options_of(const Check& check, const Workload& work
 
 /// Runs the scenario's checks on the recorded run and fills in `result.checks`, `result.warnings`
 /// and `result.verdict`.
-void judge(const Scenario& scenario, RunResult& result);
+void check_run(const Scenario& scenario, RunResult& result);
 
 /// Adds the strongest satisfied and weakest violated consistency models to the report of each
 /// checker that found a violation or has `border` set. Unless `border` is set, the search is

@@ -20,7 +20,7 @@ std::string instant_text(sim::Time instant) {
 
 // Checks the uptime share and the longest outage against their limits. Returns a description of the
 // violation, or fills in `summary` and returns an empty string.
-std::string complain_of_time(const Check& check, const Availability& found, std::string& summary) {
+std::string describe_slow_recovery(const Check& check, const Availability& found, std::string& summary) {
   const std::uint64_t served = microseconds(found.measured - found.down);
   const std::uint64_t measured = microseconds(found.measured);
   const std::string share = measured == 0 ? "100.0%" : percent_text(served, measured);
@@ -50,8 +50,8 @@ std::string complain_of_time(const Check& check, const Availability& found, std:
 // A liveness violation: enough nodes were healthy for the whole time bound of the check, yet no
 // client was served during that time.
 struct BrokenPromise {
-  Outage outage;  // the part since the nodes in `whole` became healthy
-  std::vector<sim::NodeId> whole;
+  Outage outage;  // the part since the nodes in `healthy` became healthy
+  std::vector<sim::NodeId> healthy;
 };
 
 std::optional<BrokenPromise> broken_promise(const std::vector<Outage>& outages,
@@ -69,16 +69,16 @@ std::optional<BrokenPromise> broken_promise(const std::vector<Outage>& outages,
     std::ranges::sort(beginnings);
     for (const sim::Time begin : beginnings) {
       if (outage.ended - begin <= within) break;
-      std::vector<sim::NodeId> whole = whole_nodes(result.faults, machines, begin, begin + within);
-      if (whole.size() < result.nodes_needed) continue;
+      std::vector<sim::NodeId> healthy = healthy_nodes(result.faults, machines, begin, begin + within);
+      if (healthy.size() < result.nodes_needed) continue;
       if (gray_failure_of_leader(result, begin, begin + within) != nullptr) continue;
-      return {{{begin, outage.ended}, std::move(whole)}};
+      return {{{begin, outage.ended}, std::move(healthy)}};
     }
   }
   return std::nullopt;
 }
 
-void judge_promise(const Scenario& scenario, sim::Duration within, const RunResult& result,
+void check_promise(const Scenario& scenario, sim::Duration within, const RunResult& result,
                    CheckResult& outcome) {
   const Machines machines{scenario.nodes.size(), result.node_names.size()};
   const sim::Time end = sim::Time{} + result.simulated;
@@ -99,21 +99,21 @@ void judge_promise(const Scenario& scenario, sim::Duration within, const RunResu
     }
     return;
   }
-  std::vector<std::string> whole;
-  for (const sim::NodeId node : broken->whole) whole.push_back(result.node_names[node.value]);
+  std::vector<std::string> healthy;
+  for (const sim::NodeId node : broken->healthy) healthy.push_back(result.node_names[node.value]);
   outcome.verdict = RunVerdict::violation;
   outcome.code = kPromiseCode;
   outcome.outage = broken->outage;
   outcome.title = "nobody was served for " + sim::seconds_text(broken->outage.length()) +
                   ", from " + instant_text(broken->outage.began) + " on, though " +
-                  enumerated(whole) + " were whole: " + scenario.protocol +
+                  enumerated(healthy) + " were whole: " + scenario.protocol +
                   " promises to serve with " + needed + ", and " + sim::duration_text(within) +
                   " are allowed";
 }
 
 }  // namespace
 
-CheckResult judge_availability(const Scenario& scenario, const Check& check,
+CheckResult check_availability(const Scenario& scenario, const Check& check,
                                const RunResult& result) {
   CheckResult outcome;
   outcome.check = check;
@@ -130,12 +130,12 @@ CheckResult judge_availability(const Scenario& scenario, const Check& check,
   // The share applies to all of time.run, so it is unknown if the run ended earlier.
   Check applicable = check;
   if (result.simulated < scenario.run_time) applicable.at_least_percent = 0;
-  outcome.title = complain_of_time(applicable, found, outcome.summary);
+  outcome.title = describe_slow_recovery(applicable, found, outcome.summary);
   if (!outcome.title.empty()) {
     outcome.verdict = RunVerdict::violation;
     outcome.code = kOutageCode;
   } else if (check.served_within) {
-    judge_promise(scenario, *check.served_within, result, outcome);
+    check_promise(scenario, *check.served_within, result, outcome);
   }
   return outcome;
 }

@@ -1,7 +1,7 @@
 #pragma once
 // The check `available` demands two things. Clients are served for a share of the time, whatever
 // faults there were. And they are served soon while as many nodes are whole as the protocol needs
-// (Room::serves_with): an outage with fewer nodes is no violation, and neither is one that the
+// (ProtocolSpec::serves_with): an outage with fewer nodes is no violation, and neither is one that the
 // protocol's LeaderCondition excludes.
 
 #include "tools/run/run.hpp"
@@ -15,7 +15,7 @@ inline constexpr const char* kPromiseCode = "AVL002";  ///< liveness violation
 
 /// Evaluates `check` on a finished run. The result is inconclusive if no client issued a request.
 /// REQUIRES: `check` has kind `available`, and `result` comes from a run of `scenario`.
-CheckResult judge_availability(const Scenario& scenario, const Check& check,
+CheckResult check_availability(const Scenario& scenario, const Check& check,
                                const RunResult& result);
 
 }  // namespace ordeal::tools

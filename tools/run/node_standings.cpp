@@ -48,8 +48,8 @@ std::vector<std::string> NodeStandings::lines() const {
 }
 
 std::vector<std::string> standings_at(sim::Time instant, const Scenario& scenario,
-                                      const protocols::Room& room, const RunOptions& options) {
-  NodeStandings standings(room);
+                                      const protocols::ProtocolSpec& spec, const RunOptions& options) {
+  NodeStandings standings(spec);
   sim::World* world = nullptr;
   RunOptions until = options;
   until.on_event = [&](std::uint64_t, const sim::TraceEvent& event, sim::NodeNames names) {
@@ -57,14 +57,14 @@ std::vector<std::string> standings_at(sim::Time instant, const Scenario& scenari
   };
   until.on_world = [&, others = options.on_world](sim::World* made) {
     world = made;
-    if (made != nullptr && room.watch_states) {
-      room.watch_states(*made, [&](const sim::Node& node, const auto& rows) {
+    if (made != nullptr && spec.watch_states) {
+      spec.watch_states(*made, [&](const sim::Node& node, const auto& rows) {
         standings.set_state(node.id(), rows);
       });
     }
     if (others) others(made);
   };
-  OngoingRun run(scenario, room, until);
+  OngoingRun run(scenario, spec, until);
   run.go_to(instant);
   std::vector<std::string> names;
   for (std::uint32_t id = 0; id < world->node_count(); ++id) {

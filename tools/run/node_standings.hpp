@@ -15,7 +15,7 @@ namespace ordeal::tools {
 /// interest.
 class NodeStandings {
  public:
-  explicit NodeStandings(const protocols::Room& room) : role_number_(room.role_number) {}
+  explicit NodeStandings(const protocols::ProtocolSpec& spec) : role_number_(spec.role_number) {}
 
   void add(const sim::TraceEvent& event, sim::NodeNames names);
   /// Records the current state of `node`.
@@ -42,6 +42,6 @@ class NodeStandings {
 /// `NodeStandings::lines()`). They include the state that each node program reports through `State
 /// state() const`.
 std::vector<std::string> standings_at(sim::Time instant, const Scenario& scenario,
-                                      const protocols::Room& room, const RunOptions& options);
+                                      const protocols::ProtocolSpec& spec, const RunOptions& options);
 
 }  // namespace ordeal::tools

@@ -11,13 +11,13 @@ protocols::Settings draw_settings(const Scenario& scenario, sim::Decisions& deci
   return settings;
 }
 
-std::deque<protocols::Cluster> add_nodes(const Scenario& scenario, const protocols::Room& room,
+std::deque<protocols::Cluster> add_nodes(const Scenario& scenario, const protocols::ProtocolSpec& spec,
                                          protocols::Cluster& cluster) {
   sim::World& world = cluster.world;
   cluster.settings = draw_settings(scenario, world.decisions());
   for (std::uint32_t i = 0; i < scenario.nodes.size(); ++i) cluster.nodes.push_back({i});
   for (const sim::NodeId node : cluster.nodes) {
-    world.add_node(scenario.nodes[node.value], room.boot(cluster, node));
+    world.add_node(scenario.nodes[node.value], spec.boot(cluster, node));
   }
   std::deque<protocols::Cluster> versions;
   for (const NodeVersion& version : scenario.versions) {
@@ -25,7 +25,7 @@ std::deque<protocols::Cluster> add_nodes(const Scenario& scenario, const protoco
     other.variant = version.variant.value_or(cluster.variant);
     for (const auto& [setting, value] : version.settings) other.settings[setting] = value;
     for (const sim::NodeId node : cluster.nodes) {
-      world.add_version(node, version.name, room.boot(other, node));
+      world.add_version(node, version.name, spec.boot(other, node));
     }
     for (const std::string& node : version.nodes) {
       world.install(world.find(node)->id(), version.name);

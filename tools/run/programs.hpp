@@ -16,7 +16,7 @@ protocols::Settings draw_settings(const Scenario& scenario, sim::Decisions& deci
 /// and its world. Returns one copy of the cluster per software version. Node programs may refer to
 /// these copies, so the caller must keep them alive while the world runs.
 [[nodiscard]] std::deque<protocols::Cluster> add_nodes(const Scenario& scenario,
-                                                       const protocols::Room& room,
+                                                       const protocols::ProtocolSpec& spec,
                                                        protocols::Cluster& cluster);
 
 }  // namespace ordeal::tools

@@ -89,7 +89,7 @@ checkers::Invocation recorded_invocation(checkers::HistoryBuilder& history,
     return invocation;
   }
   invocation.key = history.values().string(operation.key);
-  if (protocols::row_of(operation).spelling != protocols::Spelling::key) {
+  if (protocols::row_of(operation).spelling != protocols::OperationSyntax::key) {
     invocation.input = Value::integer(operation.value);
   }
   if (operation.function == Function::cas) {

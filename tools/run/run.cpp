@@ -23,7 +23,7 @@ sim::WorldOptions world_options(const Scenario& scenario, const RunOptions& opti
   world.seed = options.seed;
   world.overrides = options.overrides;
   world.overrides.insert(scenario.overrides.begin(), scenario.overrides.end());
-  world.luck = scenario.luck;
+  world.randomness = scenario.randomness;
   world.answers = options.answers;
   world.network = scenario.network;
   world.disk = scenario.disk;
@@ -56,7 +56,7 @@ std::vector<sim::PlannedFault> plan_faults(const Scenario& scenario, sim::World&
 }
 
 // Ends the fault phase: heals all faults, resumes paused nodes and restarts crashed nodes.
-void mend_everything(sim::World& world, sim::FaultDriver& faults,
+void heal_all_faults(sim::World& world, sim::FaultDriver& faults,
                      const std::vector<sim::NodeId>& nodes) {
   faults.end_all();
   for (const sim::NodeId node : nodes) {
@@ -71,27 +71,27 @@ void mend_everything(sim::World& world, sim::FaultDriver& faults,
 // constructed; they must be destroyed in reverse order.
 class OngoingRun::Run {
  public:
-  Run(const Scenario& scenario, const protocols::Room& room, const RunOptions& options)
+  Run(const Scenario& scenario, const protocols::ProtocolSpec& spec, const RunOptions& options)
       : scenario_(scenario),
         options_(options),
-        role_number_(room.role_number),
+        role_number_(spec.role_number),
         world_(world_options(scenario, options)),
         cluster_{world_, {}, scenario.variant, {}} {
     if (options.list_decisions) world_.decisions().listen();
-    versions_ = add_nodes(scenario, room, cluster_);
+    versions_ = add_nodes(scenario, spec, cluster_);
     const std::size_t nodes = scenario.nodes.size();
-    nodes_needed_ = room.serves_with ? room.serves_with(cluster_.settings, nodes) : nodes;
-    if (room.leader_condition) leader_condition_ = room.leader_condition(cluster_.settings);
-    if (room.furnish) room.furnish(cluster_);
-    if (room.properties) properties_ = room.properties(cluster_);
-    if (room.client) workload_ = std::make_unique<WorkloadDriver>(cluster_, room, scenario);
+    nodes_needed_ = spec.serves_with ? spec.serves_with(cluster_.settings, nodes) : nodes;
+    if (spec.leader_condition) leader_condition_ = spec.leader_condition(cluster_.settings);
+    if (spec.add_auxiliary_nodes) spec.add_auxiliary_nodes(cluster_);
+    if (spec.properties) properties_ = spec.properties(cluster_);
+    if (spec.client) workload_ = std::make_unique<WorkloadDriver>(cluster_, spec, scenario);
     if (workload_ && options.list_decisions) workload_->listen();
     set_clocks(scenario, world_);
     std::vector<sim::PlannedFault> plan = plan_faults(scenario, world_, options.seed, skipped_);
     if (options.list_decisions) plan_ = plan;
     faults_ = std::make_unique<sim::FaultDriver>(world_, cluster_.nodes, std::move(plan));
     if (!scenario.steps.empty()) {
-      script_ = std::make_unique<Script>(cluster_, room, scenario, workload_.get(), *faults_);
+      script_ = std::make_unique<Script>(cluster_, spec, scenario, workload_.get(), *faults_);
     }
     world_.watch_roles([this](sim::Node& node) {
       roles_.push_back(
@@ -130,7 +130,7 @@ class OngoingRun::Run {
     }
   }
 
-  void change_luck(std::uint64_t seed) {
+  void change_seed(std::uint64_t seed) {
     faults_->redraw(sim::redraw_faults(world_.decisions(), scenario_.nodes, scenario_.random_faults,
                                        scenario_.run_time, world_.now(), seed));
   }
@@ -155,7 +155,7 @@ class OngoingRun::Run {
     if (script_) result.operations_stated = script_->stated_count();
     add_faults(result);
     result.roles = std::move(roles_);
-    result.marks.insert(world_.marks().begin(), world_.marks().end());
+    result.failpoints.insert(world_.failpoints().begin(), world_.failpoints().end());
     result.role_number = role_number_;
     result.nodes_needed = nodes_needed_;
     result.leader_condition = leader_condition_;
@@ -217,9 +217,9 @@ class OngoingRun::Run {
   }
   bool end_faults() {
     if (script_) script_->finish();
-    if (properties_ && !world_.failure()) properties_->before_mending();
+    if (properties_ && !world_.failure()) properties_->before_healing();
     if (world_.failure() || scenario_.recovery_time == sim::Duration::zero()) return false;
-    mend_everything(world_, *faults_, cluster_.nodes);
+    heal_all_faults(world_, *faults_, cluster_.nodes);
     if (workload_) workload_->wind_down();
     return true;
   }
@@ -330,9 +330,9 @@ const CheckResult* RunResult::leading_check() const {
   return nullptr;
 }
 
-OngoingRun::OngoingRun(const Scenario& scenario, const protocols::Room& room,
+OngoingRun::OngoingRun(const Scenario& scenario, const protocols::ProtocolSpec& spec,
                        const RunOptions& options)
-    : scenario_(scenario), options_(options), run_(std::make_unique<Run>(scenario, room, options)) {
+    : scenario_(scenario), options_(options), run_(std::make_unique<Run>(scenario, spec, options)) {
   if (options.on_world) options.on_world(&run_->world());
   run_->start();
 }
@@ -341,7 +341,7 @@ OngoingRun::~OngoingRun() = default;
 
 void OngoingRun::go_to(sim::Time instant) { run_->go_to(instant); }
 
-void OngoingRun::change_luck(std::uint64_t seed) { run_->change_luck(seed); }
+void OngoingRun::change_seed(std::uint64_t seed) { run_->change_seed(seed); }
 
 bool OngoingRun::has_broken(std::string_view property) const { return run_->has_broken(property); }
 
@@ -350,16 +350,16 @@ RunResult OngoingRun::finish() {
   if (options_.on_world) options_.on_world(nullptr);
   RunResult result = run_->result();
   if (options_.part != RunPart::all) return result;
-  judge(scenario_, result);
+  check_run(scenario_, result);
   const bool passed = result.verdict == RunVerdict::pass;
   std::ranges::move(no_effect_warnings(scenario_, result.fault_effects, passed),
                     std::back_inserter(result.warnings));
   return result;
 }
 
-RunResult run_scenario(const Scenario& scenario, const protocols::Room& room,
+RunResult run_scenario(const Scenario& scenario, const protocols::ProtocolSpec& spec,
                        const RunOptions& options) {
-  return OngoingRun(scenario, room, options).finish();
+  return OngoingRun(scenario, spec, options).finish();
 }
 
 bool meets(const Expectation& expectation, const RunResult& result) {
@@ -373,9 +373,9 @@ bool meets(const Expectation& expectation, const RunResult& result) {
   });
 }
 
-std::vector<Blame> blame_faults(const Scenario& scenario, const protocols::Room& room,
+std::vector<FaultAttribution> blame_faults(const Scenario& scenario, const protocols::ProtocolSpec& spec,
                                 const RunResult& result, const RunOptions& options) {
-  std::vector<Blame> blames;
+  std::vector<FaultAttribution> blames;
   const CheckResult* found = result.leading_check();
   if (found == nullptr || result.verdict != RunVerdict::violation) return blames;
   // All properties share one code, so a property is identified by its name.
@@ -386,7 +386,7 @@ std::vector<Blame> blame_faults(const Scenario& scenario, const protocols::Room&
     without.on_event = nullptr;
     without.list_decisions = false;
     without.overrides["faults/" + fault.id + "/happens"] = "false";
-    blames.push_back({fault.id, !meets(same, run_scenario(scenario, room, without))});
+    blames.push_back({fault.id, !meets(same, run_scenario(scenario, spec, without))});
   }
   return blames;
 }

@@ -118,7 +118,7 @@ struct RunResult {
   std::vector<sim::FaultRecord> faults;
   std::vector<FaultEffect> fault_effects;  ///< of every requested fault, begun or not
   std::vector<RoleChange> roles;
-  std::set<std::string> marks;  ///< failpoints that were reached
+  std::set<std::string> failpoints;  ///< failpoints that were reached
   std::vector<CheckResult> checks;
   std::vector<protocols::Property> properties;  ///< all properties, even unchecked ones
   std::vector<protocols::Finding> findings;  ///< diagnostics from the protocol
@@ -132,7 +132,7 @@ struct RunResult {
   std::vector<sim::TraceEvent> events;  ///< only with `keep_events`
   /// causal chain of a property violation, most recent event first
   std::vector<sim::TraceEvent> causes;
-  std::vector<sim::AskedDecision> decisions;  ///< only with `list_decisions`
+  std::vector<sim::DecisionRecord> decisions;  ///< only with `list_decisions`
   std::vector<sim::PlannedFault> plan;  ///< likewise; includes random faults
   std::vector<Step> asked;  ///< likewise; the workload's requests
   std::vector<std::string> unused_overrides;
@@ -148,7 +148,7 @@ struct RunResult {
 class OngoingRun {
  public:
   /// Starts a run. The arguments are as for run_scenario() and must outlive this object.
-  OngoingRun(const Scenario& scenario, const protocols::Room& room, const RunOptions& options);
+  OngoingRun(const Scenario& scenario, const protocols::ProtocolSpec& spec, const RunOptions& options);
   OngoingRun(const OngoingRun&) = delete;
   OngoingRun& operator=(const OngoingRun&) = delete;
   ~OngoingRun();
@@ -157,7 +157,7 @@ class OngoingRun {
   void go_to(sim::Time instant);
   /// Derives all later decisions from `seed`: delays, event order, client requests, and random
   /// faults that have not begun yet. Values fixed by the scenario or an override are unchanged.
-  void change_luck(std::uint64_t seed);
+  void change_seed(std::uint64_t seed);
   /// Returns true if the named `always` property has been violated. Such a violation is permanent.
   bool has_broken(std::string_view property) const;
   /// Runs to the end and returns the result. Call at most once.
@@ -172,7 +172,7 @@ class OngoingRun {
 
 /// Runs `scenario` to the end and returns the result.
 /// REQUIRES: load_scenario() accepted `scenario` for this protocol.
-RunResult run_scenario(const Scenario& scenario, const protocols::Room& room,
+RunResult run_scenario(const Scenario& scenario, const protocols::ProtocolSpec& spec,
                        const RunOptions& options);
 
 /// Returns true if the result of a single run satisfies the scenario's `expect`. In a sweep over
@@ -181,13 +181,13 @@ bool meets(const Expectation& expectation, const RunResult& result);
 
 /// Whether a fault is necessary for a violation. `needed` is true if the run without the fault (its
 /// decision `faults/<id>/happens` overridden) no longer ends in a violation with the same code.
-struct Blame {
+struct FaultAttribution {
   std::string id;
   bool needed = false;
 };
 /// Repeats the run once per fault in `result`, each time without that fault, to find the faults
 /// that the violation needs. Returns an empty list if `result` is not a violation.
-std::vector<Blame> blame_faults(const Scenario& scenario, const protocols::Room& room,
+std::vector<FaultAttribution> blame_faults(const Scenario& scenario, const protocols::ProtocolSpec& spec,
                                 const RunResult& result, const RunOptions& options);
 
 }  // namespace ordeal::tools

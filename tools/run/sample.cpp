@@ -122,7 +122,7 @@ class LoneObject {
 
 checkers::History sample_history(const Scenario& scenario) {
   sim::World world{sim::WorldOptions{}};
-  Asker asker{world.add_node("c1")};
+  RequestContext asker{world.add_node("c1")};
   LoneObject object;
   checkers::HistoryBuilder history;
   const auto generator = find_workload(scenario.workload.kind)->make(scenario.workload, 1);
@@ -159,7 +159,7 @@ checkers::History sample_history(const Scenario& scenario) {
   return history.finish();
 }
 
-std::string why_not_judged(const checkers::History& sample, const Scenario& scenario,
+std::string why_not_checked(const checkers::History& sample, const Scenario& scenario,
                            const Check& check) {
   if (checkers::shows_nothing(sample)) return "";
   // Scripts pass locks between clients, which the single-client sample cannot represent.
@@ -170,18 +170,18 @@ std::string why_not_judged(const checkers::History& sample, const Scenario& scen
   // The reference object cannot predict the results of protocol-specific operations.
   const auto functions = find_workload(scenario.workload.kind)->functions;
   if (std::ranges::find(functions, Function::other) != functions.end()) return "";
-  checkers::Judge judge(sample, check_options_of(check, scenario.workload));
-  const checkers::Report report = judge.ask(*checkers::find_checker(check.name));
+  checkers::HistoryChecker history_checker(sample, check_options_of(check, scenario.workload));
+  const checkers::Report report = history_checker.ask(*checkers::find_checker(check.name));
   if (report.verdict == checkers::Verdict::kValid || report.exhausted) return "";
   return report.refusal.empty() ? report.title : report.refusal;
 }
 
 std::vector<std::string> checkers_for(const checkers::History& sample, const Scenario& scenario) {
   std::vector<std::string> names;
-  for (const checkers::CheckerRow& row : checkers::checkers()) {
+  for (const checkers::CheckerSpec& row : checkers::checkers()) {
     Check check;
     check.name = row.name;
-    if (row.fits(sample) && why_not_judged(sample, scenario, check).empty())
+    if (row.fits(sample) && why_not_checked(sample, scenario, check).empty())
       names.push_back(check.name);
   }
   return names;

@@ -17,7 +17,7 @@ checkers::History sample_history(const Scenario& scenario);
 
 /// Returns the reason why the checker of `check` does not accept `sample`, or an empty string if
 /// the checker can be used for this scenario.
-std::string why_not_judged(const checkers::History& sample, const Scenario& scenario,
+std::string why_not_checked(const checkers::History& sample, const Scenario& scenario,
                            const Check& check);
 
 /// Returns the names of the checkers that support `sample`.

@@ -36,17 +36,17 @@ std::string ended_text(const protocols::Operation& operation, const protocols::O
 
 }  // namespace
 
-Script::Script(const protocols::Cluster& cluster, const protocols::Room& room,
+Script::Script(const protocols::Cluster& cluster, const protocols::ProtocolSpec& spec,
                const Scenario& scenario, WorkloadDriver* workload, sim::FaultDriver& faults)
     : cluster_(cluster),
-      room_(room),
+      spec_(spec),
       scenario_(scenario),
       workload_(workload),
       faults_(faults),
       world_(cluster.world) {
   const auto has_command = [](const Step& step) { return step.kind == StepKind::operate; };
   if (std::any_of(scenario.steps.begin(), scenario.steps.end(), has_command)) {
-    desk_ = &world_.add_node(std::string(kOperator));
+    admin_ = &world_.add_node(std::string(kOperator));
   }
 }
 
@@ -63,7 +63,7 @@ void Script::on_machine(sim::NodeId id) {
 }
 
 void Script::start() {
-  if (desk_ != nullptr) world_.start(desk_->id());
+  if (admin_ != nullptr) world_.start(admin_->id());
   watch();
   poke();
 }
@@ -72,14 +72,14 @@ void Script::start() {
 // failpoint.
 void Script::watch() {
   bool messages = false;
-  bool marks = false;
+  bool failpoints = false;
   bool roles = false;
   for (const Step& step : scenario_.steps) {
     if (step.kind == StepKind::deliver) messages = true;
     if (step.kind != StepKind::until) continue;
-    marks = marks || step.until == UntilKind::mark;
+    failpoints = failpoints || step.until == UntilKind::failpoint;
     roles = roles || step.until == UntilKind::role;
-    messages = messages || (step.until != UntilKind::mark && step.until != UntilKind::role);
+    messages = messages || (step.until != UntilKind::failpoint && step.until != UntilKind::role);
   }
   if (workload_ != nullptr) {
     for (std::size_t i = 0; i < workload_->client_count(); ++i) {
@@ -90,12 +90,12 @@ void Script::watch() {
     });
   }
   if (messages) {
-    world_.network().watch_messages([this](sim::MessageMoment moment, std::string_view type,
+    world_.network().watch_messages([this](sim::MessagePhase moment, std::string_view type,
                                            sim::NodeId from,
                                            sim::NodeId to) { on_message(moment, type, from, to); });
   }
-  if (marks) {
-    world_.watch_marks([this](std::string_view mark, sim::NodeId node) { on_mark(mark, node); });
+  if (failpoints) {
+    world_.watch_failpoints([this](std::string_view failpoint, sim::NodeId node) { on_failpoint(failpoint, node); });
   }
   if (roles) {
     world_.watch_roles([this](sim::Node&) {
@@ -134,7 +134,7 @@ void Script::go_on(bool in_a_step) {
 // Starts the step if necessary, and returns true once it is complete. May be called repeatedly.
 bool Script::attempt(const Step& step, bool in_a_step) {
   const bool is_new = !std::exchange(progress_.is_begun, true);
-  if (is_new) tell(step, in_a_step);
+  if (is_new) trace_step(step, in_a_step);
   switch (step.kind) {
     case StepKind::perform:
     case StepKind::begin:
@@ -158,13 +158,13 @@ bool Script::attempt(const Step& step, bool in_a_step) {
       }
       return world_.now() >= progress_.due;
     case StepKind::end:
-      faults_.mend(step.name);
+      faults_.heal_fault(step.name);
       return true;
     case StepKind::operate:
       if (is_new) operate(step);
       return !step.is_awaited || has_obeyed(step);
     case StepKind::fault:
-      faults_.befall(step.fault, in_a_step);
+      faults_.inject_fault(step.fault, in_a_step);
       return true;
   }
   return true;
@@ -172,7 +172,7 @@ bool Script::attempt(const Step& step, bool in_a_step) {
 
 // Records the step in the trace. It becomes the current event and the cause of the step's effects.
 // Within a node's event the step is only recorded, because that event continues afterwards.
-void Script::tell(const Step& step, bool in_a_step) {
+void Script::trace_step(const Step& step, bool in_a_step) {
   sim::Kernel& kernel = world_.kernel();
   const std::string text = "step " + std::to_string(next_ + 1) + " " + step_text(step);
   if (in_a_step) {
@@ -245,7 +245,7 @@ bool Script::has_ended(const Step& step) {
 
 // Messages and failpoints
 
-sim::MessagePattern Script::pattern_of(const MessageWords& words) const {
+sim::MessagePattern Script::pattern_of(const MessageSelector& words) const {
   sim::MessagePattern pattern;
   if (words.type != "all") pattern.type = words.type;
   if (const sim::Node* from = world_.find(words.from)) pattern.from = {from->id()};
@@ -277,23 +277,23 @@ bool Script::has_happened(const Step& step) {
       });
     case UntilKind::sent:
     case UntilKind::delivered:
-    case UntilKind::mark:
+    case UntilKind::failpoint:
       return progress_.seen >= step.nth;
   }
   return true;
 }
 
-void Script::on_message(sim::MessageMoment moment, std::string_view type, sim::NodeId from,
+void Script::on_message(sim::MessagePhase moment, std::string_view type, sim::NodeId from,
                         sim::NodeId to) {
   const Step* step = present();
   if (step == nullptr || !progress_.is_begun) return;
-  const bool is_held = moment == sim::MessageMoment::held;
+  const bool is_held = moment == sim::MessagePhase::held;
   if (is_held && (step->kind == StepKind::deliver || is_until(step, UntilKind::held))) {
     poke();
     return;
   }
   const UntilKind kind =
-      moment == sim::MessageMoment::sent ? UntilKind::sent : UntilKind::delivered;
+      moment == sim::MessagePhase::sent ? UntilKind::sent : UntilKind::delivered;
   if (is_held || !is_until(step, kind)) return;
   if (!pattern_of(step->message).matches(type, from, to)) return;
   if (++progress_.seen == step->nth) poke();
@@ -301,9 +301,9 @@ void Script::on_message(sim::MessageMoment moment, std::string_view type, sim::N
 
 // This is the only place where the script advances within a node's event, so that the next step
 // runs before the code after the failpoint.
-void Script::on_mark(std::string_view mark, sim::NodeId node) {
+void Script::on_failpoint(std::string_view failpoint, sim::NodeId node) {
   const Step* step = present();
-  if (!is_until(step, UntilKind::mark) || !progress_.is_begun || mark != step->name) return;
+  if (!is_until(step, UntilKind::failpoint) || !progress_.is_begun || failpoint != step->name) return;
   if (!step->node.empty() && step->node != world_.node(node).name()) return;
   if (++progress_.seen == step->nth) go_on(true);
 }
@@ -316,11 +316,11 @@ void Script::operate(const Step& step) {
     return;
   }
   is_operating_ = true;
-  desk_->spawn("operator", [this, &step] {
-    complaint_ = room_.operate(cluster_, *desk_, step.command);
+  admin_->spawn("operator", [this, &step] {
+    error_message_ = spec_.operate(cluster_, *admin_, step.command);
     is_operating_ = false;
-    if (!complaint_.empty() && !is_command_awaited(step)) {
-      break_run(step, complaint_);
+    if (!error_message_.empty() && !is_command_awaited(step)) {
+      break_run(step, error_message_);
       return;
     }
     poke();
@@ -339,11 +339,11 @@ bool Script::is_command_awaited(const Step& command) const {
 bool Script::has_obeyed(const Step& step) {
   if (is_operating_) return false;
   protocols::Outcome outcome;
-  outcome.ending = complaint_.empty() ? protocols::Ending::ok : protocols::Ending::fail;
-  outcome.error = complaint_;
+  outcome.ending = error_message_.empty() ? protocols::Ending::ok : protocols::Ending::fail;
+  outcome.error = error_message_;
   if (is_as_stated(step.result, {}, outcome)) return true;
   const bool is_plain = step.result.ending == protocols::Ending::ok;
-  break_run(step, is_plain ? complaint_
+  break_run(step, is_plain ? error_message_
                            : "was to end in " + result_text(step.result) + ", and ended in " +
                                  outcome_text(outcome));
   return false;

@@ -25,7 +25,7 @@ class Script {
   /// Adds the operator (admin client) node if a step needs it. `workload` is null for a protocol
   /// without clients.
   /// REQUIRES: the nodes and clients exist, and all arguments outlive the run.
-  Script(const protocols::Cluster& cluster, const protocols::Room& room, const Scenario& scenario,
+  Script(const protocols::Cluster& cluster, const protocols::ProtocolSpec& spec, const Scenario& scenario,
          WorkloadDriver* workload, sim::FaultDriver& faults);
   Script(const Script&) = delete;
   Script& operator=(const Script&) = delete;
@@ -61,7 +61,7 @@ class Script {
   /// event, which continues afterwards.
   void go_on(bool in_a_step);
   bool attempt(const Step& step, bool in_a_step);
-  void tell(const Step& step, bool in_a_step);
+  void trace_step(const Step& step, bool in_a_step);
   bool is_free(const Step& step) const;
   void begin_operation(const Step& step);
   bool has_ended(const Step& step);
@@ -72,23 +72,23 @@ class Script {
   bool has_obeyed(const Step& step);
   void poke(sim::Duration after = {});
   void watch();
-  void on_message(sim::MessageMoment moment, std::string_view type, sim::NodeId from,
+  void on_message(sim::MessagePhase moment, std::string_view type, sim::NodeId from,
                   sim::NodeId to);
-  void on_mark(std::string_view mark, sim::NodeId node);
+  void on_failpoint(std::string_view failpoint, sim::NodeId node);
   void break_run(const Step& step, const std::string& what);
-  sim::MessagePattern pattern_of(const MessageWords& words) const;
+  sim::MessagePattern pattern_of(const MessageSelector& words) const;
   std::size_t client_index(const std::string& name) const;
   const sim::Node& client_of(const Step& step) const;
   void on_machine(sim::NodeId id);
   const Step* present() const;
 
   const protocols::Cluster& cluster_;
-  const protocols::Room& room_;
+  const protocols::ProtocolSpec& spec_;
   const Scenario& scenario_;
   WorkloadDriver* workload_;
   sim::FaultDriver& faults_;
   sim::World& world_;
-  sim::Node* desk_ = nullptr;
+  sim::Node* admin_ = nullptr;
   std::size_t next_ = 0;
   std::uint64_t cause_ = 0;  // cause of the current action, when outside a node's event
   Progress progress_;
@@ -96,7 +96,7 @@ class Script {
   std::map<std::string, Ended> asked_;  // last operation, by client name
   std::uint64_t stated_ = 0;
   bool is_operating_ = false;
-  std::string complaint_;  // error of the last operator command; empty on success
+  std::string error_message_;  // error of the last operator command; empty on success
 };
 
 }  // namespace ordeal::tools

@@ -8,7 +8,7 @@ namespace {
 
 const sim::FaultRecord* find_record(const RunResult& result, const std::string& fault) {
   const auto found = std::ranges::find(result.faults, fault, &sim::FaultRecord::id);
-  return found == result.faults.end() || !found->befell_somebody ? nullptr : &*found;
+  return found == result.faults.end() || !found->affected_any_node ? nullptr : &*found;
 }
 
 std::map<std::string, std::string> roles_at(const RunResult& result,
@@ -20,7 +20,7 @@ std::map<std::string, std::string> roles_at(const RunResult& result,
   return roles;
 }
 
-std::string missing_fault(const Circumstance& one, const RunResult& result) {
+std::string missing_fault(const FailureCondition& one, const RunResult& result) {
   const sim::FaultRecord* record = find_record(result, one.name);
   if (record == nullptr) return "fault " + one.name + " befell nobody";
   const bool is_gate = record->kind == "hold" || record->kind == "drop";
@@ -44,13 +44,13 @@ bool breaks(const RunResult& result, const std::string& what) {
   });
 }
 
-std::string missing(const Circumstance& one, const RunResult& result) {
+std::string missing(const FailureCondition& one, const RunResult& result) {
   switch (one.kind) {
-    case Circumstance::Kind::fault:
+    case FailureCondition::Kind::fault:
       return missing_fault(one, result);
-    case Circumstance::Kind::mark:
-      return result.marks.contains(one.name) ? "" : "nobody reached the mark " + one.name;
-    case Circumstance::Kind::property: {
+    case FailureCondition::Kind::failpoint:
+      return result.failpoints.contains(one.name) ? "" : "nobody reached the mark " + one.name;
+    case FailureCondition::Kind::property: {
       const auto found = std::ranges::find(result.properties, one.name, &protocols::Property::name);
       const bool has_looks = found != result.properties.end() && found->looks > 0;
       return has_looks ? "" : one.name + " never came true, nor was it put to the test";
@@ -65,7 +65,7 @@ std::string missing_of_trigger(const Scenario& scenario, const RunResult& result
     const bool is_unknown = check.verdict == RunVerdict::inconclusive;
     if (is_unknown && check.name == scenario.guards->breaks) return check.title;
   }
-  for (const Circumstance& one : scenario.guards->reached) {
+  for (const FailureCondition& one : scenario.guards->reached) {
     if (std::string what = missing(one, result); !what.empty()) return what;
   }
   return "";

@@ -15,7 +15,7 @@ bool breaks(const RunResult& result, const std::string& what);
 
 /// Returns an empty string if the condition `one` held in the run, or else a description of the
 /// mismatch.
-std::string missing(const Circumstance& one, const RunResult& result);
+std::string missing(const FailureCondition& one, const RunResult& result);
 
 /// Returns the reason why the run did not exercise the regression. Returns an empty string if the
 /// run completed, the guarded check was conclusive, and every trigger condition held.

@@ -67,13 +67,13 @@ const sim::FaultRecord* gray_failure_of_leader(const RunResult& result, sim::Tim
   return nullptr;
 }
 
-std::vector<sim::NodeId> whole_nodes(const std::vector<sim::FaultRecord>& faults,
+std::vector<sim::NodeId> healthy_nodes(const std::vector<sim::FaultRecord>& faults,
                                      const Machines& machines, sim::Time begin, sim::Time end) {
   std::vector<const sim::FaultRecord*> active;
   std::vector<bool> is_victim(machines.all, false);
   for (const sim::FaultRecord& fault : faults) {
     const bool is_over = fault.ended && *fault.ended <= begin;
-    if (!fault.befell_somebody || is_over || fault.began >= end) continue;
+    if (!fault.affected_any_node || is_over || fault.began >= end) continue;
     if (fault.victims.nodes.empty() && fault.victims.links.empty()) return {};  // affects all
     active.push_back(&fault);
     for (const sim::NodeId victim : fault.victims.nodes) is_victim[victim.value] = true;
@@ -82,25 +82,25 @@ std::vector<sim::NodeId> whole_nodes(const std::vector<sim::FaultRecord>& faults
                 true) != is_victim.end()) {
     return {};
   }
-  std::vector<sim::NodeId> whole;
+  std::vector<sim::NodeId> healthy;
   for (std::size_t node = 0; node < machines.nodes; ++node) {
     bool reaches_clients = !is_victim[node];
     for (std::size_t client = machines.nodes; client < machines.all && reaches_clients; ++client) {
       reaches_clients = !is_touched(active, id_of(node), id_of(client));
     }
-    if (reaches_clients) whole.push_back(id_of(node));
+    if (reaches_clients) healthy.push_back(id_of(node));
   }
   // Repeatedly remove the node with the most faulty links. If a single node is isolated, this
   // removes exactly that node.
   while (true) {
     const auto bad_links = [&](sim::NodeId node) {
-      return std::ranges::count_if(whole, [&](sim::NodeId other) {
+      return std::ranges::count_if(healthy, [&](sim::NodeId other) {
         return other != node && is_touched(active, node, other);
       });
     };
-    const auto worst = std::ranges::max_element(whole, {}, bad_links);
-    if (worst == whole.end() || bad_links(*worst) == 0) return whole;
-    whole.erase(worst);
+    const auto worst = std::ranges::max_element(healthy, {}, bad_links);
+    if (worst == healthy.end() || bad_links(*worst) == 0) return healthy;
+    healthy.erase(worst);
   }
 }
 

@@ -23,7 +23,7 @@ struct Machines {
 /// the set is usually but not always the largest. A fault affects its targets until it is healed,
 /// or forever if it never is. Returns an empty set if a fault affects a client, because that
 /// client's waiting time says little about the nodes.
-std::vector<sim::NodeId> whole_nodes(const std::vector<sim::FaultRecord>& faults,
+std::vector<sim::NodeId> healthy_nodes(const std::vector<sim::FaultRecord>& faults,
                                      const Machines& machines, sim::Time begin, sim::Time end);
 
 /// Returns a fault that breaks the protocol's leader condition between `begin` and `end`: a gray

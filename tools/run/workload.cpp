@@ -33,17 +33,17 @@ bool marks_final_reads(const Scenario& scenario) {
 
 }  // namespace
 
-WorkloadDriver::WorkloadDriver(const protocols::Cluster& cluster, const protocols::Room& room,
+WorkloadDriver::WorkloadDriver(const protocols::Cluster& cluster, const protocols::ProtocolSpec& spec,
                                const Scenario& scenario)
-    : cluster_(cluster), room_(room), scenario_(scenario), world_(cluster.world) {
-  const WorkloadRow* row = find_workload(scenario.workload.kind);
+    : cluster_(cluster), spec_(spec), scenario_(scenario), world_(cluster.world) {
+  const WorkloadSpec* row = find_workload(scenario.workload.kind);
   sim::require(row != nullptr, "a scenario's workload is a row of the table");
   processes_.resize(static_cast<std::size_t>(scenario.clients.count));
   generator_ = row->make(scenario.workload, processes_.size());
   // Intern custom function names in the order of the mix, so that their ids do not depend on the
   // seed.
   if (std::ranges::find(row->functions, protocols::Function::other) != row->functions.end()) {
-    for (const MixRow& part : row->mix) history_.function(part.name);
+    for (const MixSpec& part : row->mix) history_.function(part.name);
   }
   std::int64_t number = 0;
   for (Process& process : processes_) {
@@ -241,7 +241,7 @@ void WorkloadDriver::renew(Process& process) {
     waits_.push_back({*process.waits_since, world_.now(), true});
     process.waits_since = world_.now();
   };
-  process.client = room_.client(cluster_, *process.machine, static_cast<int>(process.number),
+  process.client = spec_.client(cluster_, *process.machine, static_cast<int>(process.number),
                                 {scenario_.clients.timeout, scenario_.clients.retries, on_blocked});
 }
 

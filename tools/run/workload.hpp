@@ -38,7 +38,7 @@ class WorkloadDriver {
  public:
   /// Adds the client nodes.
   /// REQUIRES: the cluster's nodes exist.
-  WorkloadDriver(const protocols::Cluster& cluster, const protocols::Room& room,
+  WorkloadDriver(const protocols::Cluster& cluster, const protocols::ProtocolSpec& spec,
                  const Scenario& scenario);
   WorkloadDriver(const WorkloadDriver&) = delete;
   WorkloadDriver& operator=(const WorkloadDriver&) = delete;
@@ -106,7 +106,7 @@ class WorkloadDriver {
   void remember(const Process& process, const protocols::Operation& operation);
 
   const protocols::Cluster& cluster_;
-  const protocols::Room& room_;
+  const protocols::ProtocolSpec& spec_;
   const Scenario& scenario_;
   sim::World& world_;
   std::unique_ptr<Generator> generator_;

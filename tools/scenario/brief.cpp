@@ -28,10 +28,10 @@ std::size_t end_of(const Lines& lines, std::size_t begin) {
 
 }  // namespace
 
-std::string brief_text(const Scenario& scenario, const protocols::Room& room) {
+std::string brief_text(const Scenario& scenario, const protocols::ProtocolSpec& spec) {
   const std::string resolved = resolved_text(scenario);
   const auto says_the_same = [&](const Lines& lines) {
-    const LoadedScenario read = load_scenario_text("-", text_of(lines), {room});
+    const LoadedScenario read = load_scenario_text("-", text_of(lines), {spec});
     return read.scenario && read.scenario->resolved == resolved;
   };
   Lines lines;

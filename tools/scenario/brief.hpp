@@ -10,7 +10,7 @@ namespace ordeal::tools {
 
 /// Returns the resolved YAML without the sections and lines that the loader fills in by default.
 /// Loading the result yields the same scenario.
-/// REQUIRES: `scenario` uses the protocol `room`.
-std::string brief_text(const Scenario& scenario, const protocols::Room& room);
+/// REQUIRES: `scenario` uses the protocol `spec`.
+std::string brief_text(const Scenario& scenario, const protocols::ProtocolSpec& spec);
 
 }  // namespace ordeal::tools

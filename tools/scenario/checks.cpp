@@ -14,22 +14,22 @@ using Words = std::vector<std::string>;
 
 Words checker_names() {
   Words names;
-  for (const checkers::CheckerRow& row : checkers::checkers()) names.emplace_back(row.name);
+  for (const checkers::CheckerSpec& row : checkers::checkers()) names.emplace_back(row.name);
   return names;
 }
 
 // Returns the names of the protocol's properties under `settings`. They are only available by
 // constructing the properties, so this builds a world that is never run.
-Words property_names(const Reading& reading, const protocols::Settings& settings) {
+Words property_names(const ParseContext& reading, const protocols::Settings& settings) {
   Words names;
-  if (reading.room == nullptr || !reading.room->properties || !reading.nodes_are_known)
+  if (reading.spec == nullptr || !reading.spec->properties || !reading.nodes_are_known)
     return names;
   sim::World world{sim::WorldOptions{}};
   protocols::Cluster cluster{world, {}, reading.scenario.variant, settings};
   for (const std::string& node : reading.scenario.nodes) {
     cluster.nodes.push_back(world.add_node(node).id());
   }
-  const auto properties = reading.room->properties(cluster);
+  const auto properties = reading.spec->properties(cluster);
   if (!properties) return names;
   for (const protocols::Property& property : properties->all()) names.push_back(property.name);
   return names;
@@ -37,7 +37,7 @@ Words property_names(const Reading& reading, const protocols::Settings& settings
 
 // Returns the properties that exist for every value of each randomly chosen setting. A check on any
 // other property would be skipped in some runs and silently pass.
-Words property_names(const Reading& reading) {
+Words property_names(const ParseContext& reading) {
   Words names = property_names(reading, reading.scenario.settings);
   for (const auto& [setting, values] : reading.scenario.drawn_settings) {
     protocols::Settings settings = reading.scenario.settings;
@@ -50,19 +50,19 @@ Words property_names(const Reading& reading) {
   return names;
 }
 
-bool has_clients(const Reading& reading) {
+bool has_clients(const ParseContext& reading) {
   return reading.scenario.clients.count > 0 &&
-         (reading.room == nullptr || static_cast<bool>(reading.room->client));
+         (reading.spec == nullptr || static_cast<bool>(reading.spec->client));
 }
 
-void read_checker(Reading& reading, const std::string& name, const Value* options, Check& check) {
+void read_checker(ParseContext& reading, const std::string& name, const Value* options, Check& check) {
   check.kind = Check::Kind::checker;
   check.name = name;
   if (options == nullptr) return;
   Document& document = reading.document;
   const Fields fields(document, *options, "\"" + name + "\"", {"per", "budget", "model"});
   if (const Value* per = fields.find("per")) read_choice(document, *per, "\"per\"", {"key"});
-  const checkers::CheckerRow& checker = *checkers::find_checker(name);
+  const checkers::CheckerSpec& checker = *checkers::find_checker(name);
   const auto find_option = [&](const std::string& option) -> const Value* {
     const Value* value = fields.find(option);
     if (value == nullptr || reads_option(checker, "", option)) return value;
@@ -90,12 +90,12 @@ void read_checker(Reading& reading, const std::string& name, const Value* option
   check.budget = read_count(document, *budget, "a budget", 1, 1'000'000'000'000).value_or(0);
 }
 
-void read_invariant(Reading& reading, const Value& value, Check& check) {
+void read_invariant(ParseContext& reading, const Value& value, Check& check) {
   check.kind = Check::Kind::property;
   check.name = read_property(reading, value).value_or("");
 }
 
-void read_available(Reading& reading, const Value& value, Check& check) {
+void read_available(ParseContext& reading, const Value& value, Check& check) {
   check.kind = Check::Kind::available;
   check.name = "available";
   const Fields fields(reading.document, value, "\"available\"",
@@ -112,13 +112,13 @@ void read_available(Reading& reading, const Value& value, Check& check) {
 
 // Returns the name of an operator command that modifies data after clients may have written it, or
 // an empty string if there is none. Such changes do not appear in the history.
-std::string unseen_change(const Reading& reading) {
+std::string unseen_change(const ParseContext& reading) {
   bool has_written = !reading.scenario.workload.is_only_steps();
   for (const Step& step : reading.scenario.steps) {
     const bool asks = step.kind == StepKind::perform || step.kind == StepKind::begin;
     if (asks && step.operation.function != protocols::Function::read) has_written = true;
     if (step.kind != StepKind::operate || !has_written) continue;
-    for (const protocols::CommandRow& row : reading.room->commands) {
+    for (const protocols::CommandSpec& row : reading.spec->commands) {
       if (row.changes_data && row.name == step.command.name) return row.name;
     }
   }
@@ -127,27 +127,27 @@ std::string unseen_change(const Reading& reading) {
 
 // Returns true if the scenario has clients and has been parsed without errors so far, so that all
 // client operations are known.
-bool is_whole(const Reading& reading) {
-  return reading.room != nullptr && reading.nodes_are_known && has_clients(reading) &&
+bool is_whole(const ParseContext& reading) {
+  return reading.spec != nullptr && reading.nodes_are_known && has_clients(reading) &&
          reading.document.error_count() == 0;
 }
 
 // Reports an error if the checker does not support the clients' operations.
-void check_fit(Reading& reading, const Check& check, const Place& place) {
+void check_fit(ParseContext& reading, const Check& check, const Place& place) {
   if (!is_whole(reading)) return;
   const std::string change = unseen_change(reading);
   if (!change.empty()) {
-    reading.document.error(codes::kCannotJudge, place,
+    reading.document.error(codes::kCannotCheck, place,
                            check.name + " cannot judge what clients see after the operator's " +
                                change + ": their history does not tell of it",
                            "check invariants");
     return;
   }
   const checkers::History sample = sample_history(reading.scenario);
-  const std::string why_not = why_not_judged(sample, reading.scenario, check);
+  const std::string why_not = why_not_checked(sample, reading.scenario, check);
   if (why_not.empty()) return;
   const bool are_steps = reading.scenario.workload.is_only_steps();
-  reading.document.error(codes::kCannotJudge, place,
+  reading.document.error(codes::kCannotCheck, place,
                          check.name + " cannot judge " +
                              (are_steps ? "what the steps ask for"
                                         : "the workload " + reading.scenario.workload.kind) +
@@ -157,7 +157,7 @@ void check_fit(Reading& reading, const Check& check, const Place& place) {
 
 // Parses one item of `check:`, which is a name or a map with one key. Returns false after reporting
 // an error.
-bool read_check(Reading& reading, const Value& item, Check& check) {
+bool read_check(ParseContext& reading, const Value& item, Check& check) {
   Document& document = reading.document;
   const Words checkers = checker_names();
   Words known = checkers;
@@ -211,7 +211,7 @@ bool are_same(const Check& a, const Check& b) { return a.kind == b.kind && a.nam
 
 }  // namespace
 
-void read_checks(Reading& reading, const Value& value) {
+void read_checks(ParseContext& reading, const Value& value) {
   if (value.is_reported) return;
   if (!value.is_list() || value.items.empty()) {
     reading.document.error(
@@ -234,15 +234,15 @@ void read_checks(Reading& reading, const Value& value) {
   }
 }
 
-std::string default_checker(const Reading& reading) {
+std::string default_checker(const ParseContext& reading) {
   const std::string& kind = reading.scenario.workload.kind;
-  if (reading.room->checkers.contains(kind)) return reading.room->checkers.at(kind);
+  if (reading.spec->checkers.contains(kind)) return reading.spec->checkers.at(kind);
   const auto fitting = find_workload(kind)->checkers;
   return fitting.empty() ? "" : std::string(fitting.front());
 }
 
-void default_checks(Reading& reading) {
-  if (reading.room == nullptr) return;
+void default_checks(ParseContext& reading) {
+  if (reading.spec == nullptr) return;
   const std::string checker = default_checker(reading);
   const SourcePlace file{reading.document.source().name(), 0, 0};
   if (has_clients(reading) && !checker.empty()) {
@@ -250,13 +250,13 @@ void default_checks(Reading& reading) {
     check.kind = Check::Kind::checker;
     check.name = checker;
     check.place = file;
-    const bool is_judge =
+    const bool is_checker_name =
         !is_whole(reading) ||
         (unseen_change(reading).empty() &&
-         why_not_judged(sample_history(reading.scenario), reading.scenario, check).empty());
-    if (is_judge) reading.scenario.checks.push_back(check);
+         why_not_checked(sample_history(reading.scenario), reading.scenario, check).empty());
+    if (is_checker_name) reading.scenario.checks.push_back(check);
   }
-  if (reading.room->properties) {
+  if (reading.spec->properties) {
     Check check;
     check.kind = Check::Kind::properties;
     check.name = "invariants";
@@ -265,7 +265,7 @@ void default_checks(Reading& reading) {
   }
 }
 
-void read_expect(Reading& reading, const Value& value) {
+void read_expect(ParseContext& reading, const Value& value) {
   Document& document = reading.document;
   Expectation& expect = reading.scenario.expect;
   const std::string help = "write pass, violation, {violation: LIN001} or inconclusive";
@@ -289,12 +289,12 @@ void read_expect(Reading& reading, const Value& value) {
   if (what) expect = {.violation = true, .what = *what};
 }
 
-std::optional<std::string> read_violation(Reading& reading, const Value& value,
+std::optional<std::string> read_violation(ParseContext& reading, const Value& value,
                                           const std::vector<std::string>& words) {
   const auto what = read_text(reading.document, value, "the violation");
-  if (!what || reading.room == nullptr || !reading.nodes_are_known) return what;
+  if (!what || reading.spec == nullptr || !reading.nodes_are_known) return what;
   Words known = checker_names();
-  for (const checkers::CodeRow& row : checkers::violation_codes()) known.emplace_back(row.code);
+  for (const checkers::CodeSpec& row : checkers::violation_codes()) known.emplace_back(row.code);
   known.insert(known.end(), {"PRP001", "AVL001", "AVL002", "available"});
   const Words properties = property_names(reading);
   known.insert(known.end(), properties.begin(), properties.end());
@@ -305,15 +305,15 @@ std::optional<std::string> read_violation(Reading& reading, const Value& value,
   return std::nullopt;
 }
 
-std::optional<std::string> read_property(Reading& reading, const Value& value) {
+std::optional<std::string> read_property(ParseContext& reading, const Value& value) {
   const auto name = read_text(reading.document, value, "the name of a property");
-  if (!name || reading.room == nullptr || !reading.nodes_are_known) return name;
+  if (!name || reading.spec == nullptr || !reading.nodes_are_known) return name;
   const Words known = property_names(reading);
   if (contains(known, *name)) return name;
   const std::string when =
       reading.scenario.drawn_settings.empty() ? "" : "whichever settings are drawn, ";
   report_unknown(reading.document, codes::kNoSuchProperty, value.place,
-                 reading.room->name + " claims no property", *name, known,
+                 reading.spec->name + " claims no property", *name, known,
                  known.empty() ? "it claims nothing" : when + "it claims: " + listed(known));
   return std::nullopt;
 }

@@ -24,7 +24,7 @@ bool is_taken_word(const std::string& name) {
          std::find(roles.begin(), roles.end(), name) != roles.end();
 }
 
-void read_ids(Reading& reading, const Value& value) {
+void read_ids(ParseContext& reading, const Value& value) {
   if (value.is_reported) return;
   if (!value.is_list() || value.items.empty()) {
     reading.document.error(value.is_list() ? codes::kNoValue : codes::kWrongShape, value.place,
@@ -57,7 +57,7 @@ void read_ids(Reading& reading, const Value& value) {
   reading.nodes_are_known = true;
 }
 
-void read_protocol(Reading& reading, const Value& value) {
+void read_protocol(ParseContext& reading, const Value& value) {
   const std::optional<std::string> text = read_text(reading.document, value, "the protocol");
   if (!text) return;
   const std::string prefix = "builtin:";
@@ -68,25 +68,25 @@ void read_protocol(Reading& reading, const Value& value) {
     return;
   }
   std::vector<std::string> known;
-  for (const protocols::Room& room : reading.rooms) {
-    known.push_back(room.name);
-    if (room.name == name) reading.room = &room;
+  for (const protocols::ProtocolSpec& spec : reading.specs) {
+    known.push_back(spec.name);
+    if (spec.name == name) reading.spec = &spec;
   }
   reading.scenario.protocol = name;
-  if (reading.room != nullptr) return;
+  if (reading.spec != nullptr) return;
   report_unknown(reading.document, codes::kNoSuchProtocol, value.place, "there is no protocol",
                  name, known, "built in are: " + listed(known));
 }
 
 // Returns the variant's name, or an empty string for the unmodified protocol or on error.
-std::string read_variant(Reading& reading, const Value& value) {
+std::string read_variant(ParseContext& reading, const Value& value) {
   const std::optional<std::string> name = read_text(reading.document, value, "the variant");
-  if (!name || *name == "none" || reading.room == nullptr) return "";
+  if (!name || *name == "none" || reading.spec == nullptr) return "";
   std::vector<std::string> known;
-  for (const protocols::VariantRow& row : reading.room->variants) known.push_back(row.name);
+  for (const protocols::VariantSpec& row : reading.spec->variants) known.push_back(row.name);
   if (contains(known, *name)) return *name;
   report_unknown(reading.document, codes::kNoSuchVariant, value.place,
-                 reading.room->name + " has no variant", *name, known,
+                 reading.spec->name + " has no variant", *name, known,
                  known.empty() ? "it has no variants"
                                : "its variants: " + listed(known) + "; leave it out for none");
   return "";
@@ -94,7 +94,7 @@ std::string read_variant(Reading& reading, const Value& value) {
 
 // Resolves one argument of a command line. A file next to the scenario takes precedence over a file
 // in the working directory.
-std::string word_of_command(const Reading& reading, const std::string& word) {
+std::string word_of_command(const ParseContext& reading, const std::string& word) {
   const std::filesystem::path beside =
       std::filesystem::path(reading.document.source().name()).parent_path() / word;
   std::error_code ignored;
@@ -102,7 +102,7 @@ std::string word_of_command(const Reading& reading, const std::string& word) {
                                                            : word;
 }
 
-void read_command_line(Reading& reading, const Value& value, protocols::Settings& settings) {
+void read_command_line(ParseContext& reading, const Value& value, protocols::Settings& settings) {
   if (value.is_reported) return;
   if (!value.is_list() || value.items.empty()) {
     reading.document.error(value.is_list() ? codes::kNoValue : codes::kWrongShape, value.place,
@@ -116,8 +116,8 @@ void read_command_line(Reading& reading, const Value& value, protocols::Settings
     if (!word) return;
     command.push_back(word_of_command(reading, *word));
   }
-  reading.room = protocols::find_room(reading.rooms, kExec);
-  if (reading.room == nullptr) {
+  reading.spec = protocols::find_protocol(reading.specs, kExec);
+  if (reading.spec == nullptr) {
     reading.document.error(codes::kExecDisabled, value.place,
                            "this scenario starts an external program, which is disabled",
                            "if you trust the command, run it with sim and without --no-exec");
@@ -127,7 +127,7 @@ void read_command_line(Reading& reading, const Value& value, protocols::Settings
   settings[kCommandSetting] = command_setting(command);
 }
 
-void read_first_nodes(Reading& reading, const Value& value, NodeVersion& version) {
+void read_first_nodes(ParseContext& reading, const Value& value, NodeVersion& version) {
   const auto nodes = read_machines(reading, value, "\"nodes\" of a version", false);
   for (std::size_t i = 0; nodes && i < nodes->size(); ++i) {
     for (const NodeVersion& other : reading.scenario.versions) {
@@ -139,7 +139,7 @@ void read_first_nodes(Reading& reading, const Value& value, NodeVersion& version
   if (nodes) version.nodes = *nodes;
 }
 
-void read_versions(Reading& reading, const Value& value) {
+void read_versions(ParseContext& reading, const Value& value) {
   Document& document = reading.document;
   if (!value.is_map() && !value.is_reported) {
     document.error(codes::kWrongShape, value.place, "\"versions\" is a map of names",
@@ -171,7 +171,7 @@ void read_versions(Reading& reading, const Value& value) {
   }
 }
 
-void read_program(Reading& reading, const Fields& fields) {
+void read_program(ParseContext& reading, const Fields& fields) {
   Scenario& scenario = reading.scenario;
   if (const Value* command = fields.find("exec")) {
     const bool is_alone = !fields.exclude("exec", "run") && !fields.exclude("exec", "variant");
@@ -182,9 +182,9 @@ void read_program(Reading& reading, const Fields& fields) {
   if (const Value* variant = fields.find("variant")) {
     scenario.variant = read_variant(reading, *variant);
   }
-  if (reading.room == nullptr) return;
-  for (const protocols::SettingRow& row : reading.room->settings) {
-    scenario.settings[row.name] = row.standard;
+  if (reading.spec == nullptr) return;
+  for (const protocols::SettingSpec& row : reading.spec->settings) {
+    scenario.settings[row.name] = row.default_value;
   }
   const Value* settings = fields.find("settings");
   const std::size_t errors = reading.document.error_count();
@@ -200,11 +200,11 @@ void read_program(Reading& reading, const Fields& fields) {
 
 }  // namespace
 
-std::optional<std::string> read_version_name(Reading& reading, const Value& value) {
+std::optional<std::string> read_version_name(ParseContext& reading, const Value& value) {
   const auto name = read_text(reading.document, value, "a version");
   std::vector<std::string> known;
   for (const NodeVersion& version : reading.scenario.versions) known.push_back(version.name);
-  if (!name || reading.room == nullptr || contains(known, *name)) return name;
+  if (!name || reading.spec == nullptr || contains(known, *name)) return name;
   report_unknown(
       reading.document, codes::kNoSuchVersion, value.place, "there is no version", *name, known,
       known.empty() ? "\"nodes\" says what it is: versions: {" + *name + ": {settings: ...}}"
@@ -212,7 +212,7 @@ std::optional<std::string> read_version_name(Reading& reading, const Value& valu
   return std::nullopt;
 }
 
-void read_nodes(Reading& reading, const Value& value) {
+void read_nodes(ParseContext& reading, const Value& value) {
   const Fields fields(reading.document, value, "\"nodes\"",
                       {"count", "ids", "run", "exec", "variant", "settings", "versions"});
   if (!fields.is_map()) return;
@@ -232,7 +232,7 @@ void read_nodes(Reading& reading, const Value& value) {
   read_program(reading, fields);
 }
 
-void read_clocks(Reading& reading, const Value& value) {
+void read_clocks(ParseContext& reading, const Value& value) {
   if (value.is_reported) return;
   if (!value.is_list()) {
     reading.document.error(codes::kWrongShape, value.place, "\"clocks\" is a list",

@@ -55,36 +55,36 @@ inline constexpr std::string_view kNotServed = "SEM305";
 inline constexpr std::string_view kNoSuchProperty = "SEM306";
 inline constexpr std::string_view kTwice = "SEM307";
 inline constexpr std::string_view kCutsNothing = "SEM308";
-inline constexpr std::string_view kMixNotWhole = "SEM309";
+inline constexpr std::string_view kMixSumMismatch = "SEM309";
 inline constexpr std::string_view kNothingToCheck = "SEM310";
 inline constexpr std::string_view kNoSuchVerdict = "SEM311";
 inline constexpr std::string_view kOtherFormat = "SEM312";
 inline constexpr std::string_view kNoChange = "SEM313";
 inline constexpr std::string_view kNoSuchFault = "SEM314";
 inline constexpr std::string_view kNoSuchMessage = "SEM315";
-inline constexpr std::string_view kNoSuchMark = "SEM316";
+inline constexpr std::string_view kNoSuchFailpoint = "SEM316";
 inline constexpr std::string_view kNoSuchCommand = "SEM317";
 inline constexpr std::string_view kNotInTurn = "SEM318";
 inline constexpr std::string_view kNoSuchRole = "SEM319";
 inline constexpr std::string_view kNoSuchSettings = "SEM320";
-inline constexpr std::string_view kCannotJudge = "SEM321";
+inline constexpr std::string_view kCannotCheck = "SEM321";
 inline constexpr std::string_view kNoSuchVersion = "SEM322";
 
 inline constexpr std::string_view kAfterTheEnd = "SEM410";
 inline constexpr std::string_view kNodeInNoGroup = "SEM411";
-inline constexpr std::string_view kNobodyFits = "SEM412";
+inline constexpr std::string_view kNoMatchingNode = "SEM412";
 inline constexpr std::string_view kNothingLasts = "SEM413";
 inline constexpr std::string_view kUnmetPrerequisite = "SEM420";
 
 }  // namespace codes
 
 /// A diagnostic code and its explanation.
-struct ScenarioCodeRow {
+struct ScenarioCodeSpec {
   std::string_view code;
   std::string_view sentence;  ///< the meaning and the remedy
 };
 
 /// Returns an entry for each code above, in the same order.
-std::span<const ScenarioCodeRow> scenario_codes();
+std::span<const ScenarioCodeSpec> scenario_codes();
 
 }  // namespace ordeal::tools

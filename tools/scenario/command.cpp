@@ -9,25 +9,25 @@
 namespace ordeal::tools {
 namespace {
 
-using protocols::CommandRow;
-using protocols::CommandWord;
+using protocols::CommandSpec;
+using protocols::CommandArgSpec;
 using Words = std::vector<std::string>;
 
 // Returns the command's descriptor, or null after reporting that the protocol has no such command.
-const CommandRow* find_row(Reading& reading, const Value& name) {
+const CommandSpec* find_row(ParseContext& reading, const Value& name) {
   Words commands;
-  for (const CommandRow& row : reading.room->commands) {
+  for (const CommandSpec& row : reading.spec->commands) {
     commands.push_back(row.name);
     if (row.name == name.text) return &row;
   }
   report_unknown(reading.document, codes::kNoSuchCommand, name.place,
-                 reading.room->name + " has no command", name.text, commands,
+                 reading.spec->name + " has no command", name.text, commands,
                  commands.empty() ? "it has no commands at all" : "commands: " + listed(commands));
   return nullptr;
 }
 
-std::optional<std::string> read_word(Reading& reading, const Value& value,
-                                     const CommandWord& word) {
+std::optional<std::string> read_word(ParseContext& reading, const Value& value,
+                                     const CommandArgSpec& word) {
   if (word.kind == "node") return read_machine(reading, value, false);
   if (word.kind.find('|') != std::string::npos) {
     return read_choice(reading.document, value, "\"" + word.name + "\"", choices_of(word.kind));
@@ -47,14 +47,14 @@ bool read_unlisted_words(Document& document, const Value& item, protocols::Comma
   return is_good;
 }
 
-bool read_listed_words(Reading& reading, const Value& item, const CommandRow& row,
+bool read_listed_words(ParseContext& reading, const Value& item, const CommandSpec& row,
                        protocols::Command& command) {
   Words known = {"operator"};
-  for (const CommandWord& word : row.words) known.push_back(word.name);
+  for (const CommandArgSpec& word : row.words) known.push_back(word.name);
   known.insert(known.end(), {"await", "result"});
   const std::size_t errors = reading.document.error_count();
   const Fields fields(reading.document, item, "the command " + row.name, known);
-  for (const CommandWord& word : row.words) {
+  for (const CommandArgSpec& word : row.words) {
     const Value* value =
         word.is_needed ? fields.need(word.name, row.example) : fields.find(word.name);
     if (value == nullptr) continue;
@@ -65,13 +65,13 @@ bool read_listed_words(Reading& reading, const Value& item, const CommandRow& ro
 
 }  // namespace
 
-bool read_command(Reading& reading, const Value& item, Step& step) {
+bool read_command(ParseContext& reading, const Value& item, Step& step) {
   Document& document = reading.document;
   const Value& name = *item.find("operator");
   if (!is_word(document, name, "a command")) return false;
   step.command.name = name.text;
-  const CommandRow* row = reading.room == nullptr ? nullptr : find_row(reading, name);
-  bool is_good = reading.room == nullptr || row != nullptr;
+  const CommandSpec* row = reading.spec == nullptr ? nullptr : find_row(reading, name);
+  bool is_good = reading.spec == nullptr || row != nullptr;
   if (row == nullptr || row->words.empty()) {
     is_good = read_unlisted_words(document, item, step.command) && is_good;
   } else {
@@ -91,7 +91,7 @@ bool read_command(Reading& reading, const Value& item, Step& step) {
   return read_command_result(reading, result, step) && is_good;
 }
 
-bool read_command_result(Reading& reading, const Value* value, Step& step) {
+bool read_command_result(ParseContext& reading, const Value* value, Step& step) {
   if (value == nullptr) return true;
   const auto result = read_result(reading.document, *value, false);
   if (!result) return false;

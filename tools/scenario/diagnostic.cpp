@@ -33,7 +33,7 @@ struct Excerpt {
 };
 
 // Gives each control character one column, so that the carets line up with the source.
-std::string harmless(const std::string& text) {
+std::string sanitized(const std::string& text) {
   std::string shown;
   for (const char c : text) {
     const auto byte = static_cast<unsigned char>(c);
@@ -44,7 +44,7 @@ std::string harmless(const std::string& text) {
 
 Excerpt excerpt(const std::string& line, std::size_t column) {
   const std::size_t columns_max = source_columns();
-  const std::vector<std::string> characters = characters_of(harmless(line));
+  const std::vector<std::string> characters = characters_of(sanitized(line));
   std::size_t first = 0;
   if (characters.size() > columns_max && column > columns_max / 2) {
     first = std::min(column - columns_max / 2, characters.size() - columns_max);
@@ -79,16 +79,16 @@ std::string render(const Diagnostic& diagnostic, bool color) {
   const std::string word = is_error ? "error" : "warning";
   std::string text =
       listed_line(paint(is_error ? kRed : kYellow, word + "[" + diagnostic.code + "]:") + ' ',
-                  paint(kBold, harmless(diagnostic.message)));
+                  paint(kBold, sanitized(diagnostic.message)));
   const bool has_source = diagnostic.place.line > 0 && !diagnostic.source_line.empty();
   const std::string number = has_source ? std::to_string(diagnostic.place.line) : "";
   const std::string gutter(has_source ? number.size() : 2, ' ');
   if (!diagnostic.place.file.empty()) {
-    text += gutter + paint(kBlue, "--> ") + harmless(place_text(diagnostic.place)) + "\n";
+    text += gutter + paint(kBlue, "--> ") + sanitized(place_text(diagnostic.place)) + "\n";
   }
   const std::string guess = diagnostic.suggestion.empty()
                                 ? ""
-                                : "did you mean \"" + harmless(diagnostic.suggestion) + "\"?";
+                                : "did you mean \"" + sanitized(diagnostic.suggestion) + "\"?";
   if (has_source) {
     const auto column = static_cast<std::size_t>(std::max(diagnostic.place.column, 1)) - 1;
     const Excerpt shown = excerpt(diagnostic.source_line, column);
@@ -102,7 +102,7 @@ std::string render(const Diagnostic& diagnostic, bool color) {
     text += gutter + paint(kBlue, " = ") + guess + "\n";
   }
   if (!diagnostic.help.empty()) {
-    text += listed_line(gutter + paint(kBlue, " = "), harmless(diagnostic.help));
+    text += listed_line(gutter + paint(kBlue, " = "), sanitized(diagnostic.help));
   }
   return text;
 }

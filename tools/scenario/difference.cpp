@@ -51,9 +51,9 @@ class Differences {
       return path.empty() ? key.text : path + '.' + key.text;
     };
     for (const Key& key : a.keys) {
-      const bool is_told =
+      const bool is_specified =
           !path.empty() || std::ranges::find(kNoDifference, key.text) == kNoDifference.end();
-      if (is_told) compare(a.find(key.text), b.find(key.text), below(key));
+      if (is_specified) compare(a.find(key.text), b.find(key.text), below(key));
     }
     for (const Key& key : b.keys) {
       if (a.find(key.text) == nullptr) compare(nullptr, b.find(key.text), below(key));

@@ -27,7 +27,7 @@ std::vector<std::string> parts_of(const std::string& path) {
 // Returns the 1-based list index in a path component, or 0 if it is not a number.
 std::size_t item_number(const std::string& part) {
   std::uint64_t number = 0;
-  parse_whole(part, number);
+  parse_unsigned(part, number);
   return number;
 }
 

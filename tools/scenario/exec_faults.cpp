@@ -31,7 +31,7 @@ constexpr std::array kExecLimits = {
 };
 
 // The clocks of clients are simulated whatever the nodes run.
-bool applies(const Reading& reading, const ExecLimit& limit, const std::string& kind,
+bool applies(const ParseContext& reading, const ExecLimit& limit, const std::string& kind,
              const std::vector<std::string>& targets) {
   if (reading.scenario.protocol != kExec || limit.kind != kind) return false;
   const auto is_client = [&](const std::string& name) {
@@ -40,7 +40,7 @@ bool applies(const Reading& reading, const ExecLimit& limit, const std::string& 
   return limit.reason != kRealClock || targets.empty() || !std::ranges::all_of(targets, is_client);
 }
 
-void report_unsupported(Reading& reading, const Place& place, const std::string& what,
+void report_unsupported(ParseContext& reading, const Place& place, const std::string& what,
                         std::string_view reason) {
   reading.document.error(
       codes::kNoChange, place, '`' + what + "` cannot act on exec programs: " + std::string(reason),
@@ -49,7 +49,7 @@ void report_unsupported(Reading& reading, const Place& place, const std::string&
 
 }  // namespace
 
-bool accept_fault_kind(Reading& reading, const std::string& kind,
+bool accept_fault_kind(ParseContext& reading, const std::string& kind,
                        const std::vector<std::string>& targets, const Place* place) {
   for (const ExecLimit& limit : kExecLimits) {
     if (!limit.option.empty() || !applies(reading, limit, kind, targets)) continue;
@@ -59,7 +59,7 @@ bool accept_fault_kind(Reading& reading, const std::string& kind,
   return true;
 }
 
-bool accept_fault(Reading& reading, const std::string& kind, const Fields& fields) {
+bool accept_fault(ParseContext& reading, const std::string& kind, const Fields& fields) {
   const std::vector<std::string> targets = {fields.find(kind)->text};
   for (const ExecLimit& limit : kExecLimits) {
     const Value* option = limit.option.empty() ? nullptr : fields.find(limit.option);
@@ -73,7 +73,7 @@ bool accept_fault(Reading& reading, const std::string& kind, const Fields& field
   return accept_fault_kind(reading, kind, targets, &place);
 }
 
-void check_exec_environment(Reading& reading, const Fields& fields) {
+void check_exec_environment(ParseContext& reading, const Fields& fields) {
   const Scenario& scenario = reading.scenario;
   if (scenario.protocol != kExec) return;
   if (scenario.disk != sim::DiskOptions{}) {

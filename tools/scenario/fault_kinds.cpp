@@ -33,7 +33,7 @@ using Names = std::vector<std::string>;
 
 // Reports an error for a node in two groups and a warning for nodes in no group. Returns false on
 // error.
-bool groups_are_good(Reading& reading, const Value& value, const std::vector<Names>& groups) {
+bool groups_are_good(ParseContext& reading, const Value& value, const std::vector<Names>& groups) {
   Names seen;
   bool is_good = true;
   for (std::size_t i = 0; i < groups.size(); ++i) {
@@ -57,7 +57,7 @@ bool groups_are_good(Reading& reading, const Value& value, const std::vector<Nam
   return is_good;
 }
 
-FaultPointer read_partition(Reading& reading, const Value& value) {
+FaultPointer read_partition(ParseContext& reading, const Value& value) {
   Document& document = reading.document;
   const std::string help = "for example [[n1, n2], [n3, n4, n5]]";
   if (value.is_reported) return nullptr;
@@ -92,7 +92,7 @@ FaultPointer read_partition(Reading& reading, const Value& value) {
   return std::make_shared<sim::Partition>(std::move(groups));
 }
 
-FaultPointer read_one_way(Reading& reading, const Value& value) {
+FaultPointer read_one_way(ParseContext& reading, const Value& value) {
   const Fields fields(reading.document, value, "a one-way cut", {"from", "to"});
   if (!fields.is_map()) return nullptr;
   const std::string example = "{from: [n1], to: [n2, n3]}";
@@ -112,7 +112,7 @@ FaultPointer read_one_way(Reading& reading, const Value& value) {
   return std::make_shared<sim::OneWay>(std::move(*from), std::move(*to));
 }
 
-FaultPointer read_ring(Reading& reading, const Value& value) {
+FaultPointer read_ring(ParseContext& reading, const Value& value) {
   auto order = read_machines(reading, value, "a ring", false);
   if (!order) return nullptr;
   if (order->size() < 3) {
@@ -122,14 +122,14 @@ FaultPointer read_ring(Reading& reading, const Value& value) {
   return std::make_shared<sim::Ring>(std::move(*order));
 }
 
-FaultPointer read_isolate(Reading& reading, const Value& value) {
+FaultPointer read_isolate(ParseContext& reading, const Value& value) {
   const auto target = read_target(reading, value);
   return target ? std::make_shared<sim::Isolate>(*target) : nullptr;
 }
 
 // Node faults
 
-FaultPointer read_crash(Reading& reading, const Value& value, const Fields& fields) {
+FaultPointer read_crash(ParseContext& reading, const Value& value, const Fields& fields) {
   const auto target = read_target(reading, value);
   sim::UnsyncedWrites rule = sim::UnsyncedWrites::random;
   if (const Value* disk = fields.find("disk")) {
@@ -160,7 +160,7 @@ FaultPointer read_crash(Reading& reading, const Value& value, const Fields& fiel
   return target ? std::make_shared<sim::Crash>(*target, rule, after) : nullptr;
 }
 
-FaultPointer read_pause(Reading& reading, const Value& value, const Fields& fields) {
+FaultPointer read_pause(ParseContext& reading, const Value& value, const Fields& fields) {
   const auto target = read_target(reading, value);
   sim::ClocksInPause clocks = sim::ClocksInPause::run;
   if (const Value* given = fields.find("clocks")) {
@@ -169,17 +169,17 @@ FaultPointer read_pause(Reading& reading, const Value& value, const Fields& fiel
     if (!word) return nullptr;
     if (*word == "freeze") clocks = sim::ClocksInPause::freeze;
   }
-  sim::Waking waking = sim::Waking::in_order;
+  sim::ResumeOrder waking = sim::ResumeOrder::in_order;
   if (const Value* given = fields.find("wakes")) {
     const Names words = sim::waking_words();
     const auto word = read_choice(reading.document, *given, "\"wakes\"", words);
     if (!word) return nullptr;
-    waking = static_cast<sim::Waking>(std::ranges::find(words, *word) - words.begin());
+    waking = static_cast<sim::ResumeOrder>(std::ranges::find(words, *word) - words.begin());
   }
   return target ? std::make_shared<sim::Pause>(*target, clocks, waking) : nullptr;
 }
 
-FaultPointer read_slow_node(Reading& reading, const Value& value, const Fields& fields) {
+FaultPointer read_slow_node(ParseContext& reading, const Value& value, const Fields& fields) {
   const auto target = read_target(reading, value);
   const Value* by = fields.need("by", "{slow_node: n1, by: 1ms..5ms}");
   if (by == nullptr) return nullptr;
@@ -187,7 +187,7 @@ FaultPointer read_slow_node(Reading& reading, const Value& value, const Fields& 
   return target && each ? std::make_shared<sim::SlowNode>(*target, *each) : nullptr;
 }
 
-FaultPointer read_clock(Reading& reading, const Value& value, const Fields& fields) {
+FaultPointer read_clock(ParseContext& reading, const Value& value, const Fields& fields) {
   Document& document = reading.document;
   const auto target = read_target(reading, value);
   std::int64_t drift = 0;
@@ -215,7 +215,7 @@ FaultPointer read_clock(Reading& reading, const Value& value, const Fields& fiel
   return target ? std::make_shared<sim::ClockFault>(*target, drift, step) : nullptr;
 }
 
-FaultPointer read_disk_fault(Reading& reading, const std::string& kind, const Value& value,
+FaultPointer read_disk_fault(ParseContext& reading, const std::string& kind, const Value& value,
                              const Fields& fields) {
   const auto target = read_target(reading, value);
   std::string file;
@@ -226,14 +226,14 @@ FaultPointer read_disk_fault(Reading& reading, const std::string& kind, const Va
   }
   if (!target) return nullptr;
   if (kind == "bit_flip") return std::make_shared<sim::BitFlip>(*target, file);
-  using enum sim::DiskTrouble::Kind;
+  using enum sim::SyncFaults::Kind;
   return std::make_shared<sim::DiskFault>(*target,
-                                          sim::DiskTrouble{kind == "stall" ? stalls : fails, file});
+                                          sim::SyncFaults{kind == "stall" ? stalls : fails, file});
 }
 
 // Link faults
 
-std::optional<sim::Links> read_one_link(Reading& reading, const Value& value) {
+std::optional<sim::Links> read_one_link(ParseContext& reading, const Value& value) {
   if (!is_word(reading.document, value, "a link")) return std::nullopt;
   const std::size_t arrow = value.text.find('>');
   if (arrow == std::string::npos || arrow == 0 || arrow + 1 == value.text.size()) {
@@ -257,7 +257,7 @@ std::optional<sim::Links> read_one_link(Reading& reading, const Value& value) {
   return sim::Links::one(*from, *to);
 }
 
-std::optional<sim::Links> read_links(Reading& reading, const Fields& fields) {
+std::optional<sim::Links> read_links(ParseContext& reading, const Fields& fields) {
   if (fields.exclude("links", "touching") || fields.exclude("links", "link") ||
       fields.exclude("touching", "link")) {
     return std::nullopt;
@@ -284,7 +284,7 @@ FaultPointer read_corrupt(Document& document, const Fields& fields, sim::Probabi
   return std::make_shared<sim::Corrupt>(sim::Corruption{share, *has_checksum, *field}, links);
 }
 
-FaultPointer read_disturbance(Reading& reading, const std::string& kind, const Value& value,
+FaultPointer read_disturbance(ParseContext& reading, const std::string& kind, const Value& value,
                               const Fields& fields) {
   Document& document = reading.document;
   const std::optional<sim::Links> links = read_links(reading, fields);
@@ -314,14 +314,14 @@ FaultPointer read_disturbance(Reading& reading, const std::string& kind, const V
 // Message faults
 
 // Parses the optional `from` or `to` endpoint. Returns false after reporting an error.
-bool read_side(Reading& reading, const Value* value, std::optional<sim::Target>& side) {
+bool read_side(ParseContext& reading, const Value* value, std::optional<sim::Target>& side) {
   if (value != nullptr) side = read_target(reading, *value);
   return value == nullptr || side.has_value();
 }
 
-FaultPointer read_aimed(Reading& reading, const std::string& kind, const Value& value,
+FaultPointer read_aimed(ParseContext& reading, const std::string& kind, const Value& value,
                         const Fields& fields) {
-  sim::Aim aim;
+  sim::MessageTarget aim;
   aim.nth = kind == "drop" ? 1 : 0;
   const auto type = read_message_type(reading, value);
   bool is_good = type.has_value();
@@ -355,7 +355,7 @@ std::vector<std::string> keys_of_fault(const std::string& kind) {
   return {kind};
 }
 
-FaultPointer read_fault(Reading& reading, const std::string& kind, const Fields& fields) {
+FaultPointer read_fault(ParseContext& reading, const std::string& kind, const Fields& fields) {
   if (!accept_fault(reading, kind, fields)) return nullptr;
   const Value& value = *fields.find(kind);
   if (kind == "partition") return read_partition(reading, value);

@@ -13,13 +13,13 @@ using Words = std::vector<std::string>;
 
 Words fault_kinds() {
   Words kinds;
-  for (const sim::FaultRow& row : sim::fault_table()) kinds.emplace_back(row.kind);
+  for (const sim::FaultSpec& row : sim::fault_table()) kinds.emplace_back(row.kind);
   return kinds;
 }
 
 // Returns the fault kind named in `item`, or an empty string after reporting that it names none or
 // several. If a key looks like a misspelled kind, the error suggests the correction.
-std::string kind_of(Reading& reading, const Value& item) {
+std::string kind_of(ParseContext& reading, const Value& item) {
   Words kinds = fault_kinds();
   kinds.push_back("random");
   kinds.push_back("each");
@@ -34,11 +34,11 @@ std::string kind_of(Reading& reading, const Value& item) {
   }
   const std::string help = "a fault has one of: " + listed(kinds);
   const Words known = {"at", "at_mark", "id", "every", "lasts", "max_down", "aim", "one_by_one"};
-  bool is_told = false;
+  bool is_specified = false;
   for (const Key& key : item.keys) {
     const bool is_known = std::find(known.begin(), known.end(), key.text) != known.end();
     const bool is_detail = std::any_of(
-        sim::fault_table().begin(), sim::fault_table().end(), [&](const sim::FaultRow& row) {
+        sim::fault_table().begin(), sim::fault_table().end(), [&](const sim::FaultSpec& row) {
           const Words keys = keys_of_fault(std::string(row.kind));
           return row.lasts_key == key.text ||
                  std::find(keys.begin(), keys.end(), key.text) != keys.end();
@@ -46,9 +46,9 @@ std::string kind_of(Reading& reading, const Value& item) {
     if (is_known || is_detail) continue;
     report_unknown(reading.document, codes::kUnknownKey, key.place, "unknown key", key.text, kinds,
                    help);
-    is_told = true;
+    is_specified = true;
   }
-  if (!is_told) {
+  if (!is_specified) {
     reading.document.error(codes::kMissingKey, item.place, "this fault does not say what happens",
                            help);
   }
@@ -56,12 +56,12 @@ std::string kind_of(Reading& reading, const Value& item) {
 }
 
 // Parses the fault's start, `at` or `at_mark`. Returns false after reporting an error.
-bool read_beginning(Reading& reading, const Fields& fields, sim::PlannedFault& planned) {
+bool read_beginning(ParseContext& reading, const Fields& fields, sim::PlannedFault& planned) {
   Document& document = reading.document;
   if (fields.exclude("at", "at_mark")) return false;
-  if (const Value* mark = fields.find("at_mark")) {
-    const auto name = read_mark(reading, *mark);
-    planned.moment = sim::Moment{sim::Moment::Kind::mark, name.value_or(""), "", 1};
+  if (const Value* failpoint = fields.find("at_mark")) {
+    const auto name = read_failpoint(reading, *failpoint);
+    planned.moment = sim::Moment{sim::Moment::Kind::failpoint, name.value_or(""), "", 1};
     return name.has_value();
   }
   const Value* at = fields.need("at", "at: 13s, or at_mark: the name of a mark");
@@ -80,13 +80,13 @@ bool read_beginning(Reading& reading, const Fields& fields, sim::PlannedFault& p
 
 // Returns a copy of `item` in which a duration key that belongs to another fault kind is replaced
 // by `lasts_key`. Reports each such key as an error.
-Value with_own_lasts_key(Reading& reading, const Value& item, const std::string& kind,
+Value with_own_lasts_key(ParseContext& reading, const Value& item, const std::string& kind,
                          const std::string& lasts_key, const Words& known) {
-  Value mended = item;
-  for (std::size_t i = 0; i < mended.keys.size();) {
-    Key& key = mended.keys[i];
+  Value corrected_item = item;
+  for (std::size_t i = 0; i < corrected_item.keys.size();) {
+    Key& key = corrected_item.keys[i];
     const bool is_other = std::any_of(sim::fault_table().begin(), sim::fault_table().end(),
-                                      [&](const sim::FaultRow& row) {
+                                      [&](const sim::FaultSpec& row) {
                                         return row.lasts_key == key.text && key.text != lasts_key;
                                       });
     if (!is_other) {
@@ -97,31 +97,31 @@ Value with_own_lasts_key(Reading& reading, const Value& item, const std::string&
         .error(codes::kUnknownKey, key.place, "unknown key \"" + key.text + "\"",
                "keys of a " + kind + " fault: " + listed(known))
         .suggestion = lasts_key;
-    if (mended.find(lasts_key) == nullptr) {
+    if (corrected_item.find(lasts_key) == nullptr) {
       key.text = lasts_key;
       continue;
     }
-    mended.items.erase(mended.items.begin() + static_cast<std::ptrdiff_t>(i));
-    mended.keys.erase(mended.keys.begin() + static_cast<std::ptrdiff_t>(i));
+    corrected_item.items.erase(corrected_item.items.begin() + static_cast<std::ptrdiff_t>(i));
+    corrected_item.keys.erase(corrected_item.keys.begin() + static_cast<std::ptrdiff_t>(i));
   }
-  return mended;
+  return corrected_item;
 }
 
 enum class Timing { planned, repeated, none };
 
 // Parses a fault of a registered kind with all its keys. On error, reports it and returns a result
 // whose `fault` is null.
-sim::PlannedFault read_tabled(Reading& reading, const Value& item, const std::string& kind,
+sim::PlannedFault read_tabled(ParseContext& reading, const Value& item, const std::string& kind,
                               const std::string& default_id, Timing timing) {
-  const sim::FaultRow& row = *sim::find_fault(kind);
+  const sim::FaultSpec& row = *sim::find_fault(kind);
   const std::string lasts_key(row.lasts_key);
   Words known = {"id"};
   if (timing == Timing::planned) known.insert(known.end(), {"at", "at_mark"});
   for (const std::string& key : keys_of_fault(kind)) known.push_back(key);
   known.push_back(lasts_key);
   if (timing != Timing::none) known.push_back(timing == Timing::planned ? "one_by_one" : "every");
-  const Value mended = with_own_lasts_key(reading, item, kind, lasts_key, known);
-  const Fields fields(reading.document, mended, "a " + kind + " fault", known);
+  const Value corrected_item = with_own_lasts_key(reading, item, kind, lasts_key, known);
+  const Fields fields(reading.document, corrected_item, "a " + kind + " fault", known);
   sim::PlannedFault planned;
   planned.id = read_fault_id(reading, fields, default_id);
   const bool begins = timing != Timing::planned || read_beginning(reading, fields, planned);
@@ -135,7 +135,7 @@ sim::PlannedFault read_tabled(Reading& reading, const Value& item, const std::st
 }
 
 // Parses a repeating fault, such as {every: 2s..5s, crash: leader, restart_after: 1s}.
-void read_repeated(Reading& reading, const Value& item, const std::string& kind,
+void read_repeated(ParseContext& reading, const Value& item, const std::string& kind,
                    const std::string& id) {
   const sim::PlannedFault planned = read_tabled(reading, item, kind, id, Timing::repeated);
   const auto every =
@@ -154,7 +154,7 @@ void read_repeated(Reading& reading, const Value& item, const std::string& kind,
 
 // Expands {at: 5s, crash: all, one_by_one: 2s} into one fault per node: 1/n1 at 5 s, 1/n2 at 7 s,
 // and so on.
-void plan_one_by_one(Reading& reading, const Value& item, const std::string& kind,
+void plan_one_by_one(ParseContext& reading, const Value& item, const std::string& kind,
                      const sim::PlannedFault& all) {
   const Value& given = *item.find("one_by_one");
   const auto apart = read_duration(reading.document, given, std::chrono::milliseconds(1),
@@ -186,7 +186,7 @@ void plan_one_by_one(Reading& reading, const Value& item, const std::string& kin
                            "the run ends before every node has had its turn");
 }
 
-void read_written(Reading& reading, const Value& item, const std::string& kind,
+void read_written(ParseContext& reading, const Value& item, const std::string& kind,
                   const std::string& id) {
   if (item.find("every") != nullptr) return read_repeated(reading, item, kind, id);
   sim::PlannedFault planned = read_tabled(reading, item, kind, id, Timing::planned);
@@ -197,9 +197,9 @@ void read_written(Reading& reading, const Value& item, const std::string& kind,
 
 }  // namespace
 
-std::string read_fault_id(Reading& reading, const Fields& fields, const std::string& standard) {
+std::string read_fault_id(ParseContext& reading, const Fields& fields, const std::string& default_value) {
   const Value* value = fields.find("id");
-  if (value == nullptr) return standard;
+  if (value == nullptr) return default_value;
   const auto id = read_text(reading.document, *value, "the id of a fault");
   if (!id) return "";
   char before = '/';
@@ -217,7 +217,7 @@ std::string read_fault_id(Reading& reading, const Fields& fields, const std::str
   return "";
 }
 
-bool is_new_fault(Reading& reading, const Fields& fields, const std::string& id) {
+bool is_new_fault(ParseContext& reading, const Fields& fields, const std::string& id) {
   const Scenario& scenario = reading.scenario;
   // A generator with id 1 names its faults 1/1, 1/2, ..., so those ids conflict too.
   const bool generates = fields.find("every") != nullptr;
@@ -240,7 +240,7 @@ bool is_new_fault(Reading& reading, const Fields& fields, const std::string& id)
   return false;
 }
 
-void read_faults(Reading& reading, const Value& value) {
+void read_faults(ParseContext& reading, const Value& value) {
   if (value.is_reported) return;
   if (!value.is_list()) {
     reading.document.error(
@@ -269,7 +269,7 @@ void read_faults(Reading& reading, const Value& value) {
   }
 }
 
-std::optional<sim::PlannedFault> read_unplanned_fault(Reading& reading, const Value& item,
+std::optional<sim::PlannedFault> read_unplanned_fault(ParseContext& reading, const Value& item,
                                                       const std::string& kind,
                                                       std::size_t position) {
   sim::PlannedFault fault =

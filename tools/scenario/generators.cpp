@@ -18,7 +18,7 @@ using Words = std::vector<std::string>;
 // the keyword "all" includes.
 Words drawn_kinds(bool all) {
   Words kinds;
-  for (const sim::FaultRow& row : sim::fault_table()) {
+  for (const sim::FaultSpec& row : sim::fault_table()) {
     const bool is_meant =
         row.drawn == sim::Drawn::yes || (row.drawn == sim::Drawn::by_name && !all);
     if (is_meant) kinds.emplace_back(row.kind);
@@ -36,7 +36,7 @@ struct KindWords {
   Words all;  // the expansion of "all"
 };
 
-std::optional<Words> read_kinds(Reading& reading, const Value& value, const KindWords& words) {
+std::optional<Words> read_kinds(ParseContext& reading, const Value& value, const KindWords& words) {
   Document& document = reading.document;
   if (value.is_reported) return std::nullopt;
   if (value.is_scalar() && value.text == "all") return words.all;
@@ -64,7 +64,7 @@ std::optional<Words> read_kinds(Reading& reading, const Value& value, const Kind
 }
 
 // Parses `among`: a list of machines, or "clients". Returns an empty list after reporting an error.
-Words read_among(Reading& reading, const Value& value) {
+Words read_among(ParseContext& reading, const Value& value) {
   if (value.is_scalar() && value.text == "clients") {
     const Words clients = reading.client_names();
     if (clients.empty()) {
@@ -91,7 +91,7 @@ Words read_among(Reading& reading, const Value& value) {
 
 }  // namespace
 
-void add_generator(Reading& reading, const Value& every, sim::RandomFaults random) {
+void add_generator(ParseContext& reading, const Value& every, sim::RandomFaults random) {
   if (random.first.value_or(random.every_least) >= reading.scenario.run_time) {
     reading.document.warning(codes::kAfterTheEnd, every.place,
                              "the first of these faults would start after the run ends (" +
@@ -100,7 +100,7 @@ void add_generator(Reading& reading, const Value& every, sim::RandomFaults rando
   reading.scenario.random_faults.push_back(std::move(random));
 }
 
-void read_random(Reading& reading, const Value& item, std::size_t position) {
+void read_random(ParseContext& reading, const Value& item, std::size_t position) {
   Document& document = reading.document;
   const Fields fields(document, item, "a generator of random faults",
                       {"id", "first", "every", "random", "among", "lasts", "max_down", "aim"});
@@ -142,8 +142,8 @@ void read_random(Reading& reading, const Value& item, std::size_t position) {
     random.aims = word == "moments";
     is_good = is_good && word.has_value();
   }
-  if (random.aims && reading.room != nullptr) {
-    random.moments = moments_of(*reading.room, fullest_settings(reading.scenario, *reading.room));
+  if (random.aims && reading.spec != nullptr) {
+    random.moments = moments_of(*reading.spec, fullest_settings(reading.scenario, *reading.spec));
   }
   if (every == nullptr || !kinds || !is_good || !is_new_fault(reading, fields, random.id)) return;
   // "all" stands for the kinds that can act; a kind that is named and cannot is an error.
@@ -157,7 +157,7 @@ void read_random(Reading& reading, const Value& item, std::size_t position) {
 }
 
 // Example: {each: [crash, pause], times: 10, pairs: true, lasts: 300ms}
-void read_each(Reading& reading, const Value& item, std::size_t position) {
+void read_each(ParseContext& reading, const Value& item, std::size_t position) {
   Document& document = reading.document;
   const Fields fields(document, item, "each fault", {"id", "each", "times", "pairs", "lasts"});
   const std::string id = read_fault_id(reading, fields, std::to_string(position));
@@ -175,16 +175,16 @@ void read_each(Reading& reading, const Value& item, std::size_t position) {
     lasts = read_duration(document, *value, sim::Duration{1});
   }
   if (id.empty() || !is_new_fault(reading, fields, id)) return;
-  if (!kinds || !times || !pairs || !lasts || reading.room == nullptr) return;
-  const Words marks = words_with(*reading.room, fullest_settings(reading.scenario, *reading.room),
-                                 reading.room->marks);
-  if (marks.empty()) {
-    document.error(codes::kNoSuchMark, item.place, reading.room->name + " has no marks",
+  if (!kinds || !times || !pairs || !lasts || reading.spec == nullptr) return;
+  const Words failpoints = names_enabled_by(*reading.spec, fullest_settings(reading.scenario, *reading.spec),
+                                 reading.spec->failpoints);
+  if (failpoints.empty()) {
+    document.error(codes::kNoSuchFailpoint, item.place, reading.spec->name + " has no marks",
                    "write {every: 1s..2s, random: [crash]}");
   } else if (reading.scenario.each_fault) {
     document.error(codes::kTwice, item.place, "\"each\" stands twice", "write one list of kinds");
   } else {
-    reading.scenario.each_fault = {id,     *kinds, reading.scenario.nodes, marks, *times,
+    reading.scenario.each_fault = {id,     *kinds, reading.scenario.nodes, failpoints, *times,
                                    *pairs, *lasts};
   }
 }

@@ -14,7 +14,7 @@ using Words = std::vector<std::string>;
 
 constexpr const char* kExample = "reached: [{fault: cut, role: leader}]";
 
-std::optional<std::string> read_fault_id(Reading& reading, const Value& value) {
+std::optional<std::string> read_fault_id(ParseContext& reading, const Value& value) {
   if (!is_word(reading.document, value, "the id of a fault")) return std::nullopt;
   const Words ids = fault_ids(reading.scenario);
   if (contains(ids, value.text)) return value.text;
@@ -24,13 +24,13 @@ std::optional<std::string> read_fault_id(Reading& reading, const Value& value) {
   return std::nullopt;
 }
 
-std::optional<Circumstance> read_fault_met(Reading& reading, const Value& item) {
+std::optional<FailureCondition> read_fault_met(ParseContext& reading, const Value& item) {
   const Fields fields(reading.document, item, "a circumstance",
                       {"fault", "node", "role", "mark", "property"});
   const Value* fault = fields.need("fault", kExample);
   if (fault == nullptr) return std::nullopt;
   const auto id = read_fault_id(reading, *fault);
-  Circumstance one{Circumstance::Kind::fault, id.value_or(""), "", ""};
+  FailureCondition one{FailureCondition::Kind::fault, id.value_or(""), "", ""};
   const Value* node = fields.find("node");
   const Value* role = node != nullptr ? fields.need("role", kExample) : fields.find("role");
   if (role != nullptr) one.role = read_role(reading, *role).value_or("");
@@ -38,19 +38,19 @@ std::optional<Circumstance> read_fault_met(Reading& reading, const Value& item) 
   return id ? std::optional(one) : std::nullopt;
 }
 
-std::optional<Circumstance> read_circumstance(Reading& reading, const Value& item) {
-  using Kind = Circumstance::Kind;
-  const Value* mark = item.is_map() ? item.find("mark") : nullptr;
+std::optional<FailureCondition> read_failure_condition(ParseContext& reading, const Value& item) {
+  using Kind = FailureCondition::Kind;
+  const Value* failpoint = item.is_map() ? item.find("mark") : nullptr;
   const Value* property = item.is_map() ? item.find("property") : nullptr;
-  if (mark == nullptr && property == nullptr) return read_fault_met(reading, item);
-  const std::string word = mark != nullptr ? "mark" : "property";
+  if (failpoint == nullptr && property == nullptr) return read_fault_met(reading, item);
+  const std::string word = failpoint != nullptr ? "mark" : "property";
   const Fields fields(reading.document, item, "a circumstance with a " + word, {word});
-  const auto name = mark != nullptr ? read_mark(reading, *mark) : read_property(reading, *property);
+  const auto name = failpoint != nullptr ? read_failpoint(reading, *failpoint) : read_property(reading, *property);
   if (!name) return std::nullopt;
-  return Circumstance{mark != nullptr ? Kind::mark : Kind::property, *name, "", ""};
+  return FailureCondition{failpoint != nullptr ? Kind::failpoint : Kind::property, *name, "", ""};
 }
 
-void read_reached(Reading& reading, const Value& value, Guards& guards) {
+void read_reached(ParseContext& reading, const Value& value, Guards& guards) {
   if (value.is_reported) return;
   if (!value.is_list() || value.items.empty()) {
     reading.document.error(value.is_list() ? codes::kNoValue : codes::kWrongShape, value.place,
@@ -59,7 +59,7 @@ void read_reached(Reading& reading, const Value& value, Guards& guards) {
     return;
   }
   for (const Value& item : value.items) {
-    if (auto one = read_circumstance(reading, item)) guards.reached.push_back(std::move(*one));
+    if (auto one = read_failure_condition(reading, item)) guards.reached.push_back(std::move(*one));
   }
 }
 
@@ -74,7 +74,7 @@ std::vector<std::string> fault_ids(const Scenario& scenario) {
   return ids;
 }
 
-void read_guards(Reading& reading, const Value& value) {
+void read_guards(ParseContext& reading, const Value& value) {
   Document& document = reading.document;
   const Fields fields(document, value, "\"guards\"", {"breaks", "reached", "runs"});
   if (!fields.is_map()) return;

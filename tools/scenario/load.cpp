@@ -45,7 +45,7 @@ void read_format(Document& document, const Fields& fields) {
                  "this version reads format 1, not \"" + format->text + "\"", "write sim: 1");
 }
 
-void read_titles(Reading& reading, const Fields& fields) {
+void read_titles(ParseContext& reading, const Fields& fields) {
   if (const Value* name = fields.find("scenario")) {
     const auto text = read_name(reading.document, *name, "the name of a scenario");
     if (text) reading.scenario.name = *text;
@@ -56,8 +56,8 @@ void read_titles(Reading& reading, const Fields& fields) {
 }
 
 // Parses the sections in dependency order, regardless of their order in the file.
-void read_parts(Reading& reading, const Fields& fields) {
-  const auto read = [&](std::string_view key, void (*part)(Reading&, const Value&)) {
+void read_parts(ParseContext& reading, const Fields& fields) {
+  const auto read = [&](std::string_view key, void (*part)(ParseContext&, const Value&)) {
     if (const Value* value = fields.find(key)) part(reading, *value);
     return fields.find(key) != nullptr;
   };
@@ -65,10 +65,10 @@ void read_parts(Reading& reading, const Fields& fields) {
     read_nodes(reading, *nodes);
   }
   default_workload(reading);
-  if (!read("clients", read_clients) && reading.room != nullptr && !reading.room->client) {
+  if (!read("clients", read_clients) && reading.spec != nullptr && !reading.spec->client) {
     reading.scenario.clients.count = 0;
   }
-  reading.scenario.network.fifo = reading.room != nullptr && reading.room->needs_fifo;
+  reading.scenario.network.fifo = reading.spec != nullptr && reading.spec->needs_fifo;
   read("network", read_network);
   read("disk", read_disk);
   read("clocks", read_clocks);
@@ -95,9 +95,9 @@ void read_parts(Reading& reading, const Fields& fields) {
     }
     if (range) reading.scenario.seeds = {is_number ? 1 : range->least, range->greatest};
   }
-  if (const Value* luck = fields.find("luck")) {
-    const auto word = read_choice(reading.document, *luck, "\"luck\"", {"drawn", "none"});
-    if (word && *word == "none") reading.scenario.luck = sim::Luck::none;
+  if (const Value* randomness = fields.find("luck")) {
+    const auto word = read_choice(reading.document, *randomness, "\"luck\"", {"drawn", "none"});
+    if (word && *word == "none") reading.scenario.randomness = sim::Randomness::none;
   }
   read("override", read_override);
   read("limits", read_limits);
@@ -118,14 +118,14 @@ LoadedScenario finished(const Document& document, std::optional<Scenario> scenar
 }  // namespace
 
 LoadedScenario load_scenario_text(const std::string& name, const std::string& text,
-                                  const std::vector<protocols::Room>& rooms,
+                                  const std::vector<protocols::ProtocolSpec>& specs,
                                   const std::vector<SetOption>& sets) {
   Document document(SourceText(name, text), sets);
   if (!document.has_tree()) return finished(document, std::nullopt);
   Scenario scenario;
   scenario.name = stem_of(name);
   scenario.place = {name, 1, 1};
-  Reading reading{document, rooms, scenario};
+  ParseContext reading{document, specs, scenario};
   const Fields fields(document, document.root(), "a scenario",
                       {"sim", "scenario", "about", "nodes", "clients", "network", "disk", "clocks",
                        "workload", "time", "faults", "steps", "check", "expect", "guards", "seeds",
@@ -134,14 +134,14 @@ LoadedScenario load_scenario_text(const std::string& name, const std::string& te
   read_titles(reading, fields);
   read_parts(reading, fields);
   if (document.error_count() == 0) {
-    if (reading.room != nullptr) check_prerequisites(reading, *fields.find("nodes"));
+    if (reading.spec != nullptr) check_prerequisites(reading, *fields.find("nodes"));
     scenario.resolved = resolved_text(scenario);
     scenario.hash = sim::hash_bytes(scenario.resolved);
   }
   return finished(document, std::move(scenario));
 }
 
-LoadedScenario load_scenario(const std::string& name, const std::vector<protocols::Room>& rooms,
+LoadedScenario load_scenario(const std::string& name, const std::vector<protocols::ProtocolSpec>& specs,
                              const std::vector<SetOption>& sets,
                              const std::vector<std::string>& folders) {
   const std::filesystem::path found = find_scenario(name, folders);
@@ -172,7 +172,7 @@ LoadedScenario load_scenario(const std::string& name, const std::vector<protocol
     told.message = "cannot read the file";
     return unreadable;
   }
-  return load_scenario_text(path, text.str(), rooms, sets);
+  return load_scenario_text(path, text.str(), specs, sets);
 }
 
 }  // namespace ordeal::tools

@@ -25,15 +25,15 @@ struct LoadedScenario {
 inline constexpr std::size_t kDiagnosticsMax = 20;
 
 /// Loads the file that find_scenario() finds for `name` and applies the `--set` options in `sets`.
-/// `rooms` lists the available protocols. "-" does not mean standard input.
-LoadedScenario load_scenario(const std::string& name, const std::vector<protocols::Room>& rooms,
+/// `specs` lists the available protocols. "-" does not mean standard input.
+LoadedScenario load_scenario(const std::string& name, const std::vector<protocols::ProtocolSpec>& specs,
                              const std::vector<SetOption>& sets = {},
                              const std::vector<std::string>& folders = {});
 
 /// Like load_scenario(), but parses `text`. `name` is the path shown in source locations. Has no
 /// side effects.
 LoadedScenario load_scenario_text(const std::string& name, const std::string& text,
-                                  const std::vector<protocols::Room>& rooms,
+                                  const std::vector<protocols::ProtocolSpec>& specs,
                                   const std::vector<SetOption>& sets = {});
 
 }  // namespace ordeal::tools

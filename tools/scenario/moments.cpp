@@ -9,15 +9,15 @@ namespace {
 
 // Parses a fault trigger: {mark: voted, node: n1}, {sent: Vote, from: n1}, {delivered: Vote, to:
 // n1} or {role: leader}.
-std::optional<sim::Moment> read_moment(Reading& reading, const Fields& fields) {
+std::optional<sim::Moment> read_moment(ParseContext& reading, const Fields& fields) {
   using Kind = sim::Moment::Kind;
   struct Row {
     std::string_view what;
     std::string_view who;
     Kind kind;
-    std::optional<std::string> (*read)(Reading&, const Value&);
+    std::optional<std::string> (*read)(ParseContext&, const Value&);
   };
-  constexpr std::array<Row, 4> kRows = {{{"mark", "node", Kind::mark, read_mark},
+  constexpr std::array<Row, 4> kRows = {{{"mark", "node", Kind::failpoint, read_failpoint},
                                          {"role", "node", Kind::role, read_role},
                                          {"sent", "from", Kind::sent, read_message_type},
                                          {"delivered", "to", Kind::delivered, read_message_type}}};
@@ -44,7 +44,7 @@ std::optional<sim::Moment> read_moment(Reading& reading, const Fields& fields) {
 
 }  // namespace
 
-bool read_at_moment(Reading& reading, const Value& at, sim::PlannedFault& planned) {
+bool read_at_moment(ParseContext& reading, const Value& at, sim::PlannedFault& planned) {
   Document& document = reading.document;
   const Fields fields(
       document, at, "\"at\"",
@@ -62,23 +62,23 @@ bool read_at_moment(Reading& reading, const Value& at, sim::PlannedFault& planne
     is_good = is_good && time.has_value();
   }
   if (const Value* within = fields.find("within")) {
-    planned.patience = read_duration(document, *within, sim::Duration{1});
+    planned.trigger_timeout = read_duration(document, *within, sim::Duration{1});
     if (!planned.at) planned.at = sim::Time{};
-    is_good = is_good && planned.patience.has_value();
+    is_good = is_good && planned.trigger_timeout.has_value();
   }
   return is_good;
 }
 
-std::vector<sim::Moment> moments_of(const protocols::Room& room,
+std::vector<sim::Moment> moments_of(const protocols::ProtocolSpec& spec,
                                     const protocols::Settings& settings) {
   using Kind = sim::Moment::Kind;
   std::vector<sim::Moment> moments;
   const auto add = [&](Kind kind, const std::vector<std::string>& names) {
     for (const std::string& name : names) moments.push_back({kind, name, "", 1});
   };
-  const std::vector<std::string> messages = words_with(room, settings, room.messages);
-  add(Kind::mark, words_with(room, settings, room.marks));
-  if (room.roles) add(Kind::role, *room.roles);
+  const std::vector<std::string> messages = names_enabled_by(spec, settings, spec.messages);
+  add(Kind::failpoint, names_enabled_by(spec, settings, spec.failpoints));
+  if (spec.roles) add(Kind::role, *spec.roles);
   add(Kind::sent, messages);
   add(Kind::delivered, messages);
   return moments;

@@ -7,7 +7,7 @@
 namespace ordeal::tools {
 namespace {
 
-std::string clients_text(const Reading& reading) {
+std::string clients_text(const ParseContext& reading) {
   const int count = reading.scenario.clients.count;
   return count == 0   ? ""
          : count == 1 ? " and client c1"
@@ -22,7 +22,7 @@ std::string without_digits(const std::string& name) {
   return letters;
 }
 
-void report_no_such_machine(Reading& reading, const Place& place, const std::string& name,
+void report_no_such_machine(ParseContext& reading, const Place& place, const std::string& name,
                             bool or_client, const std::vector<std::string>& words) {
   std::vector<std::string> known = reading.scenario.nodes;
   if (or_client) {
@@ -42,14 +42,14 @@ void report_no_such_machine(Reading& reading, const Place& place, const std::str
 }
 
 // Parses a name that must be in `listed_words`. Accepts any name if the protocol lists none.
-std::optional<std::string> read_listed(Reading& reading, const Value& value, std::string_view code,
+std::optional<std::string> read_listed(ParseContext& reading, const Value& value, std::string_view code,
                                        const std::string& what,
                                        const std::vector<std::string>& listed_words) {
   const auto name = read_text(reading.document, value, "the name of a " + what);
-  if (!name || reading.room == nullptr || listed_words.empty()) return name;
+  if (!name || reading.spec == nullptr || listed_words.empty()) return name;
   if (contains(listed_words, *name)) return name;
-  report_unknown(reading.document, code, value.place, reading.room->name + " has no " + what, *name,
-                 listed_words, reading.room->name + " has: " + listed(listed_words));
+  report_unknown(reading.document, code, value.place, reading.spec->name + " has no " + what, *name,
+                 listed_words, reading.spec->name + " has: " + listed(listed_words));
   return std::nullopt;
 }
 
@@ -59,25 +59,25 @@ bool contains(const std::vector<std::string>& words, const std::string& word) {
   return std::find(words.begin(), words.end(), word) != words.end();
 }
 
-std::optional<std::string> read_message_type(Reading& reading, const Value& value) {
+std::optional<std::string> read_message_type(ParseContext& reading, const Value& value) {
   std::vector<std::string> types;
-  if (reading.room != nullptr) types = reading.room->messages;
+  if (reading.spec != nullptr) types = reading.spec->messages;
   if (!types.empty()) types.emplace_back("all");
   return read_listed(reading, value, codes::kNoSuchMessage, "message", types);
 }
 
-std::optional<std::string> read_mark(Reading& reading, const Value& value) {
-  return read_listed(reading, value, codes::kNoSuchMark, "mark",
-                     reading.room == nullptr ? std::vector<std::string>{} : reading.room->marks);
+std::optional<std::string> read_failpoint(ParseContext& reading, const Value& value) {
+  return read_listed(reading, value, codes::kNoSuchFailpoint, "mark",
+                     reading.spec == nullptr ? std::vector<std::string>{} : reading.spec->failpoints);
 }
 
-std::vector<std::string> Reading::client_names() const {
+std::vector<std::string> ParseContext::client_names() const {
   std::vector<std::string> names;
   for (int i = 1; i <= scenario.clients.count; ++i) names.push_back("c" + std::to_string(i));
   return names;
 }
 
-std::string Reading::nodes_text() const {
+std::string ParseContext::nodes_text() const {
   const std::vector<std::string>& nodes = scenario.nodes;
   bool is_counted = nodes.size() > 2;
   for (std::size_t i = 0; i < nodes.size(); ++i) {
@@ -95,7 +95,7 @@ const std::vector<std::string>& role_words() {
   return words;
 }
 
-std::optional<std::string> read_machine(Reading& reading, const Value& value, bool or_client) {
+std::optional<std::string> read_machine(ParseContext& reading, const Value& value, bool or_client) {
   if (!is_word(reading.document, value, "the name of a node")) return std::nullopt;
   const std::string& name = value.text;
   if (!reading.nodes_are_known) return name;
@@ -106,7 +106,7 @@ std::optional<std::string> read_machine(Reading& reading, const Value& value, bo
   return std::nullopt;
 }
 
-std::optional<std::vector<std::string>> read_machines(Reading& reading, const Value& value,
+std::optional<std::vector<std::string>> read_machines(ParseContext& reading, const Value& value,
                                                       const std::string& what, bool or_client) {
   if (value.is_reported) return std::nullopt;
   if (!value.is_list() || value.items.empty()) {
@@ -133,23 +133,23 @@ std::optional<std::vector<std::string>> read_machines(Reading& reading, const Va
   return names;
 }
 
-std::vector<std::string> roles_of(const Reading& reading) {
-  return reading.room != nullptr && reading.room->roles ? *reading.room->roles : role_words();
+std::vector<std::string> roles_of(const ParseContext& reading) {
+  return reading.spec != nullptr && reading.spec->roles ? *reading.spec->roles : role_words();
 }
 
-std::optional<std::string> read_role(Reading& reading, const Value& value) {
+std::optional<std::string> read_role(ParseContext& reading, const Value& value) {
   const auto name = read_name(reading.document, value, "a role");
-  if (!name || reading.room == nullptr || !reading.room->roles) return name;
-  const std::vector<std::string>& roles = *reading.room->roles;
+  if (!name || reading.spec == nullptr || !reading.spec->roles) return name;
+  const std::vector<std::string>& roles = *reading.spec->roles;
   if (contains(roles, *name)) return name;
   report_unknown(
-      reading.document, codes::kNoSuchRole, value.place, reading.room->name + " has no role", *name,
+      reading.document, codes::kNoSuchRole, value.place, reading.spec->name + " has no role", *name,
       roles,
-      roles.empty() ? "its nodes are all alike" : reading.room->name + " has: " + listed(roles));
+      roles.empty() ? "its nodes are all alike" : reading.spec->name + " has: " + listed(roles));
   return std::nullopt;
 }
 
-std::optional<sim::Target> read_target(Reading& reading, const Value& value) {
+std::optional<sim::Target> read_target(ParseContext& reading, const Value& value) {
   using Kind = sim::Target::Kind;
   Document& document = reading.document;
   if (value.is_map()) {
@@ -166,11 +166,11 @@ std::optional<sim::Target> read_target(Reading& reading, const Value& value) {
   }
   if (!is_word(document, value, "a target")) return std::nullopt;
   const std::string& word = value.text;
-  if (word == "whoever") return sim::Target{Kind::whoever, ""};
+  if (word == "whoever") return sim::Target{Kind::trigger_node, ""};
   if (word == "any" || word == "minority" || word == "all") {
     const Kind kind = word == "any" ? Kind::any : word == "all" ? Kind::all : Kind::minority;
     if (kind == Kind::minority && reading.nodes_are_known && reading.scenario.nodes.size() < 3) {
-      document.warning(codes::kNobodyFits, value.place,
+      document.warning(codes::kNoMatchingNode, value.place,
                        "of " + std::to_string(reading.scenario.nodes.size()) +
                            " nodes a minority is none: this will befall nobody");
     }

@@ -18,7 +18,7 @@ using protocols::Function;
 using protocols::MicroFunction;
 using protocols::MicroOperation;
 using protocols::Operation;
-using protocols::Spelling;
+using protocols::OperationSyntax;
 
 constexpr const char* kOperations =
     "read x, write x = 1, cas x 1 -> 2, add x 1, delete x, enqueue x 1, dequeue x, acquire x, "
@@ -67,27 +67,27 @@ bool parse_swap(const std::string& rest, std::int64_t& expected, std::int64_t& v
 // Returns the custom operation names, such as "reserve", from the mixes of all workloads.
 std::vector<std::string> own_words() {
   std::vector<std::string> words;
-  for (const WorkloadRow& row : workload_table()) {
+  for (const WorkloadSpec& row : workload_table()) {
     const bool is_own = std::ranges::find(row.functions, Function::other) != row.functions.end();
-    for (const MixRow& part : row.mix) {
+    for (const MixSpec& part : row.mix) {
       const bool is_known =
           std::ranges::find(protocols::function_table(), part.name,
-                            &protocols::FunctionRow::word) != protocols::function_table().end();
+                            &protocols::FunctionSpec::word) != protocols::function_table().end();
       if (is_own && !is_known) words.emplace_back(part.name);
     }
   }
   return words;
 }
 
-bool parse_rest(const std::string& rest, Spelling spelling, Operation& operation) {
+bool parse_rest(const std::string& rest, OperationSyntax spelling, Operation& operation) {
   switch (spelling) {
-    case Spelling::key:
+    case OperationSyntax::key:
       return rest.empty();
-    case Spelling::assignment:
+    case OperationSyntax::assignment:
       return parse_assigned(rest, operation.value);
-    case Spelling::swap:
+    case OperationSyntax::swap:
       return parse_swap(rest, operation.expected, operation.value);
-    case Spelling::amount:
+    case OperationSyntax::amount:
       return parse_integer(rest, operation.value);
   }
   return false;
@@ -96,7 +96,7 @@ bool parse_rest(const std::string& rest, Spelling spelling, Operation& operation
 bool parse_single(const Spelled& spelled, Operation& operation) {
   operation.key = spelled.key;
   const auto table = protocols::function_table();
-  const auto row = std::ranges::find(table, spelled.word, &protocols::FunctionRow::word);
+  const auto row = std::ranges::find(table, spelled.word, &protocols::FunctionSpec::word);
   if (row != table.end()) {
     operation.function = row->function;
     return parse_rest(spelled.rest, row->spelling, operation);
@@ -204,7 +204,7 @@ std::optional<Operation> read_operation(Document& document, const Value& value) 
   Operation operation;
   if (is_key(spelled.key) && parse_single(spelled, operation)) return operation;
   std::vector<std::string> words = own_words();
-  for (const protocols::FunctionRow& row : protocols::function_table())
+  for (const protocols::FunctionSpec& row : protocols::function_table())
     words.emplace_back(row.word);
   report_operation(document, value, words);
   return std::nullopt;

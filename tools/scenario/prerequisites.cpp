@@ -37,11 +37,11 @@ std::vector<std::string> possible_values(const Scenario& scenario, const std::st
 }
 
 // Returns true if `key` can have one of the `accepted` values; see Prerequisite::values.
-bool can_be(const Reading& reading, const std::string& key, std::string accepted) {
+bool can_be(const ParseContext& reading, const std::string& key, std::string accepted) {
   if (accepted.empty()) {
-    const auto row = std::ranges::find(reading.room->settings, key, &protocols::SettingRow::name);
-    sim::require(row != reading.room->settings.end(), "a prerequisite names an existing setting");
-    accepted = '!' + row->standard;
+    const auto row = std::ranges::find(reading.spec->settings, key, &protocols::SettingSpec::name);
+    sim::require(row != reading.spec->settings.end(), "a prerequisite names an existing setting");
+    accepted = '!' + row->default_value;
   }
   return std::ranges::any_of(possible_values(reading.scenario, key), [&](const std::string& value) {
     return accepted.starts_with('!') ? canonical_value(value) != canonical_value(accepted.substr(1))
@@ -49,7 +49,7 @@ bool can_be(const Reading& reading, const std::string& key, std::string accepted
   });
 }
 
-bool is_met(const Reading& reading, const protocols::Prerequisite& prerequisite) {
+bool is_met(const ParseContext& reading, const protocols::Prerequisite& prerequisite) {
   // Steps can perform operations that the workload does not generate.
   const bool is_scripted =
       prerequisite.key == protocols::kNeedsWorkload && !reading.scenario.steps.empty();
@@ -71,9 +71,9 @@ std::string condition_text(const protocols::Prerequisite& prerequisite) {
 }
 
 // `what` is "setting" or "variant".
-void check_name(Reading& reading, const std::string& what, const std::string& name,
+void check_name(ParseContext& reading, const std::string& what, const std::string& name,
                 const Place& place) {
-  for (const protocols::Prerequisite& prerequisite : reading.room->prerequisites) {
+  for (const protocols::Prerequisite& prerequisite : reading.spec->prerequisites) {
     if (!contains(prerequisite.names, name) || is_met(reading, prerequisite)) continue;
     if (what == "setting" && !can_be(reading, name, "")) return;  // it only restates the default
     reading.document.warning(
@@ -86,7 +86,7 @@ void check_name(Reading& reading, const std::string& what, const std::string& na
 
 }  // namespace
 
-void check_prerequisites(Reading& reading, const Value& program) {
+void check_prerequisites(ParseContext& reading, const Value& program) {
   if (const Value* variant = program.find("variant")) {
     check_name(reading, "variant", variant->text, variant->place);
   }

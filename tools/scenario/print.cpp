@@ -74,7 +74,7 @@ std::string nodes_section(const Scenario& scenario) {
   return text;
 }
 
-std::string surroundings_sections(const Scenario& scenario) {
+std::string environment_sections(const Scenario& scenario) {
   const sim::NetworkOptions& network = scenario.network;
   const bool are_lost = network.in_flight == sim::InFlightAtCut::lost;
   std::string text = "clients: {count: " + std::to_string(scenario.clients.count) +
@@ -99,15 +99,15 @@ std::string surroundings_sections(const Scenario& scenario) {
 std::string workload_section(const Scenario& scenario) {
   if (scenario.clients.count == 0) return "";
   const Workload& workload = scenario.workload;
-  const WorkloadRow& row = *find_workload(workload.kind);
+  const WorkloadSpec& row = *find_workload(workload.kind);
   std::string text = "workload:\n  kind: " + workload.kind +
                      "\n  rate: " + rate_text(workload.operations_per_minute) + "\n";
-  for (const NumberRow& number : row.numbers) {
+  for (const NumberSpec& number : row.numbers) {
     const std::string name(number.name);
     text += "  " + name + ": " + std::to_string(workload.number(name)) + "\n";
   }
   std::string mix;
-  for (const MixRow& part : row.mix) {
+  for (const MixSpec& part : row.mix) {
     const std::string name(part.name);
     mix += (mix.empty() ? "" : ", ") + name + ": " + std::to_string(workload.percent(name)) + "%";
   }
@@ -129,14 +129,14 @@ std::string beginning_text(const sim::PlannedFault& planned) {
   }
   return text + "count: " + std::to_string(planned.moment->count) +
          (planned.at ? ", after: " + at : "") +
-         (planned.patience ? ", within: " + duration_text(*planned.patience) : "") + "}";
+         (planned.trigger_timeout ? ", within: " + duration_text(*planned.trigger_timeout) : "") + "}";
 }
 
 // Formats the kind-specific keys, e.g. ", crash: n1, disk: random, restart_after: 2s".
 std::string fault_keys(const sim::Fault& fault, std::optional<sim::Duration> lasts) {
   std::string text;
   for (const auto& [key, value] : fault.words()) text += ", " + key + ": " + value;
-  const sim::FaultRow* row = sim::find_fault(fault.kind());
+  const sim::FaultSpec* row = sim::find_fault(fault.kind());
   if (!lasts || row == nullptr) return text;
   return text + ", " + std::string(row->lasts_key) + ": " + duration_text(*lasts);
 }
@@ -217,20 +217,20 @@ std::string guards_section(const Scenario& scenario) {
   const Guards& guards = *scenario.guards;
   std::string text = "guards:\n  breaks: " + guards.breaks + "\n";
   if (!guards.reached.empty()) text += "  reached:\n";
-  for (const Circumstance& one : guards.reached) text += "    - " + circumstance_text(one) + "\n";
+  for (const FailureCondition& one : guards.reached) text += "    - " + failure_condition_text(one) + "\n";
   return text + "  runs: " + std::to_string(guards.runs) + "\n";
 }
 
 }  // namespace
 
-std::string circumstance_text(const Circumstance& one) {
+std::string failure_condition_text(const FailureCondition& one) {
   switch (one.kind) {
-    case Circumstance::Kind::fault:
+    case FailureCondition::Kind::fault:
       return "{fault: " + one.name + (one.role.empty() ? "" : ", role: " + one.role) +
              (one.node.empty() ? "" : ", node: " + one.node) + "}";
-    case Circumstance::Kind::mark:
+    case FailureCondition::Kind::failpoint:
       return "{mark: " + in_quotes(one.name) + "}";
-    case Circumstance::Kind::property:
+    case FailureCondition::Kind::property:
       return "{property: " + one.name + "}";
   }
   return "";
@@ -260,7 +260,7 @@ std::string fault_text(const sim::PlannedFault& planned) {
 std::string resolved_text(const Scenario& scenario) {
   std::string text = "sim: 1\nscenario: " + scenario.name + "\n";
   if (!scenario.about.empty()) text += "about: " + in_quotes(scenario.about) + "\n";
-  text += nodes_section(scenario) + surroundings_sections(scenario) + workload_section(scenario);
+  text += nodes_section(scenario) + environment_sections(scenario) + workload_section(scenario);
   text += "time: {run: " + duration_text(scenario.run_time) +
           ", recover: " + duration_text(scenario.recovery_time) + "}\n";
   text += faults_section(scenario) + steps_section(scenario);
@@ -275,7 +275,7 @@ std::string resolved_text(const Scenario& scenario) {
   text += "\n" + guards_section(scenario);
   text += "seeds: " + std::to_string(scenario.seeds.first) + ".." +
           std::to_string(scenario.seeds.last) + "\n";
-  if (scenario.luck == sim::Luck::none) text += "luck: none\n";
+  if (scenario.randomness == sim::Randomness::none) text += "luck: none\n";
   if (!scenario.overrides.empty()) text += "override:\n";
   for (const auto& [name, value] : scenario.overrides) {
     text += "  " + in_quotes(name) + ": " + in_quotes(value) + "\n";

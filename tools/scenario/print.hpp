@@ -15,7 +15,7 @@ namespace ordeal::tools {
 std::string resolved_text(const Scenario& scenario);
 
 /// Formats one item of `reached:`, e.g. "{fault: cut, role: leader, node: n1}".
-std::string circumstance_text(const Circumstance& one);
+std::string failure_condition_text(const FailureCondition& one);
 
 /// Returns `text` as a double-quoted YAML string, with special characters escaped.
 std::string in_quotes(std::string_view text);

@@ -16,11 +16,11 @@
 namespace ordeal::tools {
 
 /// The state shared by the parsers while one scenario is loaded.
-struct Reading {
+struct ParseContext {
   Document& document;
-  const std::vector<protocols::Room>& rooms;
+  const std::vector<protocols::ProtocolSpec>& specs;
   Scenario& scenario;
-  const protocols::Room* room = nullptr;  ///< null until the protocol is known
+  const protocols::ProtocolSpec* spec = nullptr;  ///< null until the protocol is known
   bool nodes_are_known = false;  ///< if false, node names cannot be validated
   bool workload_is_given = false;
 
@@ -31,80 +31,80 @@ struct Reading {
 };
 
 // cluster.cpp
-void read_nodes(Reading& reading, const Value& value);
-void read_clocks(Reading& reading, const Value& value);
+void read_nodes(ParseContext& reading, const Value& value);
+void read_clocks(ParseContext& reading, const Value& value);
 /// Parses the name of a software version declared in the scenario.
-std::optional<std::string> read_version_name(Reading& reading, const Value& value);
+std::optional<std::string> read_version_name(ParseContext& reading, const Value& value);
 
 // settings.cpp
 /// Adds the settings in the map `value` to `settings`. A list of values is also stored in `drawn`;
 /// lists are an error if `drawn` is null.
 /// REQUIRES: the protocol is known.
-void read_settings(Reading& reading, const Value& value, protocols::Settings& settings,
+void read_settings(ParseContext& reading, const Value& value, protocols::Settings& settings,
                    DrawnSettings* drawn);
 /// Validates the scenario's settings, overlaid with `own`, for every combination of randomly chosen
 /// values. Reports an error and returns false if the protocol rejects any combination.
-bool accept_settings(Reading& reading, const protocols::Settings& own, const Place& place);
+bool accept_settings(ParseContext& reading, const protocols::Settings& own, const Place& place);
 /// Splits an enumerated setting type, such as "wall|lamport|siblings", into its choices.
 std::vector<std::string> choices_of(const std::string& kind);
 
 // surroundings.cpp
-void read_clients(Reading& reading, const Value& value);
-void read_network(Reading& reading, const Value& value);
-void read_disk(Reading& reading, const Value& value);
-void read_time(Reading& reading, const Value& value);
-void read_limits(Reading& reading, const Value& value);
-void read_override(Reading& reading, const Value& value);
+void read_clients(ParseContext& reading, const Value& value);
+void read_network(ParseContext& reading, const Value& value);
+void read_disk(ParseContext& reading, const Value& value);
+void read_time(ParseContext& reading, const Value& value);
+void read_limits(ParseContext& reading, const Value& value);
+void read_override(ParseContext& reading, const Value& value);
 
 // workload.cpp
 /// Selects the first workload that the protocol supports, with default parameters.
-void default_workload(Reading& reading);
-void read_workload(Reading& reading, const Value& value);
+void default_workload(ParseContext& reading);
+void read_workload(ParseContext& reading, const Value& value);
 /// For a scenario whose operations all come from its script and that specifies no workload kind,
 /// selects the protocol's first workload whose checker supports those operations.
-void choose_workload_for_steps(Reading& reading);
+void choose_workload_for_steps(ParseContext& reading);
 
 // faults.cpp
-void read_faults(Reading& reading, const Value& value);
+void read_faults(ParseContext& reading, const Value& value);
 /// Parses a fault without a start time, used as the script step at `position`. Returns nullopt
 /// after reporting an error.
-std::optional<sim::PlannedFault> read_unplanned_fault(Reading& reading, const Value& item,
+std::optional<sim::PlannedFault> read_unplanned_fault(ParseContext& reading, const Value& item,
                                                       const std::string& kind,
                                                       std::size_t position);
-/// Returns the fault's `id` ("7", "split", "3/4"), which names its decisions, or `standard` if none
+/// Returns the fault's `id` ("7", "split", "3/4"), which names its decisions, or `default_value` if none
 /// is given. Returns an empty string after reporting an error.
-std::string read_fault_id(Reading& reading, const Fields& fields, const std::string& standard);
+std::string read_fault_id(ParseContext& reading, const Fields& fields, const std::string& default_value);
 /// Returns true if `id` is unused. Otherwise reports an error and returns false.
-bool is_new_fault(Reading& reading, const Fields& fields, const std::string& id);
+bool is_new_fault(ParseContext& reading, const Fields& fields, const std::string& id);
 
 // generators.cpp
 /// Adds the generator `random` to the scenario. Warns at `every` if the run ends before its first
 /// fault.
-void add_generator(Reading& reading, const Value& every, sim::RandomFaults random);
+void add_generator(ParseContext& reading, const Value& every, sim::RandomFaults random);
 /// These two functions parse the `random` or `each` item at the 1-based `position` in `faults`.
-void read_random(Reading& reading, const Value& item, std::size_t position);
-void read_each(Reading& reading, const Value& item, std::size_t position);
+void read_random(ParseContext& reading, const Value& item, std::size_t position);
+void read_each(ParseContext& reading, const Value& item, std::size_t position);
 
 // moments.cpp
 /// Parses an event trigger given as `at:`, such as {sent: Vote, from: n1, after: 2s}, into
 /// `planned`. Returns false after reporting an error.
-bool read_at_moment(Reading& reading, const Value& at, sim::PlannedFault& planned);
+bool read_at_moment(ParseContext& reading, const Value& at, sim::PlannedFault& planned);
 /// Returns all triggers that the protocol declares for these settings: failpoints, roles, and the
 /// sending and delivery of each message type.
-std::vector<sim::Moment> moments_of(const protocols::Room& room,
+std::vector<sim::Moment> moments_of(const protocols::ProtocolSpec& spec,
                                     const protocols::Settings& settings);
 
 // steps.cpp
 /// Parses the script.
 /// REQUIRES: all sections that steps can refer to have been parsed.
-void read_steps(Reading& reading, const Value& value);
+void read_steps(ParseContext& reading, const Value& value);
 
 // command.cpp
 /// Parses an {operator: ...} step: the command, whether it is awaited, and its expected result.
 /// Returns false after reporting an error.
-bool read_command(Reading& reading, const Value& item, Step& step);
+bool read_command(ParseContext& reading, const Value& item, Step& step);
 /// Parses a command's expected result. `value` may be null.
-bool read_command_result(Reading& reading, const Value* value, Step& step);
+bool read_command_result(ParseContext& reading, const Value* value, Step& step);
 
 // operation_value.cpp
 /// Parses an operation such as "write x = 2" or "[read x, append y 3]".
@@ -116,7 +116,7 @@ std::optional<StatedResult> read_result(Document& document, const Value& value,
 
 // fault_kinds.cpp
 /// Builds a fault of `kind` from `fields`. Returns null after reporting an error.
-std::shared_ptr<const sim::Fault> read_fault(Reading& reading, const std::string& kind,
+std::shared_ptr<const sim::Fault> read_fault(ParseContext& reading, const std::string& kind,
                                              const Fields& fields);
 /// Returns the keys specific to a fault kind, starting with the kind itself.
 std::vector<std::string> keys_of_fault(const std::string& kind);
@@ -124,57 +124,57 @@ std::vector<std::string> keys_of_fault(const std::string& kind);
 // --- exec_faults.cpp ---------------------------------------------------------------------------
 /// Returns false if no fault of this kind can act on `targets` (empty: any node) because the nodes
 /// run exec programs. Then reports an error at `place`, unless that is null.
-bool accept_fault_kind(Reading& reading, const std::string& kind,
+bool accept_fault_kind(ParseContext& reading, const std::string& kind,
                        const std::vector<std::string>& targets, const Place* place);
 /// Like accept_fault_kind() for one scripted fault, including its options. Always reports.
-bool accept_fault(Reading& reading, const std::string& kind, const Fields& fields);
+bool accept_fault(ParseContext& reading, const std::string& kind, const Fields& fields);
 /// Reports the scenario's `disk` and `clocks` if they configure nodes that run exec programs.
-void check_exec_environment(Reading& reading, const Fields& fields);
+void check_exec_environment(ParseContext& reading, const Fields& fields);
 
 // --- prerequisites.cpp -------------------------------------------------------------------------
 /// Warns about each setting and variant in `program`, the map under `nodes`, whose prerequisite is
 /// not met. REQUIRES: the whole scenario was read without errors.
-void check_prerequisites(Reading& reading, const Value& program);
+void check_prerequisites(ParseContext& reading, const Value& program);
 
 // names.cpp
 bool contains(const std::vector<std::string>& words, const std::string& word);
 /// Returns the role names commonly used in distributed protocols.
 const std::vector<std::string>& role_words();
 /// Parses the name of one of the scenario's nodes or, if `or_client` is true, of a client.
-std::optional<std::string> read_machine(Reading& reading, const Value& value, bool or_client);
+std::optional<std::string> read_machine(ParseContext& reading, const Value& value, bool or_client);
 /// Parses a non-empty list of machine names without duplicates.
-std::optional<std::vector<std::string>> read_machines(Reading& reading, const Value& value,
+std::optional<std::vector<std::string>> read_machines(ParseContext& reading, const Value& value,
                                                       const std::string& what, bool or_client);
 /// Parses one of the protocol's message types, or "all".
-std::optional<std::string> read_message_type(Reading& reading, const Value& value);
+std::optional<std::string> read_message_type(ParseContext& reading, const Value& value);
 /// Parses the name of one of the protocol's failpoints.
-std::optional<std::string> read_mark(Reading& reading, const Value& value);
+std::optional<std::string> read_failpoint(ParseContext& reading, const Value& value);
 /// Parses one of the protocol's role names.
-std::optional<std::string> read_role(Reading& reading, const Value& value);
+std::optional<std::string> read_role(ParseContext& reading, const Value& value);
 /// Parses a fault target: "n1", "c1", "leader", "any", "minority", "all", {role: sequencer} or
 /// {node: n1}.
-std::optional<sim::Target> read_target(Reading& reading, const Value& value);
+std::optional<sim::Target> read_target(ParseContext& reading, const Value& value);
 
 // checks.cpp
-void read_checks(Reading& reading, const Value& value);
+void read_checks(ParseContext& reading, const Value& value);
 /// Returns the default checker for the scenario's workload and protocol, or an empty string if
 /// there is none.
 /// REQUIRES: the protocol is known.
-std::string default_checker(const Reading& reading);
+std::string default_checker(const ParseContext& reading);
 /// Adds the checks for a scenario without a `check` section: the default checker, if it is
 /// applicable, and the protocol's invariants.
-void default_checks(Reading& reading);
-void read_expect(Reading& reading, const Value& value);
+void default_checks(ParseContext& reading);
+void read_expect(ParseContext& reading, const Value& value);
 /// Parses the name of a violation that this scenario can produce: a code, a checker name, a
 /// property name, or one of `words`.
-std::optional<std::string> read_violation(Reading& reading, const Value& value,
+std::optional<std::string> read_violation(ParseContext& reading, const Value& value,
                                           const std::vector<std::string>& words);
 /// Parses the name of one of the protocol's properties.
-std::optional<std::string> read_property(Reading& reading, const Value& value);
+std::optional<std::string> read_property(ParseContext& reading, const Value& value);
 
 // guards.cpp
 /// Parses the `guards` section of a regression.
 /// REQUIRES: `faults`, `steps` and `expect` have been parsed.
-void read_guards(Reading& reading, const Value& value);
+void read_guards(ParseContext& reading, const Value& value);
 
 }  // namespace ordeal::tools

@@ -54,10 +54,10 @@ struct Expectation {
 
 /// A condition that held in every failing run and is a precondition of the failure, not a
 /// consequence of it.
-struct Circumstance {
+struct FailureCondition {
   enum class Kind : std::uint8_t {
     fault,  ///< fault `name` affected a target or, for a message fault, matched a message
-    mark,  ///< a node reached the failpoint `name`
+    failpoint,  ///< a node reached the failpoint `name`
     property,  ///< property `name` came true or was evaluated
   };
   Kind kind = Kind::fault;
@@ -70,7 +70,7 @@ struct Circumstance {
 /// tools/run/trigger.hpp.
 struct Guards {
   std::string breaks;  ///< a check name, property name, violation code or kBrokenRun
-  std::vector<Circumstance> reached;
+  std::vector<FailureCondition> reached;
   std::uint64_t runs = 1;  ///< passing runs that must meet all conditions to count as fixed
 };
 
@@ -116,7 +116,7 @@ struct Scenario {
     sim::Duration wall_offset{};
   };
   std::vector<ClockSetting> clocks;
-  Workload workload = Workload::standard("register");
+  Workload workload = Workload::default_value("register");
   /// faults and new operations stop at this time
   sim::Duration run_time = std::chrono::seconds(30);
   sim::Duration recovery_time =
@@ -129,7 +129,7 @@ struct Scenario {
   Expectation expect;
   std::optional<Guards> guards;  ///< set for regressions
   SeedRange seeds;
-  sim::Luck luck = sim::Luck::drawn;
+  sim::Randomness randomness = sim::Randomness::drawn;
   sim::Overrides overrides;
   sim::Limits limits;
   std::size_t stack_size = sim::StackPool::kDefaultSize;

@@ -15,11 +15,11 @@ constexpr std::size_t kCombinationsMax =
     100'000;  // limit on combinations of randomized settings to validate
 
 std::optional<std::string> read_setting(Document& document, const Value& value,
-                                        const protocols::SettingRow& row) {
+                                        const protocols::SettingSpec& row) {
   const auto is_above_zero = [&](sim::Duration span) {
     if (span > sim::Duration::zero()) return true;
     document.error(codes::kBadDuration, value.place, row.name + " has to be more than 0s",
-                   "for example " + row.standard);
+                   "for example " + row.default_value);
     return false;
   };
   if (row.kind == "duration" || row.kind == "timeout") {
@@ -59,22 +59,22 @@ std::vector<std::string> choices_of(const std::string& kind) {
   return choices;
 }
 
-void read_settings(Reading& reading, const Value& value, protocols::Settings& settings,
+void read_settings(ParseContext& reading, const Value& value, protocols::Settings& settings,
                    DrawnSettings* drawn) {
   if (value.is_reported) return;
-  const std::vector<protocols::SettingRow>& rows = reading.room->settings;
+  const std::vector<protocols::SettingSpec>& rows = reading.spec->settings;
   std::vector<std::string> known;
-  for (const protocols::SettingRow& row : rows) known.push_back(row.name);
+  for (const protocols::SettingSpec& row : rows) known.push_back(row.name);
   if (!value.is_map()) {
     const Fields told(reading.document, value, "\"settings\"", known);
     return;
   }
   for (std::size_t i = 0; i < value.keys.size(); ++i) {
     const std::string& name = value.keys[i].text;
-    const auto row = std::ranges::find(rows, name, &protocols::SettingRow::name);
+    const auto row = std::ranges::find(rows, name, &protocols::SettingSpec::name);
     if (row == rows.end()) {
       report_unknown(reading.document, codes::kNoSuchSetting, value.keys[i].place,
-                     reading.room->name + " has no setting", name, known,
+                     reading.spec->name + " has no setting", name, known,
                      known.empty() ? "it has no settings" : "its settings: " + listed(known));
       continue;
     }
@@ -89,9 +89,9 @@ void read_settings(Reading& reading, const Value& value, protocols::Settings& se
   }
 }
 
-bool accept_settings(Reading& reading, const protocols::Settings& own, const Place& place) {
+bool accept_settings(ParseContext& reading, const protocols::Settings& own, const Place& place) {
   const Scenario& scenario = reading.scenario;
-  if (!reading.room->object || !reading.nodes_are_known) return true;
+  if (!reading.spec->object || !reading.nodes_are_known) return true;
   std::string objection;
   for (std::size_t combination = 0; objection.empty(); ++combination) {
     protocols::Settings settings = own;
@@ -104,23 +104,23 @@ bool accept_settings(Reading& reading, const protocols::Settings& own, const Pla
     settings.insert(scenario.settings.begin(), scenario.settings.end());
     objection =
         combination < kCombinationsMax
-            ? reading.room->object(settings, scenario.nodes.size())
+            ? reading.spec->object(settings, scenario.nodes.size())
             : "the lists have more than " + std::to_string(kCombinationsMax) + " combinations";
   }
   reading.document.error(codes::kNoSuchSettings, place,
-                         reading.room->name + " cannot run so: " + objection);
+                         reading.spec->name + " cannot run so: " + objection);
   return false;
 }
 
-protocols::Settings fullest_settings(const Scenario& scenario, const protocols::Room& room) {
+protocols::Settings fullest_settings(const Scenario& scenario, const protocols::ProtocolSpec& spec) {
   protocols::Settings settings = scenario.settings;
   DrawnSettings others = scenario.drawn_settings;
   for (const NodeVersion& version : scenario.versions) {
     for (const auto& [name, value] : version.settings) others[name].push_back(value);
   }
-  for (const protocols::SettingRow& row : room.settings) {
+  for (const protocols::SettingSpec& row : spec.settings) {
     for (const std::string& value : others[row.name]) {
-      if (value != row.standard) settings[row.name] = value;
+      if (value != row.default_value) settings[row.name] = value;
     }
   }
   return settings;

@@ -7,7 +7,7 @@ namespace ordeal::tools {
 
 /// Returns the scenario's settings, using a non-default value wherever a random choice or a
 /// software version can supply one. The result determines which rare messages and failpoints can
-/// occur (`Room::rare`).
-protocols::Settings fullest_settings(const Scenario& scenario, const protocols::Room& room);
+/// occur (`ProtocolSpec::rare`).
+protocols::Settings fullest_settings(const Scenario& scenario, const protocols::ProtocolSpec& spec);
 
 }  // namespace ordeal::tools

@@ -17,28 +17,28 @@ using protocols::Operation;
 using protocols::Outcome;
 
 constexpr std::array kSteps = {
-    StepRow{"perform",
+    StepSpec{"perform",
             "a client asks for an operation and waits for its end, which must be ok or as "
             "stated",
             "perform: write x = 1, client: c1, through: n1, result: ok"},
-    StepRow{"begin",
+    StepSpec{"begin",
             "a client asks for an operation, as soon as its last one has ended; the script goes "
             "on at once",
             "at: 300ms, begin: [read x, append y 2], client: c2"},
-    StepRow{"await", "waits for the end of what a client, or the operator, has begun",
+    StepSpec{"await", "waits for the end of what a client, or the operator, has begun",
             "await: c2, result: [[1], nil]"},
-    StepRow{"deliver",
+    StepSpec{"deliver",
             "waits until such a message waits (hold), and lets the nth of them through, "
             "or all; done when the receiver has begun with it",
             "deliver: Prepare, from: n1, to: n2, nth: 1"},
-    StepRow{"until",
+    StepSpec{"until",
             "waits until a message was sent, is held or was delivered, a mark is reached, a "
             "role taken: the nth from now on",
             "until: {delivered: Prepare, from: n1, to: n2, nth: 2}"},
-    StepRow{"wait", "lets time go by", "wait: 100ms"},
-    StepRow{"end", "ends a fault that lasts: heals, restarts, resumes, releases what is held",
+    StepSpec{"wait", "lets time go by", "wait: 100ms"},
+    StepSpec{"end", "ends a fault that lasts: heals, restarts, resumes, releases what is held",
             "end: s2"},
-    StepRow{"operator",
+    StepSpec{"operator",
             "gives the room's operator a command, with the room's own words, and waits "
             "until it is carried out, or refused as stated",
             "operator: delete, key: x, through: n1, await: true, result: ok"},
@@ -77,7 +77,7 @@ std::string list_text(const std::vector<std::int64_t>& numbers) {
   return text + "]";
 }
 
-std::string messages_text(const MessageWords& words, std::uint64_t nth) {
+std::string messages_text(const MessageSelector& words, std::uint64_t nth) {
   std::string text = words.type;
   if (!words.from.empty()) text += ", from: " + words.from;
   if (!words.to.empty()) text += ", to: " + words.to;
@@ -92,7 +92,7 @@ std::string until_text(const Step& step) {
       return "held: " + messages_text(step.message, step.nth);
     case UntilKind::delivered:
       return "delivered: " + messages_text(step.message, step.nth);
-    case UntilKind::mark:
+    case UntilKind::failpoint:
     case UntilKind::role:
       break;
   }
@@ -104,7 +104,7 @@ std::string until_text(const Step& step) {
 std::string fault_step_text(const sim::PlannedFault& fault) {
   std::string text;
   for (const auto& [key, value] : fault.fault->words()) text += key + ": " + value + ", ";
-  const sim::FaultRow* row = sim::find_fault(fault.fault->kind());
+  const sim::FaultSpec* row = sim::find_fault(fault.fault->kind());
   if (fault.lasts && row != nullptr) {
     text += std::string(row->lasts_key) + ": " + sim::duration_text(*fault.lasts) + ", ";
   }
@@ -126,7 +126,7 @@ std::string refusal_text(const Step& step) {
 
 }  // namespace
 
-std::span<const StepRow> step_table() { return kSteps; }
+std::span<const StepSpec> step_table() { return kSteps; }
 
 std::string result_text(const StatedResult& result) {
   if (result.is_any) return "any";

@@ -31,7 +31,7 @@ struct StatedResult {
 };
 
 /// A message pattern in a script.
-struct MessageWords {
+struct MessageSelector {
   std::string type;  ///< a message type such as "Keep", or "all"
   std::string from;  ///< empty matches any node
   std::string to;
@@ -50,7 +50,7 @@ enum class StepKind : std::uint8_t {
 };
 
 /// The event that an `until` step waits for.
-enum class UntilKind : std::uint8_t { sent, held, delivered, mark, role };
+enum class UntilKind : std::uint8_t { sent, held, delivered, failpoint, role };
 
 /// One script step. `kind` determines which fields are used.
 struct Step {
@@ -61,7 +61,7 @@ struct Step {
   protocols::Operation operation;
   StatedResult result;
   UntilKind until = UntilKind::held;
-  MessageWords message;  ///< `deliver`, and `until` on messages
+  MessageSelector message;  ///< `deliver`, and `until` on messages
   std::string name;  ///< a failpoint, role or fault id
   std::string node;  ///< for a failpoint or role; empty for any node
   std::uint64_t nth = 1;  ///< 1-based occurrence; 0 for all
@@ -76,14 +76,14 @@ inline constexpr std::string_view kFirstClient = "c1";
 inline constexpr std::string_view kOperator = "operator";
 
 /// The documentation of one kind of step: keyword, description and example.
-struct StepRow {
+struct StepSpec {
   std::string_view word;
   std::string_view about;
   std::string_view example;
 };
 
 /// Returns all step keywords except the fault kinds.
-std::span<const StepRow> step_table();
+std::span<const StepSpec> step_table();
 
 /// Formats `step` as YAML with all defaults explicit, e.g. "{begin: write x = 2, client: c1}".
 /// Parsing the text yields an equal step.

@@ -14,14 +14,14 @@ using Words = std::vector<std::string>;
 
 Words words_of_steps() {
   Words words;
-  for (const StepRow& row : step_table()) words.emplace_back(row.word);
-  for (const sim::FaultRow& row : sim::fault_table()) words.emplace_back(row.kind);
+  for (const StepSpec& row : step_table()) words.emplace_back(row.word);
+  for (const sim::FaultSpec& row : sim::fault_table()) words.emplace_back(row.kind);
   return words;
 }
 
 class StepReader {
  public:
-  explicit StepReader(Reading& reading) : reading_(reading), document_(reading.document) {}
+  explicit StepReader(ParseContext& reading) : reading_(reading), document_(reading.document) {}
 
   void read(const Value& item, std::size_t position) {
     const std::string word = word_of(item);
@@ -120,22 +120,22 @@ class StepReader {
 
   // Returns true if a workload of the protocol supports `operation`. Otherwise reports an error.
   bool is_served(const Value& value, const protocols::Operation& operation) {
-    if (reading_.room == nullptr || !reading_.nodes_are_known) return true;
+    if (reading_.spec == nullptr || !reading_.nodes_are_known) return true;
     const bool is_transaction = operation.function == protocols::Function::transaction;
     const std::string word =
         is_transaction ? "transaction" : std::string(protocols::row_of(operation).word);
     const bool is_asked =
-        std::ranges::any_of(reading_.room->workloads, [&](const std::string& workload) {
-          const WorkloadRow* row = find_workload(workload);
+        std::ranges::any_of(reading_.spec->workloads, [&](const std::string& workload) {
+          const WorkloadSpec* row = find_workload(workload);
           return row != nullptr &&
                  (is_transaction ? !row->parts.empty() : asks_for(*row, operation));
         });
-    if (is_asked && !contains(reading_.room->unserved, word)) return true;
+    if (is_asked && !contains(reading_.spec->unserved, word)) return true;
     document_.error(codes::kNotServed, value.place,
-                    reading_.room->name + " serves no " + word + ": no workload of it asks for one",
-                    reading_.room->workloads.empty()
+                    reading_.spec->name + " serves no " + word + ": no workload of it asks for one",
+                    reading_.spec->workloads.empty()
                         ? "it has no clients"
-                        : "it serves the workloads " + listed(reading_.room->workloads));
+                        : "it serves the workloads " + listed(reading_.spec->workloads));
     return false;
   }
 
@@ -223,7 +223,7 @@ class StepReader {
         {"sent", UntilKind::sent},
         {"held", UntilKind::held},
         {"delivered", UntilKind::delivered},
-        {"mark", UntilKind::mark},
+        {"mark", UntilKind::failpoint},
         {"role", UntilKind::role}};
     const Fields outer(document_, item, "the step until", {"until"});
     const Value& what = *outer.find("until");
@@ -251,7 +251,7 @@ class StepReader {
       return read_nth(fields, false, step) && is_good;
     }
     const Value& name = *fields.find(word);
-    const auto text = word == "mark" ? read_mark(reading_, name) : read_role(reading_, name);
+    const auto text = word == "mark" ? read_failpoint(reading_, name) : read_role(reading_, name);
     step.name = text.value_or("");
     bool is_good = text.has_value();
     if (const Value* node = fields.find("node")) {
@@ -295,7 +295,7 @@ class StepReader {
     return is_good;
   }
 
-  Reading& reading_;
+  ParseContext& reading_;
   Document& document_;
   // clients with an operation to await; true if it is a transaction
   std::map<std::string, bool> begun_;
@@ -305,7 +305,7 @@ class StepReader {
 
 // Disables generated operations in a scripted scenario, unless the workload specifies `rate`,
 // `operations` or `mix`.
-void leave_the_asking_to_steps(Reading& reading) {
+void leave_the_asking_to_steps(ParseContext& reading) {
   const Value* workload = reading.document.root().find("workload");
   const auto is_given = [&](const char* key) {
     return workload != nullptr && workload->is_map() && workload->find(key) != nullptr;
@@ -317,7 +317,7 @@ void leave_the_asking_to_steps(Reading& reading) {
 
 }  // namespace
 
-void read_steps(Reading& reading, const Value& value) {
+void read_steps(ParseContext& reading, const Value& value) {
   if (value.is_reported) return;
   if (!value.is_list() || value.items.empty()) {
     const bool is_nothing = value.is_list() || value.kind == Value::Kind::null;

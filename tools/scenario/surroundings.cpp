@@ -29,7 +29,7 @@ void take_share(Document& document, const Fields& fields, std::string_view key,
 
 }  // namespace
 
-void read_clients(Reading& reading, const Value& value) {
+void read_clients(ParseContext& reading, const Value& value) {
   Document& document = reading.document;
   Clients& clients = reading.scenario.clients;
   const Fields fields(document, value, "\"clients\"", {"count", "per_node", "timeout", "retries"});
@@ -49,14 +49,14 @@ void read_clients(Reading& reading, const Value& value) {
   });
   take(fields, "retries", clients.retries,
        [&](const Value& retries) { return read_flag(document, retries, "\"retries\""); });
-  if (clients.count > 0 && reading.room != nullptr && !reading.room->client) {
+  if (clients.count > 0 && reading.spec != nullptr && !reading.spec->client) {
     document.error(codes::kNotServed, fields.place_of("count"),
-                   reading.room->name + " has no clients",
+                   reading.spec->name + " has no clients",
                    "write count: 0 or leave \"clients\" out");
   }
 }
 
-void read_network(Reading& reading, const Value& value) {
+void read_network(ParseContext& reading, const Value& value) {
   Document& document = reading.document;
   sim::NetworkOptions& network = reading.scenario.network;
   const Fields fields(
@@ -78,13 +78,13 @@ void read_network(Reading& reading, const Value& value) {
   }
 }
 
-void read_disk(Reading& reading, const Value& value) {
+void read_disk(ParseContext& reading, const Value& value) {
   const Fields fields(reading.document, value, "\"disk\"", {"sync"});
   take(fields, "sync", reading.scenario.disk.sync_latency,
        [&](const Value& given) { return read_distribution(reading.document, given); });
 }
 
-void read_time(Reading& reading, const Value& value) {
+void read_time(ParseContext& reading, const Value& value) {
   Document& document = reading.document;
   const Fields fields(document, value, "\"time\"", {"run", "recover"});
   take(fields, "run", reading.scenario.run_time, [&](const Value& run) {
@@ -94,7 +94,7 @@ void read_time(Reading& reading, const Value& value) {
        [&](const Value& recover) { return read_duration(document, recover); });
 }
 
-void read_limits(Reading& reading, const Value& value) {
+void read_limits(ParseContext& reading, const Value& value) {
   Document& document = reading.document;
   sim::Limits& limits = reading.scenario.limits;
   constexpr std::uint64_t most = std::numeric_limits<std::int64_t>::max();
@@ -114,7 +114,7 @@ bool is_decision_name(const std::string& name) {
          name.find("//") == std::string::npos && name.find('/') != std::string::npos;
 }
 
-void read_override(Reading& reading, const Value& value) {
+void read_override(ParseContext& reading, const Value& value) {
   Document& document = reading.document;
   if (value.is_reported) return;
   if (!value.is_map()) {

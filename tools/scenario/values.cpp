@@ -30,7 +30,7 @@ bool parse_decimal(std::string_view text, std::size_t places, std::uint64_t& uni
   }
   digits.append(places, '0');
   return !digits.empty() && std::all_of(digits.begin(), digits.end(), is_digit) && point > 0 &&
-         digits.size() < 19 && parse_whole(digits, units);
+         digits.size() < 19 && parse_unsigned(digits, units);
 }
 
 bool looks_like_number(const std::string& text) {
@@ -156,7 +156,7 @@ std::optional<std::uint64_t> read_count(Document& document, const Value& value,
   if (!is_word(document, value, what)) return std::nullopt;
   std::uint64_t number = 0;
   const bool is_negative = value.text.starts_with("-") && looks_like_number(value.text);
-  if (!is_negative && !parse_whole(value.text, number)) {
+  if (!is_negative && !parse_unsigned(value.text, number)) {
     document.error(codes::kBadNumber, value.place,
                    what + " is a whole number, not \"" + value.text + "\"");
     return std::nullopt;
@@ -174,9 +174,9 @@ std::optional<CountRange> read_count_range(Document& document, const Value& valu
   const std::size_t dots = text.find("..");
   CountRange range;
   const bool is_good = dots == std::string_view::npos
-                           ? parse_whole(text, range.least)
-                           : parse_whole(text.substr(0, dots), range.least) &&
-                                 parse_whole(text.substr(dots + 2), range.greatest);
+                           ? parse_unsigned(text, range.least)
+                           : parse_unsigned(text.substr(0, dots), range.least) &&
+                                 parse_unsigned(text.substr(dots + 2), range.greatest);
   if (!is_good) {
     document.error(codes::kBadRange, value.place, what + " cannot be \"" + value.text + "\"",
                    "a range of whole numbers such as 1..200, or one number");
@@ -276,7 +276,7 @@ std::optional<std::uint64_t> read_size(Document& document, const Value& value, s
     const std::string_view text = value.text;
     if (!text.ends_with(unit.name)) continue;
     std::uint64_t number = 0;
-    if (!parse_whole(text.substr(0, text.size() - unit.name.size()), number)) continue;
+    if (!parse_unsigned(text.substr(0, text.size() - unit.name.size()), number)) continue;
     if (number <= greatest / unit.bytes && number * unit.bytes >= least) return number * unit.bytes;
     document.error(
         codes::kOutOfBounds, value.place, "a size of " + value.text + " is out of bounds",
@@ -307,7 +307,7 @@ std::optional<std::int64_t> read_drift(Document& document, const Value& value) {
   const bool is_negative = text.starts_with('-');
   const std::size_t sign = is_negative || text.starts_with('+') ? 1 : 0;
   std::uint64_t ppm = 0;
-  if (!text.ends_with("ppm") || !parse_whole(text.substr(sign, text.size() - sign - 3), ppm)) {
+  if (!text.ends_with("ppm") || !parse_unsigned(text.substr(sign, text.size() - sign - 3), ppm)) {
     document.error(codes::kBadDrift, value.place, "\"" + value.text + "\" is not a drift",
                    looks_like_number(value.text) ? "write " + value.text + "ppm"
                                                  : "a whole number of ppm: 100ppm, -50ppm");

@@ -17,7 +17,7 @@ bool parse(std::string_view text, Integer& number) {
 
 }  // namespace
 
-bool parse_whole(std::string_view text, std::uint64_t& number) { return parse(text, number); }
+bool parse_unsigned(std::string_view text, std::uint64_t& number) { return parse(text, number); }
 
 bool parse_integer(std::string_view text, std::int64_t& number) { return parse(text, number); }
 

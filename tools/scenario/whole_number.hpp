@@ -8,9 +8,9 @@ namespace ordeal::tools {
 
 /// Parses an unsigned integer below 2^64. Returns false and leaves `number` unchanged on any other
 /// input.
-bool parse_whole(std::string_view text, std::uint64_t& number);
+bool parse_unsigned(std::string_view text, std::uint64_t& number);
 
-/// Like parse_whole(), but for a signed integer with an optional leading minus sign.
+/// Like parse_unsigned(), but for a signed integer with an optional leading minus sign.
 bool parse_integer(std::string_view text, std::int64_t& number);
 
 }  // namespace ordeal::tools

@@ -32,11 +32,11 @@ enum class Fate : std::uint8_t { untried, under_way, passed, failed };
 
 struct Task {
   const Scenario& scenario;
-  const protocols::Room& room;
+  const protocols::ProtocolSpec& spec;
   const RunOptions& options;
   const Expectation& claim;
   const std::vector<sim::Time>& instants;
-  const Continuing& continuing;
+  const ContinuationOptions& continuing;
   std::span<Fate> fates;  // per instant and try; in shared memory
 };
 
@@ -82,7 +82,7 @@ class Continuer {
     options_.overrides = task.options.overrides;
     stacks_ = std::make_unique<sim::StackPool>(task.scenario.stack_size);
     options_.stacks = stacks_.get();
-    run_ = std::make_unique<OngoingRun>(task.scenario, task.room, options_);
+    run_ = std::make_unique<OngoingRun>(task.scenario, task.spec, options_);
   }
 
   void go() {
@@ -107,7 +107,7 @@ class Continuer {
     const auto processes = static_cast<std::size_t>(task_.continuing.processes);
     for (std::size_t i = static_cast<std::size_t>(part_); i < fates.size(); i += processes) {
       if (fates[i] != Fate::untried) continue;
-      const auto go_on = [&] { try_luck(luck_of(instant, i), instant, fates[i]); };
+      const auto go_on = [&] { try_seed(continuation_seed(instant, i), instant, fates[i]); };
       if (!is_saved) {
         if (const int signal = end_of(begin_process(go_on)); signal != 0) ::raise(signal);
         continue;
@@ -125,15 +125,15 @@ class Continuer {
     for (const sim::Stack& stack : stacks) stacks_->give_back(stack);
   }
 
-  std::uint64_t luck_of(sim::Time instant, std::size_t number) const {
+  std::uint64_t continuation_seed(sim::Time instant, std::size_t number) const {
     const auto since = static_cast<std::uint64_t>(instant.time_since_epoch().count());
     return sim::Decisions(options_.seed).bits(sim::Name("continuations") / since / number);
   }
 
-  void try_luck(std::uint64_t seed, sim::Time instant, Fate& fate) {
+  void try_seed(std::uint64_t seed, sim::Time instant, Fate& fate) {
     fate = Fate::under_way;
     give_time();
-    run_->change_luck(seed);
+    run_->change_seed(seed);
     const bool fails = is_broken_on_the_way(instant) || meets(task_.claim, run_->finish());
     fate = fails ? Fate::failed : Fate::passed;
   }
@@ -177,22 +177,22 @@ bool work_together(const Task& task) {
 
 }  // namespace
 
-std::vector<FailingShare> failing_shares(const Scenario& scenario, const protocols::Room& room,
+std::vector<FailureRate> failing_shares(const Scenario& scenario, const protocols::ProtocolSpec& spec,
                                          const RunOptions& options, const Expectation& claim,
                                          const std::vector<sim::Time>& instants,
-                                         const Continuing& continuing) {
+                                         const ContinuationOptions& continuing) {
   const auto tries = static_cast<std::size_t>(continuing.tries);
   const boost::interprocess::mapped_region memory =
       boost::interprocess::anonymous_shared_memory(instants.size() * tries);
   const std::span fates(static_cast<Fate*>(memory.get_address()), memory.get_size());
-  const Task task{scenario, room, options, claim, instants, continuing, fates};
+  const Task task{scenario, spec, options, claim, instants, continuing, fates};
   // If a continuation crashes its process, new processes take over the untried ones.
   std::ptrdiff_t left = std::ranges::count(fates, Fate::untried);
   while (left > 0 && work_together(task)) {
     const std::ptrdiff_t before = std::exchange(left, std::ranges::count(fates, Fate::untried));
     if (left == before) break;
   }
-  std::vector<FailingShare> shares;
+  std::vector<FailureRate> shares;
   for (std::size_t i = 0; i < instants.size(); ++i) {
     const auto count = [&](Fate fate) {
       return static_cast<int>(std::ranges::count(fates.subspan(i * tries, tries), fate));

@@ -17,7 +17,7 @@
 namespace ordeal::tools {
 
 /// The results of the continuations from the instant `from`.
-struct FailingShare {
+struct FailureRate {
   sim::Time from{};
   int continued =
       0;  ///< continuations started; fewer than requested after a timeout or an interrupt
@@ -26,7 +26,7 @@ struct FailingShare {
 };
 
 /// Options for failing_shares().
-struct Continuing {
+struct ContinuationOptions {
   int tries = 100;  ///< continuations per instant
   int processes = 1;  ///< parallelism; does not affect the result
   /// CPU time limit per continuation. A continuation that exceeds it counts as broken, and no
@@ -38,9 +38,9 @@ struct Continuing {
 /// arguments. All work is done in child processes, whose output (including that of the code under
 /// test) is discarded. Throws std::system_error if no process can be created.
 /// REQUIRES: `instants` is sorted, and `claim` is a violation that the scenario checks for.
-std::vector<FailingShare> failing_shares(const Scenario& scenario, const protocols::Room& room,
+std::vector<FailureRate> failing_shares(const Scenario& scenario, const protocols::ProtocolSpec& spec,
                                          const RunOptions& options, const Expectation& claim,
                                          const std::vector<sim::Time>& instants,
-                                         const Continuing& continuing);
+                                         const ContinuationOptions& continuing);
 
 }  // namespace ordeal::tools

@@ -15,7 +15,7 @@ std::vector<sim::PlannedFault> faults_of(const Scenario& scenario, const RunResu
   std::vector<sim::PlannedFault> faults;
   for (const sim::FaultRecord& record : result.faults) {
     const auto planned = std::ranges::find(result.plan, record.id, &sim::PlannedFault::id);
-    if (planned == result.plan.end() || !record.befell_somebody) continue;
+    if (planned == result.plan.end() || !record.affected_any_node) continue;
     sim::PlannedFault& fault = faults.emplace_back(*planned);
     const sim::Duration rest = sim::Time{} + scenario.run_time - record.began;
     if (record.ended && (!fault.lasts || *fault.lasts > rest)) fault.lasts = rest;
@@ -28,12 +28,12 @@ std::vector<sim::PlannedFault> faults_of(const Scenario& scenario, const RunResu
 Scenario explicit_run(const Scenario& scenario, const RunResult& result, Recovery recovery) {
   Scenario out = scenario;
   out.seeds = {1, 1};
-  out.luck = sim::Luck::none;
+  out.randomness = sim::Randomness::none;
   out.random_faults.clear();
   out.each_fault.reset();
   out.faults = faults_of(scenario, result);
   out.overrides.clear();
-  for (const sim::AskedDecision& decision : result.decisions) {
+  for (const sim::DecisionRecord& decision : result.decisions) {
     if (is_of_a_plan(decision.name)) continue;
     out.overrides[decision.name] = decision.value;
   }

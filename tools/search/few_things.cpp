@@ -17,12 +17,12 @@ namespace {
 // evaluation order differs between compilers.
 class Draw {
  public:
-  Draw(const Scenario& world, const protocols::Room& room, const FaultPool& pool,
+  Draw(const Scenario& world, const protocols::ProtocolSpec& spec, const FaultPool& pool,
        std::uint64_t number)
       : world_(world),
-        room_(room),
-        messages_(words_with(room, world.settings, room.messages)),
-        marks_(words_with(room, world.settings, room.marks)),
+        spec_(spec),
+        messages_(names_enabled_by(spec, world.settings, spec.messages)),
+        failpoints_(names_enabled_by(spec, world.settings, spec.failpoints)),
         pool_(pool),
         decisions_(number) {}
 
@@ -52,8 +52,8 @@ class Draw {
                         : draw(pool_.kinds[choice - pool_.scripted.size()]);
       fault.lasts = span(20, 800);
       const std::uint64_t when = below(4);
-      if (when == 0 && !marks_.empty()) {
-        fault.moment = sim::Moment{sim::Moment::Kind::mark, marks_[below(marks_.size())], "", 1};
+      if (when == 0 && !failpoints_.empty()) {
+        fault.moment = sim::Moment{sim::Moment::Kind::failpoint, failpoints_[below(failpoints_.size())], "", 1};
         fault.moment->count = 1 + below(4);
       } else if (when < 3 && !steps.empty()) {
         const sim::Time step = *steps[below(steps.size())].at;
@@ -102,12 +102,12 @@ class Draw {
     return sim::Target::of_node("c" + std::to_string(which - nodes + 1));
   }
   sim::Target target() {
-    const bool has_roles = room_.roles && !room_.roles->empty();
+    const bool has_roles = spec_.roles && !spec_.roles->empty();
     if (!has_roles || below(2) == 0) return sim::Target::of_node(node());
-    return sim::Target::of_role((*room_.roles)[below(room_.roles->size())]);
+    return sim::Target::of_role((*spec_.roles)[below(spec_.roles->size())]);
   }
-  sim::Aim aim() {
-    sim::Aim aim;
+  sim::MessageTarget aim() {
+    sim::MessageTarget aim;
     aim.type = messages_.empty() ? "all" : messages_[below(messages_.size())];
     aim.from = end_of_link();
     aim.to = end_of_link();
@@ -137,9 +137,9 @@ class Draw {
   }
 
   const Scenario& world_;
-  const protocols::Room& room_;
+  const protocols::ProtocolSpec& spec_;
   const std::vector<std::string> messages_;
-  const std::vector<std::string> marks_;
+  const std::vector<std::string> failpoints_;
   const FaultPool& pool_;
   sim::Decisions decisions_;
   std::uint64_t asked_ = 0;
@@ -176,10 +176,10 @@ FaultPool faults_of(const Scenario& scenario) {
   return pool;
 }
 
-Scenario few_things(const Scenario& world, const protocols::Room& room, const FaultPool& pool,
+Scenario few_things(const Scenario& world, const protocols::ProtocolSpec& spec, const FaultPool& pool,
                     const std::vector<Step>& operations, std::uint64_t number) {
   Scenario scenario = world;
-  Draw draw(world, room, pool, number);
+  Draw draw(world, spec, pool, number);
   scenario.steps = draw.steps(operations);
   if (!scenario.steps.empty()) scenario.workload.operations_max = 0;
   scenario.random_faults.clear();

@@ -25,7 +25,7 @@ FaultPool faults_of(const Scenario& scenario);
 /// from `pool`, some of them tied to a role, a message or a failpoint. `number` determines these
 /// choices and is also the scenario's seed.
 /// REQUIRES: `operations` refer only to clients of `world`.
-Scenario few_things(const Scenario& world, const protocols::Room& room, const FaultPool& pool,
+Scenario few_things(const Scenario& world, const protocols::ProtocolSpec& spec, const FaultPool& pool,
                     const std::vector<Step>& operations, std::uint64_t number);
 
 }  // namespace ordeal::tools

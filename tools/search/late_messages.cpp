@@ -45,7 +45,7 @@ class Look {
       const std::string link = "net/" + from + ">" + to + "/" + type;
       const auto overrides = named_.find(link + "/" + std::to_string(++sent_[link]));
       if (overrides == named_.end()) return;
-      const sim::Aim aim{type, sim::Target::of_node(from), sim::Target::of_node(to), 1};
+      const sim::MessageTarget aim{type, sim::Target::of_node(from), sim::Target::of_node(to), 1};
       on_the_way_[index] = {overrides->second, aim, event.time + usual_};
       return;
     }
@@ -60,7 +60,7 @@ class Look {
  private:
   struct Message {
     Names overrides;
-    sim::Aim aim;
+    sim::MessageTarget aim;
     sim::Time due;
   };
 
@@ -87,7 +87,7 @@ class Look {
 
 }  // namespace
 
-std::vector<LateMessage> late_messages(const Scenario& scenario, const protocols::Room& room) {
+std::vector<LateMessage> late_messages(const Scenario& scenario, const protocols::ProtocolSpec& spec) {
   Look look(scenario);
   if (!look.is_needed()) return {};
   RunOptions options;
@@ -95,7 +95,7 @@ std::vector<LateMessage> late_messages(const Scenario& scenario, const protocols
   options.on_event = [&](std::uint64_t index, const sim::TraceEvent& event, sim::NodeNames names) {
     look.at(index, event, names);
   };
-  run_scenario(scenario, room, options);
+  run_scenario(scenario, spec, options);
   return look.found();
 }
 

@@ -24,6 +24,6 @@ struct LateMessage {
 
 /// Runs `scenario` once and returns the messages that its overrides delay or lose, in trace order.
 /// REQUIRES: `scenario` has `luck: none`.
-std::vector<LateMessage> late_messages(const Scenario& scenario, const protocols::Room& room);
+std::vector<LateMessage> late_messages(const Scenario& scenario, const protocols::ProtocolSpec& spec);
 
 }  // namespace ordeal::tools

@@ -30,30 +30,30 @@ std::uint64_t workers_max() {
 }
 
 // The worker pool. Assigns seeds to workers and buffers the records that arrive out of order.
-class Crew {
+class WorkerPool {
  public:
-  explicit Crew(const ManySeeds& seeds)
+  explicit WorkerPool(const SweepOptions& seeds)
       : seeds_(seeds), next_given_(seeds.first), next_taken_(seeds.first) {
     const std::uint64_t most = std::min(seed_count({seeds.first, seeds.last}), workers_max());
     const auto processes =
         std::clamp<std::uint64_t>(static_cast<std::uint64_t>(seeds.processes), 1, most);
     for (std::uint64_t i = 0; i < processes; ++i) hire(workers_.emplace_back());
   }
-  Crew(const Crew&) = delete;
-  Crew& operator=(const Crew&) = delete;
-  ~Crew() {
+  WorkerPool(const WorkerPool&) = delete;
+  WorkerPool& operator=(const WorkerPool&) = delete;
+  ~WorkerPool() {
     for (Worker& worker : workers_) worker.dismiss();
   }
 
-  SeedsEnd go() {
+  SweepEnd go() {
     while (true) {
       hand_out();
       wait();
       for (Worker& worker : workers_) collect(worker);
       const bool goes_on = seeds_.tick(finished_);
-      if (!hand_over()) return SeedsEnd::enough;
-      if (all_given_ && next_taken_ == next_given_) return SeedsEnd::all;
-      if (!goes_on) return SeedsEnd::interrupted;
+      if (!hand_over()) return SweepEnd::enough;
+      if (all_given_ && next_taken_ == next_given_) return SweepEnd::all;
+      if (!goes_on) return SweepEnd::interrupted;
     }
   }
 
@@ -92,7 +92,7 @@ class Crew {
     std::vector<pollfd> descriptors;
     for (const Worker& worker : workers_) {
       descriptors.push_back({worker.output(), POLLIN, 0});
-      descriptors.push_back({worker.complaints(), POLLIN, 0});
+      descriptors.push_back({worker.stderr_fd(), POLLIN, 0});
     }
     ::poll(descriptors.data(), descriptors.size(), kTickMilliseconds);
   }
@@ -128,7 +128,7 @@ class Crew {
     return true;
   }
 
-  const ManySeeds& seeds_;
+  const SweepOptions& seeds_;
   std::vector<Worker> workers_;
   std::vector<std::uint64_t> again_;  // seeds to reassign after their worker died
   std::map<std::uint64_t, RunRecord> early_;
@@ -140,6 +140,6 @@ class Crew {
 
 }  // namespace
 
-SeedsEnd run_many_seeds(const ManySeeds& seeds) { return Crew(seeds).go(); }
+SweepEnd run_many_seeds(const SweepOptions& seeds) { return WorkerPool(seeds).go(); }
 
 }  // namespace ordeal::tools

@@ -14,7 +14,7 @@
 namespace ordeal::tools {
 
 /// The seed range and callbacks of a sweep.
-struct ManySeeds {
+struct SweepOptions {
   std::uint64_t first = 1;
   std::uint64_t last = 1;  ///< inclusive; at least `first`
   int processes = 1;  ///< number of worker processes to fork
@@ -37,12 +37,12 @@ struct ManySeeds {
 
 /// Why a sweep ended: every seed ran or the deadline passed (`all`), `take` returned false
 /// (`enough`), or `tick` returned false (`interrupted`).
-enum class SeedsEnd : std::uint8_t { all, enough, interrupted };
+enum class SweepEnd : std::uint8_t { all, enough, interrupted };
 
 /// Runs the sweep. All workers have exited when it returns. Throws std::system_error if a process
 /// cannot be created.
 /// REQUIRES: all callbacks are set; only `enter_worker` is optional.
-SeedsEnd run_many_seeds(const ManySeeds& seeds);
+SweepEnd run_many_seeds(const SweepOptions& seeds);
 
 /// Sends the record of the current run from a worker that is about to die because of that run.
 void write_sudden_end(int report_fd, const RunRecord& record);

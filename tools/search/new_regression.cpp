@@ -31,9 +31,9 @@ std::vector<std::string> roles_of(const RunResult& result) {
 
 // Returns the candidate trigger conditions that held in `result`. For each fault, these are that
 // any node or a specific node had a given role when it began, and that it affected a target.
-std::vector<Circumstance> circumstances_of(const Scenario& scenario, const RunResult& result) {
-  std::vector<Circumstance> all;
-  const auto add = [&](Circumstance one) {
+std::vector<FailureCondition> failure_conditions_of(const Scenario& scenario, const RunResult& result) {
+  std::vector<FailureCondition> all;
+  const auto add = [&](FailureCondition one) {
     if (missing(one, result).empty()) all.push_back(std::move(one));
   };
   std::vector<std::string> nodes = scenario.nodes;
@@ -41,10 +41,10 @@ std::vector<Circumstance> circumstances_of(const Scenario& scenario, const RunRe
   for (const std::string& fault : fault_ids(scenario)) {
     for (const std::string& node : nodes) {
       for (const std::string& role : roles_of(result)) {
-        add({Circumstance::Kind::fault, fault, role, node});
+        add({FailureCondition::Kind::fault, fault, role, node});
       }
     }
-    add({Circumstance::Kind::fault, fault, "", ""});
+    add({FailureCondition::Kind::fault, fault, "", ""});
   }
   return all;
 }
@@ -55,7 +55,7 @@ struct Neighbours {
   std::vector<std::set<std::size_t>> passed;
 };
 
-Neighbours look_around(const Scenario& kept, const std::vector<Circumstance>& circumstances,
+Neighbours probe_neighbours(const Scenario& kept, const std::vector<FailureCondition>& failure_conditions,
                        const RunFirst& run) {
   Neighbours neighbours;
   std::uint64_t events = 0;
@@ -66,21 +66,21 @@ Neighbours look_around(const Scenario& kept, const std::vector<Circumstance>& ci
     const bool fails = breaks(result, kept.guards->breaks);
     if (!fails && !missing_of_trigger(near, result).empty()) continue;
     std::set<std::size_t>& had = (fails ? neighbours.failed : neighbours.passed).emplace_back();
-    for (std::size_t i = 0; i < circumstances.size(); ++i) {
-      if (missing(circumstances[i], result).empty()) had.insert(i);
+    for (std::size_t i = 0; i < failure_conditions.size(); ++i) {
+      if (missing(failure_conditions[i], result).empty()) had.insert(i);
     }
   }
   return neighbours;
 }
 
-std::size_t count_with(std::size_t circumstance, const std::vector<std::set<std::size_t>>& runs) {
+std::size_t count_with(std::size_t failure_condition, const std::vector<std::set<std::size_t>>& runs) {
   return static_cast<std::size_t>(std::ranges::count_if(
-      runs, [&](const std::set<std::size_t>& had) { return had.contains(circumstance); }));
+      runs, [&](const std::set<std::size_t>& had) { return had.contains(failure_condition); }));
 }
 
 // Returns the condition that held in all failing runs and in the fewest passing runs. Returns
 // nullopt if none held in fewer than `fewest` passing runs.
-std::optional<std::size_t> most_telling(const Neighbours& neighbours, std::size_t count,
+std::optional<std::size_t> most_informative(const Neighbours& neighbours, std::size_t count,
                                         std::size_t fewest) {
   std::optional<std::size_t> best;
   for (std::size_t i = 0; i < count; ++i) {
@@ -95,20 +95,20 @@ std::optional<std::size_t> most_telling(const Neighbours& neighbours, std::size_
 // Selects the trigger conditions and removes from `neighbours` the passing runs that do not meet
 // them. It first takes the conditions that best separate passing from failing runs, then, if the
 // run has few faults, one condition for each remaining fault.
-std::vector<Circumstance> choose(const std::vector<Circumstance>& all, Neighbours& neighbours) {
-  std::vector<Circumstance> reached;
+std::vector<FailureCondition> choose(const std::vector<FailureCondition>& all, Neighbours& neighbours) {
+  std::vector<FailureCondition> reached;
   const auto take = [&](std::size_t chosen) {
     reached.push_back(all[chosen]);
     std::erase_if(neighbours.passed, [&](const auto& had) { return !had.contains(chosen); });
   };
   while (const auto telling =
-             most_telling(neighbours, all.size(), neighbours.passed.size() * 3 / 4)) {
+             most_informative(neighbours, all.size(), neighbours.passed.size() * 3 / 4)) {
     take(*telling);
   }
   std::set<std::string> faults;
-  for (const Circumstance& one : all) faults.insert(one.name);
+  for (const FailureCondition& one : all) faults.insert(one.name);
   if (faults.size() > kFaultsMax) return reached;
-  for (const Circumstance& one : reached) faults.erase(one.name);
+  for (const FailureCondition& one : reached) faults.erase(one.name);
   for (std::size_t i = 0; i < all.size(); ++i) {
     const bool is_needed = count_with(i, neighbours.failed) == neighbours.failed.size();
     if (all[i].node.empty() && is_needed && faults.erase(all[i].name) != 0) take(i);
@@ -166,9 +166,9 @@ std::optional<Scenario> new_regression(const Scenario& run, const RunFirst& run_
   const RunResult result = run_first(regression);
   Guards& guards = *regression.guards;
   if (!breaks(result, guards.breaks)) return std::nullopt;
-  const std::vector<Circumstance> circumstances = circumstances_of(regression, result);
-  Neighbours neighbours = look_around(regression, circumstances, run_first);
-  guards.reached = choose(circumstances, neighbours);
+  const std::vector<FailureCondition> failure_conditions = failure_conditions_of(regression, result);
+  Neighbours neighbours = probe_neighbours(regression, failure_conditions, run_first);
+  guards.reached = choose(failure_conditions, neighbours);
   const std::uint64_t failed = neighbours.failed.size() + 1;
   const std::uint64_t reached = neighbours.passed.size() + failed;
   guards.runs = (kFailuresDue * reached + failed - 1) / failed;

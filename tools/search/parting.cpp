@@ -14,7 +14,7 @@ constexpr std::uint64_t kEventsAfter = 3;
 // Repeats a run and captures the events and node states around one event.
 class Excerpt {
  public:
-  Excerpt(const ChainedRun& run, std::uint64_t event) : event_(event), standings_(run.room) {
+  Excerpt(const ChainedRun& run, std::uint64_t event) : event_(event), standings_(run.spec) {
     sim::StackPool stacks(run.scenario.stack_size);
     RunOptions options;
     options.seed = run.seed;
@@ -23,10 +23,10 @@ class Excerpt {
     options.on_event = [this](std::uint64_t index, const sim::TraceEvent& happened,
                               sim::NodeNames names) { look(index, happened, names); };
     options.on_world = [this, &run, watch = RunWatch::hook()](sim::World* world) {
-      if (world != nullptr && run.room.watch_states) listen(run.room, *world);
+      if (world != nullptr && run.spec.watch_states) listen(run.spec, *world);
       watch(world);
     };
-    run_scenario(run.scenario, run.room, options);
+    run_scenario(run.scenario, run.spec, options);
   }
 
   std::vector<std::string> before;
@@ -45,8 +45,8 @@ class Excerpt {
 
   // State changes are reported immediately, whereas events are observed later in batches. The
   // trace's own event count therefore decides which changes to include.
-  void listen(const protocols::Room& room, sim::World& world) {
-    room.watch_states(world, [this, &world](const sim::Node& node, const auto& rows) {
+  void listen(const protocols::ProtocolSpec& spec, sim::World& world) {
+    spec.watch_states(world, [this, &world](const sim::Node& node, const auto& rows) {
       if (world.trace().count() < event_) standings_.set_state(node.id(), rows);
     });
   }
@@ -57,13 +57,13 @@ class Excerpt {
 
 }  // namespace
 
-std::optional<Parting> find_parting(const ChainedRun& a, const ChainedRun& b) {
+std::optional<Divergence> find_divergence(const ChainedRun& a, const ChainedRun& b) {
   const auto [in_a, in_b] = std::ranges::mismatch(a.chain, b.chain);
   if (in_a == a.chain.end() && in_b == b.chain.end()) return std::nullopt;
   const auto event = static_cast<std::uint64_t>(in_a - a.chain.begin()) + 1;
   Excerpt first(a, event);
   Excerpt second(b, event);
-  return Parting{event, std::move(first.before), {first.after, second.after}, first.nodes()};
+  return Divergence{event, std::move(first.before), {first.after, second.after}, first.nodes()};
 }
 
 }  // namespace ordeal::tools

@@ -18,7 +18,7 @@ namespace ordeal::tools {
 using DigestChain = std::vector<std::uint64_t>;
 
 /// The point at which two traces diverge.
-struct Parting {
+struct Divergence {
   std::uint64_t event = 0;  ///< 1-based index of the first differing event
   std::vector<std::string> before;  ///< the last common events, as text
   /// each run's events from `event` on; empty if the run had ended
@@ -30,13 +30,13 @@ struct Parting {
 /// The inputs needed to repeat a run, and its digest chain. Does not own its references.
 struct ChainedRun {
   const Scenario& scenario;
-  const protocols::Room& room;
+  const protocols::ProtocolSpec& spec;
   std::uint64_t seed;
   const DigestChain& chain;
 };
 
 /// Finds the first difference in the digest chains and repeats both runs to collect the details.
 /// Returns nullopt if the chains are equal.
-std::optional<Parting> find_parting(const ChainedRun& a, const ChainedRun& b);
+std::optional<Divergence> find_divergence(const ChainedRun& a, const ChainedRun& b);
 
 }  // namespace ordeal::tools

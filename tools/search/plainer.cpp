@@ -83,10 +83,10 @@ bool is_used(const Scenario& scenario, const Names& names) {
          std::ranges::any_of(scenario.faults, is_named);
 }
 
-class Plainer {
+class ScenarioSimplifier {
  public:
-  Plainer(const Scenario& scenario, const protocols::Room& room)
-      : scenario_(scenario), room_(room) {}
+  ScenarioSimplifier(const Scenario& scenario, const protocols::ProtocolSpec& spec)
+      : scenario_(scenario), spec_(spec) {}
 
   std::vector<Scenario> all() {
     make_shorter();
@@ -126,7 +126,7 @@ class Plainer {
 
   void make_cluster_smaller() {
     const std::size_t nodes = scenario_.nodes.size() - 1;
-    if (may_have_nodes(scenario_, room_, nodes)) {
+    if (may_have_nodes(scenario_, spec_, nodes)) {
       add([&](Scenario& changed) { return leave_nodes(changed, nodes), true; });
     }
     if (scenario_.clients.count > 1 && !is_used(scenario_, last_client(scenario_))) {
@@ -135,9 +135,9 @@ class Plainer {
   }
 
   void drop_settings() {
-    for (const protocols::SettingRow& row : room_.settings) {
+    for (const protocols::SettingSpec& row : spec_.settings) {
       add([&](Scenario& changed) {
-        return std::exchange(changed.settings[row.name], row.standard) != row.standard;
+        return std::exchange(changed.settings[row.name], row.default_value) != row.default_value;
       });
     }
     sim::NetworkOptions usual;
@@ -151,7 +151,7 @@ class Plainer {
   // If all operations come from the script, most workload parameters are irrelevant.
   void make_workload_usual() {
     if (!scenario_.workload.is_only_steps()) return;
-    Workload usual = Workload::standard(scenario_.workload.kind);
+    Workload usual = Workload::default_value(scenario_.workload.kind);
     usual.operations_max = 0;
     usual.mix = scenario_.workload.mix;
     usual.final_reads = scenario_.workload.final_reads;
@@ -169,16 +169,16 @@ class Plainer {
   }
 
   const Scenario& scenario_;
-  const protocols::Room& room_;
+  const protocols::ProtocolSpec& spec_;
   std::vector<Scenario> found_;
 };
 
 }  // namespace
 
-bool may_have_nodes(const Scenario& scenario, const protocols::Room& room, std::size_t count) {
+bool may_have_nodes(const Scenario& scenario, const protocols::ProtocolSpec& spec, std::size_t count) {
   const auto may_run = [&](protocols::Settings own) {
     own.insert(scenario.settings.begin(), scenario.settings.end());
-    return !room.object || room.object(own, count).empty();
+    return !spec.object || spec.object(own, count).empty();
   };
   return count > 0 && may_run({}) &&
          std::ranges::all_of(scenario.versions, may_run, &NodeVersion::settings);
@@ -202,8 +202,8 @@ void leave_nodes(Scenario& scenario, std::size_t count) {
   });
 }
 
-std::vector<Scenario> plainer(const Scenario& scenario, const protocols::Room& room) {
-  return Plainer(scenario, room).all();
+std::vector<Scenario> simplifications(const Scenario& scenario, const protocols::ProtocolSpec& spec) {
+  return ScenarioSimplifier(scenario, spec).all();
 }
 
 }  // namespace ordeal::tools

@@ -16,7 +16,7 @@ namespace ordeal::tools {
 /// - a fault that is never healed;
 /// - a setting, the network, the disk, the clocks or the workload reset to the default;
 /// - values renumbered 1, 2, 3, or clients renumbered in order of use.
-std::vector<Scenario> plainer(const Scenario& scenario, const protocols::Room& room);
+std::vector<Scenario> simplifications(const Scenario& scenario, const protocols::ProtocolSpec& spec);
 
 /// Keeps only the first `count` nodes, and removes the faults, steps and clock settings that name a
 /// removed node.
@@ -24,6 +24,6 @@ void leave_nodes(Scenario& scenario, std::size_t count);
 
 /// Returns true if the protocol accepts `count` nodes with the settings of the scenario and of each
 /// of its versions.
-bool may_have_nodes(const Scenario& scenario, const protocols::Room& room, std::size_t count);
+bool may_have_nodes(const Scenario& scenario, const protocols::ProtocolSpec& spec, std::size_t count);
 
 }  // namespace ordeal::tools

@@ -65,7 +65,7 @@ Scenario near_run(const Scenario& kept, std::uint64_t k) {
   Scenario near = kept;
   if (k == 0) return near;
   near.seeds = {k, k};
-  near.luck = sim::Luck::drawn;
+  near.randomness = sim::Randomness::drawn;
   if (k % 3 == 1) near = at_pace(std::move(near), 2, 1);
   if (k % 3 == 2) near = at_pace(std::move(near), 1, 2);
   return with_more_clients(std::move(near), static_cast<int>(k / 3 % 3),

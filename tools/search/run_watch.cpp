@@ -65,7 +65,7 @@ void on_last_words(const sim::Kernel& kernel, sim::FailureKind kind, const char*
   report(kernel, kind, message);
 }
 
-// Handles signals that would otherwise kill the process silently. sim::LastWords runs first and
+// Handles signals that would otherwise kill the process silently. sim::CrashCallback runs first and
 // forwards everything except stack overflows.
 void on_fatal(int signal) {
   ::signal(signal, SIG_DFL);  // in case reporting raises it again
@@ -109,7 +109,7 @@ void on_interrupt(int signal) {
 }
 
 // Installs an alternate signal stack. Handlers must not run on a fiber's small stack, and reporting
-// a stall needs more space than sim::LastWords provides.
+// a stall needs more space than sim::CrashCallback provides.
 void provide_signal_stack() {
   static std::array<char, 256 * 1024> stack;
   stack_t ours{};
@@ -185,10 +185,10 @@ RunWatch::~RunWatch() {
 std::function<void(sim::World*)> RunWatch::hook() {
   return [](sim::World* world) {
     live_world = nullptr;
-    static std::unique_ptr<sim::LastWords> last_words;
+    static std::unique_ptr<sim::CrashCallback> last_words;
     last_words.reset();
     if (world != nullptr)
-      last_words = std::make_unique<sim::LastWords>(world->kernel(), &on_last_words);
+      last_words = std::make_unique<sim::CrashCallback>(world->kernel(), &on_last_words);
     provide_signal_stack();
     seen_count = 0;
     seconds_without_event = 0;

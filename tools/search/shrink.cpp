@@ -24,16 +24,16 @@ Scenario with_seed(Scenario scenario, std::uint64_t seed) {
 }
 
 // Returns `run` reduced to three nodes, if the protocol allows that.
-Scenario with_few_nodes(Scenario run, const protocols::Room& room) {
+Scenario with_few_nodes(Scenario run, const protocols::ProtocolSpec& spec) {
   constexpr std::size_t kNodes = 3;
-  if (may_have_nodes(run, room, kNodes)) leave_nodes(run, kNodes);
+  if (may_have_nodes(run, spec, kNodes)) leave_nodes(run, kNodes);
   return run;
 }
 
 // Returns a cheaper version of `run` with the same protocol and random faults: three nodes, two
 // clients and a few seconds.
-Scenario small_world(const Scenario& run, const protocols::Room& room) {
-  Scenario small = with_few_nodes(run, room);
+Scenario small_world(const Scenario& run, const protocols::ProtocolSpec& spec) {
+  Scenario small = with_few_nodes(run, spec);
   small.clients.count = std::min(small.clients.count, 2);
   small.run_time = std::min<sim::Duration>(small.run_time, std::chrono::seconds(4));
   std::erase_if(small.faults, [&](const sim::PlannedFault& planned) {
@@ -52,12 +52,12 @@ class Search {
     if (options_.known) shrink_explicit({*options_.known});
     if (is_small()) return;
     if (run_.steps.empty()) {
-      const Scenario small = small_world(run_, trials_.room());
+      const Scenario small = small_world(run_, trials_.spec());
       const Scenario little = little_world(small);
-      const FaultPool pool = faults_of(with_few_nodes(run_, trials_.room()));
+      const FaultPool pool = faults_of(with_few_nodes(run_, trials_.spec()));
       const std::vector<Step> operations = operations_of(little);
       sweep(kFewTried, [&](std::uint64_t number) {
-        return few_things(little, trials_.room(), pool, operations, number + 1);
+        return few_things(little, trials_.spec(), pool, operations, number + 1);
       });
       if (is_small()) return;
       sweep(kSeedsTried, [&](std::uint64_t number) { return with_seed(small, number + 1); });
@@ -66,7 +66,7 @@ class Search {
     if (!best_) shrink(run_);
   }
 
-  std::optional<Shrunk> best() { return std::move(best_); }
+  std::optional<ShrinkResult> best() { return std::move(best_); }
 
  private:
   bool is_small() const {
@@ -77,7 +77,7 @@ class Search {
   std::vector<Step> operations_of(const Scenario& scenario) const {
     RunOptions options;
     options.list_decisions = true;
-    return run_scenario(scenario, trials_.room(), options).asked;
+    return run_scenario(scenario, trials_.spec(), options).asked;
   }
 
   void sweep(std::uint64_t most, const Trials::Make& make) {
@@ -111,7 +111,7 @@ class Search {
     RunOptions options;
     options.seed = begin.seeds.first;
     options.list_decisions = true;
-    const RunResult result = run_scenario(begin, trials_.room(), options);
+    const RunResult result = run_scenario(begin, trials_.spec(), options);
     const std::vector<Scenario> written = {explicit_run(begin, result, Recovery::as_steps),
                                            explicit_run(begin, result, Recovery::as_it_was)};
     shrink_explicit(written);
@@ -121,32 +121,32 @@ class Search {
   void shrink_explicit(const std::vector<Scenario>& written) {
     const auto broken = trials_.first(written.size(), [&](auto number) { return written[number]; });
     if (!broken) return;
-    SmallerRun smaller(trials_, written[broken->number], broken->record);
+    RunMinimizer smaller(trials_, written[broken->number], broken->record);
     const bool is_minimal = smaller.shrink();
     if (best_ && size_of(best_->scenario) <= size_of(smaller.scenario())) return;
     best_ =
-        Shrunk{smaller.scenario(), smaller.record(), is_minimal, trials_.runs(), trials_.events()};
+        ShrinkResult{smaller.scenario(), smaller.record(), is_minimal, trials_.runs(), trials_.events()};
     if (options_.on_smaller) options_.on_smaller(*best_);
   }
 
   Trials& trials_;
   const Scenario& run_;
   const ShrinkOptions& options_;
-  std::optional<Shrunk> best_;
+  std::optional<ShrinkResult> best_;
 };
 
 }  // namespace
 
-std::optional<Shrunk> shrink(const Scenario& run, const protocols::Room& room,
+std::optional<ShrinkResult> shrink(const Scenario& run, const protocols::ProtocolSpec& spec,
                              const RunRecord& failure, const ShrinkOptions& options) {
-  const BrokenClaim claim = BrokenClaim::of(failure);
+  const ViolatedProperty claim = ViolatedProperty::of(failure);
   Scenario expecting = run;  // expects only the shrunk violation; the original run may have more
-  sim::Decisions decisions(run.seeds.first, run.overrides, run.luck);
+  sim::Decisions decisions(run.seeds.first, run.overrides, run.randomness);
   expecting.settings = draw_settings(run, decisions);  // fixed across all seeds tried
   expecting.drawn_settings.clear();
   std::string& what = expecting.expect.what;
   if (!what.empty() && what != claim.code) what = claim.check;
-  Trials trials(room, claim, options.limits);
+  Trials trials(spec, claim, options.limits);
   Search search(trials, expecting, options);
   search.go();
   return search.best();

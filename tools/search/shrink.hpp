@@ -6,7 +6,7 @@
 namespace ordeal::tools {
 
 /// A counterexample found by shrink(), and the cost of the search.
-struct Shrunk {
+struct ShrinkResult {
   Scenario scenario;  ///< has no randomness; independent of the seed
   RunRecord record;  ///< the result of running `scenario`
   /// True if removing any single fault, step or override was tried and eliminates the violation.
@@ -21,7 +21,7 @@ struct ShrinkOptions {
   std::optional<Scenario> known;
   /// Called with each new smallest counterexample, so that it can be saved even if the search is
   /// interrupted.
-  std::function<void(const Shrunk&)> on_smaller;
+  std::function<void(const ShrinkResult&)> on_smaller;
 };
 
 /// Searches small scenarios for the same failure, converts the smallest to a scenario without
@@ -29,7 +29,7 @@ struct ShrinkOptions {
 /// scenario reproduced the violation within the limits. An availability violation counts only if it
 /// depends on faults (see Trials::first()).
 /// REQUIRES: `failure` is the record of `run`, and its verdict is a violation.
-std::optional<Shrunk> shrink(const Scenario& run, const protocols::Room& room,
+std::optional<ShrinkResult> shrink(const Scenario& run, const protocols::ProtocolSpec& spec,
                              const RunRecord& failure, const ShrinkOptions& options);
 
 }  // namespace ordeal::tools

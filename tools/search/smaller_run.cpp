@@ -64,14 +64,14 @@ std::size_t size_of(const Scenario& scenario) {
   return size;
 }
 
-bool SmallerRun::shrink() {
-  drop_kinds_of_luck();
+bool RunMinimizer::shrink() {
+  drop_decision_kinds();
   take_away(Part::overrides);
   aim_at_messages();
   while (!trials_.is_over()) {
     bool is_smaller = false;
     for (const Part part : kAllParts) is_smaller = take_away(part) || is_smaller;
-    if (!is_smaller) is_smaller = join_faults() || leap() || make_plainer() || make_rounder();
+    if (!is_smaller) is_smaller = join_faults() || leap() || simplify_scenario() || make_rounder();
     if (!is_smaller) return !trials_.is_over();
   }
   return false;
@@ -79,7 +79,7 @@ bool SmallerRun::shrink() {
 
 // Replaces the scenario with the first of `count` candidates that reproduces the violation. Returns
 // false if none does.
-bool SmallerRun::accept(std::uint64_t count, const Trials::Make& make, std::uint64_t* which) {
+bool RunMinimizer::accept(std::uint64_t count, const Trials::Make& make, std::uint64_t* which) {
   const auto found = trials_.first(count, make);
   if (!found) return false;
   scenario_ = make(found->number);
@@ -89,13 +89,13 @@ bool SmallerRun::accept(std::uint64_t count, const Trials::Make& make, std::uint
   return true;
 }
 
-bool SmallerRun::accept(const std::vector<Scenario>& scenarios) {
+bool RunMinimizer::accept(const std::vector<Scenario>& scenarios) {
   return accept(scenarios.size(), [&](std::uint64_t number) { return scenarios[number]; });
 }
 
 // Tries to remove all overrides, then all those for same-instant event order, for message loss and
 // for message delay.
-void SmallerRun::drop_kinds_of_luck() {
+void RunMinimizer::drop_decision_kinds() {
   for (const std::string kind : {"", "/order", "/lost", "/delay"}) {
     Scenario changed = scenario_;
     std::erase_if(changed.overrides,
@@ -104,8 +104,8 @@ void SmallerRun::drop_kinds_of_luck() {
   }
 }
 
-void SmallerRun::aim_at_messages() {
-  for (const LateMessage& message : late_messages(scenario_, trials_.room())) {
+void RunMinimizer::aim_at_messages() {
+  for (const LateMessage& message : late_messages(scenario_, trials_.spec())) {
     Scenario changed = scenario_;
     for (const std::string& name : message.overrides) changed.overrides.erase(name);
     changed.faults.push_back(message.fault);
@@ -115,7 +115,7 @@ void SmallerRun::aim_at_messages() {
 
 // Tries to remove items in chunks of halving size, down to single items. Returns true if any were
 // removed.
-bool SmallerRun::take_away(Part part) {
+bool RunMinimizer::take_away(Part part) {
   bool is_smaller = false;
   for (std::size_t chunk = size_of(scenario_, part); chunk > 0; chunk /= 2) {
     std::size_t from = 0;
@@ -138,7 +138,7 @@ bool SmallerRun::take_away(Part part) {
 
 // Tries to replace two faults by one that lasts from the earlier start to the end of the removed
 // fault, or to the end of the run.
-bool SmallerRun::join_faults() {
+bool RunMinimizer::join_faults() {
   std::vector<Scenario> joined;
   const std::vector<sim::PlannedFault>& faults = scenario_.faults;
   for (std::size_t kept = 0; kept < faults.size(); ++kept) {
@@ -160,7 +160,7 @@ bool SmallerRun::join_faults() {
 
 // Tries to escape a local minimum by removing two faults at once and randomly retiming some of the
 // others.
-bool SmallerRun::leap() {
+bool RunMinimizer::leap() {
   constexpr std::size_t kFaultsFew = 3;
   constexpr std::uint64_t kTries = 500;
   if (scenario_.faults.size() <= kFaultsFew) return false;
@@ -186,13 +186,13 @@ bool SmallerRun::leap() {
   return accept(kTries, make);
 }
 
-bool SmallerRun::make_plainer() {
-  bool is_plainer = false;
-  while (accept(plainer(scenario_, trials_.room()))) is_plainer = true;
-  return is_plainer;
+bool RunMinimizer::simplify_scenario() {
+  bool is_simpler = false;
+  while (accept(simplifications(scenario_, trials_.spec()))) is_simpler = true;
+  return is_simpler;
 }
 
-bool SmallerRun::make_rounder() {
+bool RunMinimizer::make_rounder() {
   bool is_rounder = false;
   for (std::size_t i = 0; i < span_count(scenario_); ++i) {
     is_rounder = accept(rounded(scenario_, i)) || is_rounder;

@@ -16,11 +16,11 @@ std::size_t size_of(const Scenario& scenario, Part part);
 /// Returns the total number of faults, steps and overrides, which shrinking minimizes.
 std::size_t size_of(const Scenario& scenario);
 
-class SmallerRun {
+class RunMinimizer {
  public:
   /// REQUIRES: `record` is the result of running `begin`, and shows the violation that `trials`
   /// looks for.
-  SmallerRun(Trials& trials, Scenario begin, RunRecord record)
+  RunMinimizer(Trials& trials, Scenario begin, RunRecord record)
       : trials_(trials), scenario_(std::move(begin)), record_(std::move(record)) {}
 
   /// Shrinks until nothing can be removed or `trials` is over. Returns true if the result is
@@ -33,10 +33,10 @@ class SmallerRun {
  private:
   bool accept(std::uint64_t count, const Trials::Make& make, std::uint64_t* which = nullptr);
   bool accept(const std::vector<Scenario>& scenarios);
-  void drop_kinds_of_luck();
+  void drop_decision_kinds();
   void aim_at_messages();
   bool take_away(Part part);
-  bool make_plainer();
+  bool simplify_scenario();
   bool make_rounder();
   bool join_faults();
   bool leap();

@@ -33,7 +33,7 @@ std::set<std::string> symptom_of(const std::string& message) {
 
 }  // namespace
 
-BrokenClaim BrokenClaim::of(const RunRecord& record) {
+ViolatedProperty ViolatedProperty::of(const RunRecord& record) {
   for (const RunRecord::CheckLine& check : record.checks) {
     if (check.verdict != run_verdict_text(RunVerdict::violation)) continue;
     return {check.name, check.code, symptom_of(check.title)};
@@ -41,7 +41,7 @@ BrokenClaim BrokenClaim::of(const RunRecord& record) {
   return {};
 }
 
-bool BrokenClaim::is_broken_by(const RunRecord& record) const {
+bool ViolatedProperty::is_broken_by(const RunRecord& record) const {
   return record.verdict == RunVerdict::violation && of(record) == *this;
 }
 
@@ -61,7 +61,7 @@ bool Trials::is_served_without_faults(Scenario scenario, const RunOptions& optio
   std::erase_if(scenario.steps, [](const Step& step) {
     return step.kind == StepKind::fault || step.kind == StepKind::end;
   });
-  return run_scenario(scenario, room_, options).verdict == RunVerdict::pass;
+  return run_scenario(scenario, spec_, options).verdict == RunVerdict::pass;
 }
 
 std::optional<Trials::Failure> Trials::first(std::uint64_t count, const Make& make) {
@@ -77,7 +77,7 @@ void Trials::each(std::uint64_t count, const Make& make,
                   const std::function<bool(const Failure&)>& take) {
   if (count == 0 || is_over()) return;
   sim::StackPool stacks;
-  ManySeeds many;
+  SweepOptions many;
   many.first = 0;
   many.last = count - 1;
   many.processes = limits_.processes;
@@ -87,7 +87,7 @@ void Trials::each(std::uint64_t count, const Make& make,
     options.seed = scenario.seeds.first;
     options.on_world = RunWatch::hook();
     options.stacks = &stacks;
-    RunRecord record = record_of(scenario, run_scenario(scenario, room_, options));
+    RunRecord record = record_of(scenario, run_scenario(scenario, spec_, options));
     if (claim_.is_of_outage() && claim_.is_broken_by(record) &&
         !is_served_without_faults(scenario, options)) {
       record.verdict = RunVerdict::pass;

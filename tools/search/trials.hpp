@@ -16,7 +16,7 @@ namespace ordeal::tools {
 
 /// The identity of a failure, which shrinking preserves: the first check that a run violates, its
 /// anomaly code, and the symptom.
-struct BrokenClaim {
+struct ViolatedProperty {
   std::string check;  ///< "linearizable", "leader-completeness"
   std::string code;   ///< "LIN001"
   /// The words of the violation message, without the parts that change when a run gets smaller
@@ -24,10 +24,10 @@ struct BrokenClaim {
   /// property can be violated in several ways, which it describes in different words.
   std::set<std::string> symptom;
 
-  bool operator==(const BrokenClaim&) const = default;
+  bool operator==(const ViolatedProperty&) const = default;
 
   /// Returns the identity of the run's failure. REQUIRES: the record of a violation.
-  static BrokenClaim of(const RunRecord& record);
+  static ViolatedProperty of(const RunRecord& record);
   /// Returns true if the run fails, and its report would lead with this failure.
   bool is_broken_by(const RunRecord& record) const;
   /// Returns true if this is an availability or liveness violation.
@@ -48,8 +48,8 @@ class Trials {
     RunRecord record;
   };
 
-  Trials(const protocols::Room& room, BrokenClaim claim, Limits limits)
-      : room_(room), claim_(std::move(claim)), limits_(limits) {}
+  Trials(const protocols::ProtocolSpec& spec, ViolatedProperty claim, Limits limits)
+      : spec_(spec), claim_(std::move(claim)), limits_(limits) {}
 
   /// Returns the first of `count` candidates that reproduces the violation, or nullopt. An outage
   /// counts only if it is caused by faults: without randomness, two servers may split the vote in
@@ -59,7 +59,7 @@ class Trials {
   /// false.
   void each(std::uint64_t count, const Make& make, const std::function<bool(const Failure&)>& take);
 
-  const protocols::Room& room() const { return room_; }
+  const protocols::ProtocolSpec& spec() const { return spec_; }
   /// Returns true if the user interrupted or the event budget is exhausted.
   bool is_over() const;
   std::uint64_t runs() const { return runs_; }
@@ -68,8 +68,8 @@ class Trials {
  private:
   bool is_served_without_faults(Scenario scenario, const RunOptions& options) const;
 
-  const protocols::Room& room_;
-  const BrokenClaim claim_;
+  const protocols::ProtocolSpec& spec_;
+  const ViolatedProperty claim_;
   const Limits limits_;
   std::uint64_t runs_ = 0;
   std::uint64_t events_ = 0;

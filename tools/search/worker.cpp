@@ -53,7 +53,7 @@ bool write_frame(int descriptor, char letter, const RunRecord& record) {
   return write_all(descriptor, frame.data(), frame.size());
 }
 
-[[noreturn]] void work(const ManySeeds& seeds, int input, int output) {
+[[noreturn]] void work(const SweepOptions& seeds, int input, int output) {
   if (seeds.enter_worker) seeds.enter_worker(output);
   // The terminal signals both parent and worker, but only the parent decides when to stop.
   for (const int signal : {SIGINT, SIGTERM, SIGHUP}) ::signal(signal, SIG_IGN);
@@ -79,7 +79,7 @@ void write_sudden_end(int report_fd, const RunRecord& record) {
   write_frame(report_fd, kSuddenEnd, record);
 }
 
-void Worker::start(const ManySeeds& seeds, const std::vector<int>& foreign) {
+void Worker::start(const SweepOptions& seeds, const std::vector<int>& foreign) {
   const std::array<int, 2> down = make_pipe();
   const std::array<int, 2> up = make_pipe();
   const std::array<int, 2> errors = make_pipe();
@@ -152,7 +152,7 @@ void Worker::read_available() {
   }
 }
 
-void Worker::pass_on_complaints() {
+void Worker::forward_stderr() {
   constexpr std::size_t kRemembered = 4096;
   std::array<char, 4096> chunk;
   while (true) {
@@ -171,7 +171,7 @@ void Worker::pass_on_complaints() {
 
 std::optional<RunRecord> Worker::receive() {
   read_available();
-  pass_on_complaints();
+  forward_stderr();
   if (received_.size() < kFrameHead) return std::nullopt;
   std::uint32_t size = 0;
   std::memcpy(&size, received_.data() + 1, sizeof size);
@@ -189,7 +189,7 @@ std::string Worker::cause_of_death() {
   int status = 0;
   while (::waitpid(process_, &status, 0) < 0 && errno == EINTR) continue;
   process_ = -1;
-  pass_on_complaints();
+  forward_stderr();
   std::string cause;
   if (WIFSIGNALED(status)) {
     cause = "was killed by signal " + std::to_string(WTERMSIG(status)) + " (" +

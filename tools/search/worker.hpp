@@ -19,7 +19,7 @@ class Worker {
  public:
   /// Forks the worker. `foreign` lists the file descriptors of other workers, which the child must
   /// close. Throws std::system_error on failure.
-  void start(const ManySeeds& seeds, const std::vector<int>& foreign);
+  void start(const SweepOptions& seeds, const std::vector<int>& foreign);
   /// Kills the process, if any, and closes the pipes.
   void dismiss();
 
@@ -41,12 +41,12 @@ class Worker {
 
   /// The descriptors to poll for the worker's records and for its stderr, respectively.
   int output() const { return from_worker_; }
-  int complaints() const { return worker_errors_; }
+  int stderr_fd() const { return worker_errors_; }
   void add_descriptors(std::vector<int>& list) const;
 
  private:
   void read_available();
-  void pass_on_complaints();
+  void forward_stderr();
 
   pid_t process_ = -1;
   int to_worker_ = -1;

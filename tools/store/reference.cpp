@@ -118,7 +118,7 @@ std::optional<RunReference> find_reference(const std::string& text, const fs::pa
   // (raft@17-5be0c1d2).
   const std::string tail = text.substr(at + 1);
   std::uint64_t seed = 0;
-  const bool is_seed = parse_whole(tail, seed);
+  const bool is_seed = parse_unsigned(tail, seed);
   if (const fs::path folder = stored_run(runs, name, tail, is_seed); !folder.empty()) {
     return RunReference{folder, "", {}, namesakes_of(folder)};
   }

@@ -27,10 +27,10 @@ std::string run_alone(Scenario scenario) {
 
 // Returns the file that already stores the same run, or an empty path.
 fs::path same_run_in(const fs::path& folder, const Scenario& regression,
-                     const protocols::Room& room) {
+                     const protocols::ProtocolSpec& spec) {
   const std::string wanted = run_alone(regression);
   for (const fs::path& file : scenarios_below(folder)) {
-    const LoadedScenario loaded = load_scenario(file, {room});
+    const LoadedScenario loaded = load_scenario(file, {spec});
     const bool guards = loaded.scenario && loaded.scenario->guards;
     if (guards && run_alone(*loaded.scenario) == wanted) return file;
   }
@@ -56,9 +56,9 @@ std::string comment(const std::string& text) {
 }  // namespace
 
 KeptRegression keep_regression(const fs::path& folder, Scenario regression,
-                               const std::string& since, const protocols::Room& room) {
+                               const std::string& since, const protocols::ProtocolSpec& spec) {
   KeptRegression kept;
-  kept.file = same_run_in(folder, regression, room);
+  kept.file = same_run_in(folder, regression, spec);
   kept.was_there = !kept.file.empty();
   if (kept.was_there) return kept;
   std::error_code error;
@@ -67,7 +67,7 @@ KeptRegression keep_regression(const fs::path& folder, Scenario regression,
   kept.file = folder / (regression.name + ".yaml");
   const std::string head = comment(std::exchange(regression.about, "")) + comment(since) +
                            comment("Run it: sim run " + kept.file.string());
-  kept.error = write_whole_file(kept.file, head + brief_text(regression, room));
+  kept.error = write_file_atomically(kept.file, head + brief_text(regression, spec));
   return kept;
 }
 

@@ -21,8 +21,8 @@ struct KeptRegression {
 /// Writes `regression` to `folder`, creating the directory if necessary. The file is named after
 /// the scenario, with a numeric suffix if that name is taken. Nothing is written if the same run is
 /// already stored. `since` says when and where the failure was seen, and is written as a comment.
-/// REQUIRES: `regression.guards` is set, and the scenario uses the protocol `room`.
+/// REQUIRES: `regression.guards` is set, and the scenario uses the protocol `spec`.
 KeptRegression keep_regression(const std::filesystem::path& folder, Scenario regression,
-                               const std::string& since, const protocols::Room& room);
+                               const std::string& since, const protocols::ProtocolSpec& spec);
 
 }  // namespace ordeal::tools

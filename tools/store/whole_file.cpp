@@ -28,14 +28,14 @@ std::string write_contents(const fs::path& path, const std::string& lead, const 
 
 }  // namespace
 
-std::string write_whole_file(const fs::path& place, const std::string& contents) {
-  return write_whole_file(place, [&](std::ostream& out) {
+std::string write_file_atomically(const fs::path& place, const std::string& contents) {
+  return write_file_atomically(place, [&](std::ostream& out) {
     out << contents;
     return std::string();
   });
 }
 
-std::string write_whole_file(const fs::path& place, const Write& write) {
+std::string write_file_atomically(const fs::path& place, const Write& write) {
   const std::string lead = "cannot write " + place.string() + ": ";
   log_info("writing ", place.string());
   std::error_code error;

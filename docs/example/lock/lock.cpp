@@ -72,8 +72,8 @@ Outcome perform(const protocols::Request& request) {
 }  // namespace
 
 int main(int argc, char** argv) {
-  protocols::Room room =
-      protocols::simple_room<LockService>("lock", "locks with leases", {"lock"}, &perform);
-  room.unserved = {"write"};
-  return tools::run_cli(argc, argv, {room});
+  protocols::ProtocolSpec spec =
+      protocols::simple_protocol<LockService>("lock", "locks with leases", {"lock"}, &perform);
+  spec.unserved = {"write"};
+  return tools::run_cli(argc, argv, {spec});
 }

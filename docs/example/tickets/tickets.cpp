@@ -121,7 +121,7 @@ class Customers final : public tools::Generator {
   Customers(const tools::Workload& workload, std::size_t clients)
       : workload_(workload), clients_(clients) {}
 
-  protocols::Operation next(const tools::Asker& asker) override {
+  protocols::Operation next(const tools::RequestContext& asker) override {
     const auto seats = static_cast<std::uint64_t>(workload_.number("seats"));
     const std::uint64_t show = asker.asked / (2 * seats);
     protocols::Operation operation;
@@ -178,8 +178,8 @@ constexpr std::array kModelFunctions = {checkers::Function::kRead, checkers::Fun
 
 constexpr std::array kFunctions = {Function::read, Function::other};
 constexpr std::array<std::string_view, 1> kCheckers = {"linearizable"};
-constexpr std::array kNumbers = {tools::NumberRow{"seats", 4, 1, 1000, "the seats of a show"}};
-constexpr std::array kMix = {tools::MixRow{"read", 40}, tools::MixRow{"reserve", 60}};
+constexpr std::array kNumbers = {tools::NumberSpec{"seats", 4, 1, 1000, "the seats of a show"}};
+constexpr std::array kMix = {tools::MixSpec{"read", 40}, tools::MixSpec{"reserve", 60}};
 
 }  // namespace
 
@@ -198,8 +198,8 @@ int main(int argc, char** argv) {
                           std::size_t clients) -> std::unique_ptr<tools::Generator> {
                          return std::make_unique<Customers>(workload, clients);
                        }});
-  protocols::Room room = protocols::simple_room<Office>(
+  protocols::ProtocolSpec spec = protocols::simple_protocol<Office>(
       "tickets", "an office that sells every seat once", {"seats"}, &perform);
-  room.variants = {{"mark_after_copy", "a seat is marked as sold when its sale has been copied"}};
-  return tools::run_cli(argc, argv, {room});
+  spec.variants = {{"mark_after_copy", "a seat is marked as sold when its sale has been copied"}};
+  return tools::run_cli(argc, argv, {spec});
 }

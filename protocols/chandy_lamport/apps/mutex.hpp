@@ -46,10 +46,10 @@ struct Mutex {
     if (state.is_inside) {
       state.is_inside = false;
       state.queue.erase(mine);
-      tell_all(spot, {Say::release, ++state.clock}, outbox);
+      send_to_all(spot, {Say::release, ++state.clock}, outbox);
     } else if (mine == state.queue.end()) {
       add(state, {++state.clock, spot.self});
-      tell_all(spot, {Say::request, state.clock}, outbox);
+      send_to_all(spot, {Say::request, state.clock}, outbox);
     } else {
       state.is_inside = mine == state.queue.begin() && is_heard_by_all(spot, state, *mine);
     }
@@ -81,7 +81,7 @@ struct Mutex {
   static void add(State& state, Request request) {
     state.queue.insert(std::upper_bound(state.queue.begin(), state.queue.end(), request), request);
   }
-  static void tell_all(Spot spot, Timed message, Outbox<Message>& outbox) {
+  static void send_to_all(Spot spot, Timed message, Outbox<Message>& outbox) {
     for (std::uint64_t i = 1; i < spot.count; ++i) outbox.send(spot.after(i), message);
   }
   static bool is_heard_by_all(Spot spot, const State& state, Request mine) {

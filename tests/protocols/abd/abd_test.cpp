@@ -11,10 +11,10 @@ namespace {
 using namespace quorums;
 using protocols::Ending;
 
-const protocols::Room kRoom = protocols::abd::room();
+const protocols::ProtocolSpec kSpec = protocols::abd::spec();
 
 TEST_CASE("what was written is read, by anybody") {
-  Cluster cluster(kRoom, {.nodes = 3});
+  Cluster cluster(kSpec, {.nodes = 3});
   cluster.start();
   CHECK(cluster.perform(0, read("x")).value == std::nullopt);
   CHECK(cluster.perform(0, write("x", 1)).ending == Ending::ok);
@@ -22,11 +22,11 @@ TEST_CASE("what was written is read, by anybody") {
   CHECK(cluster.perform(1, write("x", 2)).ending == Ending::ok);
   CHECK(cluster.perform(0, read("x")).value == 2);
   CHECK(cluster.perform(0, read("y")).value == std::nullopt);
-  CHECK(cluster.complaint() == "");
+  CHECK(cluster.error_message() == "");
 }
 
 TEST_CASE("a client asks all replicas, and does nothing through one of them") {
-  Cluster cluster(kRoom, {.nodes = 3});
+  Cluster cluster(kSpec, {.nodes = 3});
   cluster.start();
   const auto refused = cluster.perform(0, write("x", 1, "n1"));
   CHECK(refused.ending == Ending::fail);
@@ -35,7 +35,7 @@ TEST_CASE("a client asks all replicas, and does nothing through one of them") {
 }
 
 TEST_CASE("a minority that is away is not missed, a majority is") {
-  Cluster cluster(kRoom, {.nodes = 5});
+  Cluster cluster(kSpec, {.nodes = 5});
   cluster.start();
   cluster.isolate(1);
   cluster.isolate(2);
@@ -46,11 +46,11 @@ TEST_CASE("a minority that is away is not missed, a majority is") {
   CHECK(refused.ending == Ending::fail);
   CHECK(refused.error == "no majority");
   CHECK(cluster.perform(1, write("x", 2)).ending == Ending::fail);  // no tag was chosen yet
-  CHECK(cluster.complaint() == "");
+  CHECK(cluster.error_message() == "");
 }
 
 TEST_CASE("a replica remembers what it acknowledged over a crash") {
-  Cluster cluster(kRoom, {.nodes = 3});
+  Cluster cluster(kSpec, {.nodes = 3});
   cluster.start();
   REQUIRE(cluster.perform(0, write("x", 1)).ending == Ending::ok);
   cluster.world.run_for(1s);
@@ -58,7 +58,7 @@ TEST_CASE("a replica remembers what it acknowledged over a crash") {
     cluster.world.crash(cluster.id(i), sim::UnsyncedWrites::lose);
   cluster.start();
   CHECK(cluster.perform(1, read("x")).value == 1);
-  CHECK(cluster.complaint() == "");
+  CHECK(cluster.error_message() == "");
 }
 
 protocols::Operation read_or_write(sim::Node& machine, std::int64_t fresh) {
@@ -80,9 +80,9 @@ TEST_CASE("ABD comes through") {
   std::uint64_t ties = 0;
   for (std::uint64_t seed = 1; seed <= seeds(300, 20'000); ++seed) {
     CAPTURE(seed);
-    Cluster cluster(kRoom, setup_for(seed));
+    Cluster cluster(kSpec, setup_for(seed));
     cluster.undergo(many_faults(), read_or_write, 5s, 2s);
-    REQUIRE(cluster.complaint() == "");
+    REQUIRE(cluster.error_message() == "");
     CHECK(cluster.ok > 0);
     ok += cluster.ok;
     ties += cluster.looks("writers-tied");
@@ -99,7 +99,7 @@ TEST_CASE("each rule is needed") {
                                  {"half_is_enough", "later-is-not-older", 50},
                                  {"older_replaces_newer", "tags-never-go-back", 5},
                                  {"update_without_sync", "tags-never-go-back", 50}}) {
-    expect_caught(kRoom, mistake, setup_for, read_or_write, 2s);
+    expect_caught(kSpec, mistake, setup_for, read_or_write, 2s);
   }
 }
 

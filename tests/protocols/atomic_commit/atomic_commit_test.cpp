@@ -14,12 +14,12 @@ using namespace quorums;
 using namespace protocols::atomic_commit;
 using protocols::Ending;
 
-const protocols::Room kRoom = protocols::atomic_commit::room();
+const protocols::ProtocolSpec kSpec = protocols::atomic_commit::spec();
 
 TEST_CASE("a transaction sees its own writes, and others see all of them") {
   for (const std::string protocol : {"three_phase", "quorum", "consensus", "paxos_commit"}) {
     CAPTURE(protocol);
-    Cluster cluster(kRoom, {.nodes = 3, .settings = {{"protocol", protocol}}});
+    Cluster cluster(kSpec, {.nodes = 3, .settings = {{"protocol", protocol}}});
     cluster.start();
     const auto outcome = cluster.perform(
         0, transaction({reads("x"), appends("x", 1), reads("x"), writes("y", 7), appends("y", 8)}));
@@ -27,12 +27,12 @@ TEST_CASE("a transaction sees its own writes, and others see all of them") {
     CHECK(cluster.perform(1, transaction({reads("x"), reads("y")})).parts ==
           std::vector<Value>{{1}, {7, 8}});
     CHECK(cluster.perform(1, transaction({adds("z", 1), adds("x", -2)})).is_refusal);
-    CHECK(cluster.complaint() == "");
+    CHECK(cluster.error_message() == "");
   }
 }
 
 TEST_CASE("what is committed is there after a crash of everybody") {
-  Cluster cluster(kRoom, {.nodes = 3});
+  Cluster cluster(kSpec, {.nodes = 3});
   cluster.start();
   REQUIRE(cluster.perform(0, transaction({writes("x", 1), writes("y", 2)})).ending == Ending::ok);
   cluster.world.run_for(100ms);
@@ -41,13 +41,13 @@ TEST_CASE("what is committed is there after a crash of everybody") {
   cluster.start();
   CHECK(cluster.perform(1, transaction({reads("x"), reads("y")})).parts ==
         std::vector<Value>{{1}, {2}});
-  CHECK(cluster.complaint() == "");
+  CHECK(cluster.error_message() == "");
 }
 
 TEST_CASE("more acceptors than nodes are refused") {
-  CHECK(kRoom.object({}, 1) == "");
-  CHECK(kRoom.object({{"acceptors", "3"}}, 3) == "");
-  CHECK(kRoom.object({{"acceptors", "4"}}, 3) == "acceptors is 4, and there are 3 nodes");
+  CHECK(kSpec.object({}, 1) == "");
+  CHECK(kSpec.object({{"acceptors", "3"}}, 3) == "");
+  CHECK(kSpec.object({{"acceptors", "4"}}, 3) == "acceptors is 4, and there are 3 nodes");
 }
 
 TEST_CASE("a commit quorum and an abort quorum meet, and together no one is left over") {

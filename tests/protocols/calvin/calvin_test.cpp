@@ -13,35 +13,35 @@ using namespace quorums;
 using namespace protocols::calvin;
 using protocols::Ending;
 
-const protocols::Room kRoom = protocols::calvin::room();
+const protocols::ProtocolSpec kSpec = protocols::calvin::spec();
 
 TEST_CASE("a transaction sees its own writes and those before it, on every node") {
   for (const std::string reads_are : {"log", "beside"}) {
     CAPTURE(reads_are);
-    Cluster cluster(kRoom, {.nodes = 3, .settings = {{"reads", reads_are}}});
+    Cluster cluster(kSpec, {.nodes = 3, .settings = {{"reads", reads_are}}});
     cluster.start();
     const auto outcome = cluster.perform(
         0, transaction({reads("x"), appends("x", 1), reads("x"), writes("y", 7), appends("y", 8)}));
     CHECK(outcome.parts == std::vector<Value>{{}, {}, {1}, {}, {}});
     CHECK(cluster.perform(0, transaction({reads("x"), reads("y")})).parts ==
           std::vector<Value>{{1}, {7, 8}});
-    CHECK(cluster.complaint() == "");
+    CHECK(cluster.error_message() == "");
   }
 }
 
 TEST_CASE("what one node cannot do is done nowhere, and nobody votes") {
-  Cluster cluster(kRoom, {.nodes = 4});
+  Cluster cluster(kSpec, {.nodes = 4});
   cluster.start();
   REQUIRE(cluster.perform(0, transaction({writes("x", 5), writes("y", 5)})).ending == Ending::ok);
   CHECK(cluster.perform(1, transaction({adds("y", 6), adds("x", -6)})).is_refusal);
   CHECK(cluster.perform(1, transaction({adds("y", 5), adds("x", -5)})).ending == Ending::ok);
   CHECK(cluster.perform(0, transaction({reads("x"), reads("y")})).parts ==
         std::vector<Value>{{0}, {10}});
-  CHECK(cluster.complaint() == "");
+  CHECK(cluster.error_message() == "");
 }
 
 TEST_CASE("a node that has lost everything begins the log again") {
-  Cluster cluster(kRoom, {.nodes = 3});
+  Cluster cluster(kSpec, {.nodes = 3});
   cluster.start();
   REQUIRE(cluster.perform(0, transaction({writes("x", 1), writes("y", 2)})).ending == Ending::ok);
   for (std::size_t i = 1; i <= 3; ++i)
@@ -50,12 +50,12 @@ TEST_CASE("a node that has lost everything begins the log again") {
   CHECK(cluster.perform(1, transaction({reads("x"), reads("y")})).parts ==
         std::vector<Value>{{1}, {2}});
   CHECK(cluster.looks("log-was-replayed") == 2);
-  CHECK(cluster.complaint() == "");
+  CHECK(cluster.error_message() == "");
 }
 
 TEST_CASE("one node is not enough") {
-  CHECK(kRoom.object({}, 2) == "");
-  CHECK(kRoom.object({}, 1) == "there has to be a node that orders, and one that executes");
+  CHECK(kSpec.object({}, 2) == "");
+  CHECK(kSpec.object({}, 1) == "there has to be a node that orders, and one that executes");
 }
 
 TEST_CASE("Calvin comes through") {
@@ -68,9 +68,9 @@ TEST_CASE("Calvin comes through") {
     Setup setup{.seed = seed, .nodes = 2 + seed % 3};
     if (seed % 2 == 0) setup.network = bad_network();
     if (seed % 3 == 0) setup.settings["reads"] = "beside";
-    Cluster cluster(kRoom, setup);
+    Cluster cluster(kSpec, setup);
     cluster.undergo(faults, random_transaction, 5s, 3s);
-    REQUIRE(cluster.complaint() == "");
+    REQUIRE(cluster.error_message() == "");
     ok += cluster.ok;
     overtaken += cluster.looks("overtaken");
   }

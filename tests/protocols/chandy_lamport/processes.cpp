@@ -24,23 +24,23 @@ Processes::Processes(const Setup& setup)
   for (std::size_t i = 1; i <= setup.nodes; ++i) cluster_.nodes.push_back(id(i));
   for (std::size_t i = 1; i <= setup.nodes; ++i) {
     names_.push_back("n" + std::to_string(i));
-    world.add_node(names_.back(), room_.boot(cluster_, id(i)));
+    world.add_node(names_.back(), spec_.boot(cluster_, id(i)));
   }
-  properties_ = room_.properties(cluster_);
-  world.watch<room::Assembled>(
-      [this](const room::Assembled& fact, sim::Node&) { assembled.push_back(fact); });
-  world.watch<room::Recorded>([this](const room::Recorded& fact, sim::Node& node) {
+  properties_ = spec_.properties(cluster_);
+  world.watch<spec::Assembled>(
+      [this](const spec::Assembled& fact, sim::Node&) { assembled.push_back(fact); });
+  world.watch<spec::Recorded>([this](const spec::Recorded& fact, sim::Node& node) {
     states[node.id()] = fact.state.text({});
   });
-  world.watch<room::Finished>([this](const room::Finished& fact, sim::Node& node) {
+  world.watch<spec::Finished>([this](const spec::Finished& fact, sim::Node& node) {
     std::string& text = inputs[node.id()];
     text.clear();
-    for (const room::Channel& channel : fact.channels) {
+    for (const spec::Channel& channel : fact.channels) {
       for (const sim::Payload& message : channel.messages) text += message.text({});
     }
   });
-  desk_ = &world.add_node("desk");
-  world.start(desk_->id());
+  admin_ = &world.add_node("desk");
+  world.start(admin_->id());
   for (const sim::NodeId node : cluster_.nodes) world.start(node);
 }
 
@@ -53,17 +53,17 @@ void Processes::undergo(const sim::RandomFaults& faults, sim::Duration span,
   driver.end_all();
   for (const sim::NodeId node : cluster_.nodes) world.resume(node);
   world.run_for(recovery);
-  complaint();
+  error_message();
   world.end();
 }
 
-std::string Processes::complaint() {
+std::string Processes::error_message() {
   if (!std::exchange(finished_, true)) properties_->finish();
-  return complaint_of(world, *properties_);
+  return violation_message_of(world, *properties_);
 }
 
 const protocols::Property& Processes::property(const std::string& name) {
-  complaint();
+  error_message();
   for (const protocols::Property& property : properties_->all()) {
     if (property.name == name) return property;
   }

@@ -16,7 +16,7 @@
 namespace ordeal::tests::chandy_lamport {
 
 using namespace std::chrono_literals;
-namespace room = protocols::chandy_lamport;
+namespace spec = protocols::chandy_lamport;
 
 struct Setup {
   std::uint64_t seed = 1;
@@ -43,27 +43,27 @@ class Processes {
   template <class Order>
   void tell(std::size_t number, sim::Duration there_at, sim::Duration latency, Order order) {
     world.kernel().at(sim::Time{there_at - latency},
-                      [this, number, order] { desk_->send(id(number), order); });
+                      [this, number, order] { admin_->send(id(number), order); });
   }
   /// Runs with `faults` for `span`, heals all faults and then runs for `recovery`.
   void undergo(const sim::RandomFaults& faults, sim::Duration span, sim::Duration recovery);
 
   /// Returns a description of the simulation failure or of the first violated property, or an empty
   /// string if there is neither.
-  std::string complaint();
+  std::string error_message();
   const protocols::Property& property(const std::string& name);
   bool breaks(const std::string& name) { return property(name).is_violated(); }
 
-  std::vector<room::Assembled> assembled;
+  std::vector<spec::Assembled> assembled;
   std::map<sim::NodeId, std::string> states;  // last recorded state of each node
   std::map<sim::NodeId, std::string> inputs;  // last recorded incoming channels of each node
 
  private:
-  protocols::Room room_ = room::room();
+  protocols::ProtocolSpec spec_ = spec::spec();
   protocols::Cluster cluster_;
   std::vector<std::string> names_;
   std::unique_ptr<protocols::Properties> properties_;
-  sim::Node* desk_ = nullptr;
+  sim::Node* admin_ = nullptr;
   bool finished_ = false;
 };
 

@@ -25,38 +25,38 @@ const std::string kS1 = "TokenState{state: s1}";
 // receives the marker.
 TEST_CASE("figure 48: the token is found in the channel back") {
   Processes processes(two_processes());
-  processes.tell(1, 10ms, kLatency, room::Move{});  // token reaches q at 20 ms
-  processes.tell(1, 15ms, kLatency, room::TakeSnapshot{});  // marker reaches q at 25 ms
-  processes.tell(2, 22ms, kLatency, room::Move{});  // token reaches p at 32 ms
+  processes.tell(1, 10ms, kLatency, spec::Move{});  // token reaches q at 20 ms
+  processes.tell(1, 15ms, kLatency, spec::TakeSnapshot{});  // marker reaches q at 25 ms
+  processes.tell(2, 22ms, kLatency, spec::Move{});  // token reaches p at 32 ms
   processes.world.run_for(100ms);
   REQUIRE(processes.assembled.size() == 1);
   CHECK(processes.states[processes.id(1)] == kS0);
   CHECK(processes.states[processes.id(2)] == kS0);
   CHECK(processes.inputs[processes.id(2)] == "");
   CHECK(processes.inputs[processes.id(1)] == "Token{}");
-  CHECK(processes.complaint() == "");
+  CHECK(processes.error_message() == "");
   CHECK(processes.property("channels-held-messages").looks == 1);
 }
 
 TEST_CASE("the footnote to it: q records before it sends the token on") {
   Processes processes(two_processes());
-  processes.tell(1, 10ms, kLatency, room::Move{});
-  processes.tell(1, 15ms, kLatency, room::TakeSnapshot{});
-  processes.tell(2, 27ms, kLatency, room::Move{});
+  processes.tell(1, 10ms, kLatency, spec::Move{});
+  processes.tell(1, 15ms, kLatency, spec::TakeSnapshot{});
+  processes.tell(2, 27ms, kLatency, spec::Move{});
   processes.world.run_for(100ms);
   CHECK(processes.states[processes.id(1)] == kS0);
   CHECK(processes.states[processes.id(2)] == kS1);
   CHECK(processes.inputs[processes.id(1)] == "");
   CHECK(processes.inputs[processes.id(2)] == "");
-  CHECK(processes.complaint() == "");
+  CHECK(processes.error_message() == "");
 }
 
 // Figures 46 and 47: global states that never occurred and that no execution can reach.
 TEST_CASE("without its channels the snapshot has no token") {
   Processes processes(two_processes("channels_not_recorded"));
-  processes.tell(1, 10ms, kLatency, room::Move{});
-  processes.tell(1, 15ms, kLatency, room::TakeSnapshot{});
-  processes.tell(2, 22ms, kLatency, room::Move{});
+  processes.tell(1, 10ms, kLatency, spec::Move{});
+  processes.tell(1, 15ms, kLatency, spec::TakeSnapshot{});
+  processes.tell(2, 22ms, kLatency, spec::Move{});
   processes.world.run_for(100ms);
   REQUIRE(processes.assembled.size() == 1);
   CHECK(processes.assembled[0].amount == 0);
@@ -68,9 +68,9 @@ TEST_CASE("without its channels the snapshot has no token") {
 
 TEST_CASE("with a marker behind the token the snapshot has two") {
   Processes processes(two_processes("marker_after_message"));
-  processes.tell(1, 10ms, kLatency, room::TakeSnapshot{});
-  processes.tell(1, 15ms, kLatency, room::Move{});
-  processes.tell(2, 60ms, kLatency, room::Move{});  // makes q send its marker too
+  processes.tell(1, 10ms, kLatency, spec::TakeSnapshot{});
+  processes.tell(1, 15ms, kLatency, spec::Move{});
+  processes.tell(2, 60ms, kLatency, spec::Move{});  // makes q send its marker too
   processes.world.run_for(100ms);
   CHECK(processes.states[processes.id(1)] == kS1);
   CHECK(processes.states[processes.id(2)] == kS1);
@@ -84,8 +84,8 @@ TEST_CASE("where a marker overtakes the token the snapshot has none") {
   setup.network = links(10ms, 10ms, false);
   setup.overrides["net/n1>n2/Token/1/delay"] = "30ms";
   Processes processes(setup);
-  processes.tell(1, 10ms, kLatency, room::Move{});  // token reaches q at 40 ms
-  processes.tell(1, 15ms, kLatency, room::TakeSnapshot{});  // marker reaches q at 25 ms
+  processes.tell(1, 10ms, kLatency, spec::Move{});  // token reaches q at 40 ms
+  processes.tell(1, 15ms, kLatency, spec::TakeSnapshot{});  // marker reaches q at 25 ms
   processes.world.run_for(100ms);
   REQUIRE(processes.assembled.size() == 1);
   CHECK(processes.assembled[0].amount == 0);
@@ -97,7 +97,7 @@ TEST_CASE("a lost marker leaves the snapshot unfinished for ever") {
   Setup setup = two_processes();
   setup.overrides["net/n1>n2/Marker/1/lost"] = "true";
   Processes processes(setup);
-  processes.tell(1, 10ms, kLatency, room::TakeSnapshot{});
+  processes.tell(1, 10ms, kLatency, spec::TakeSnapshot{});
   processes.world.run_for(3s);
   CHECK(processes.assembled.empty());
   CHECK(processes.breaks("snapshots-complete"));
@@ -105,7 +105,7 @@ TEST_CASE("a lost marker leaves the snapshot unfinished for ever") {
 
 TEST_CASE("a process that crashes in a snapshot records twice, if it comes back in time") {
   Processes processes(two_processes());
-  processes.tell(1, 10ms, kLatency, room::TakeSnapshot{});  // marker reaches q at 20 ms
+  processes.tell(1, 10ms, kLatency, spec::TakeSnapshot{});  // marker reaches q at 20 ms
   processes.world.run_for(15ms);
   processes.world.crash(processes.id(1));  // p has forgotten the snapshot when q's marker arrives
   processes.world.start(processes.id(1));
@@ -115,7 +115,7 @@ TEST_CASE("a process that crashes in a snapshot records twice, if it comes back 
 
 TEST_CASE("... and else the snapshot is never whole") {
   Processes processes(two_processes());
-  processes.tell(1, 10ms, kLatency, room::TakeSnapshot{});
+  processes.tell(1, 10ms, kLatency, spec::TakeSnapshot{});
   processes.world.run_for(15ms);
   processes.world.crash(processes.id(2));
   processes.world.run_for(10ms);
@@ -132,7 +132,7 @@ TEST_CASE("everybody comes to what it waits for, if everybody is heard") {
   Processes processes(setup);
   SUBCASE("heard") {
     processes.world.run_for(2s);
-    CHECK(processes.complaint() == "");
+    CHECK(processes.error_message() == "");
     CHECK(processes.property("everybody-is-served").looks == 3);
   }
   // The first requester waits for a message from n3, and all others wait for that requester.
@@ -144,7 +144,7 @@ TEST_CASE("everybody comes to what it waits for, if everybody is heard") {
     processes.world.network().add_rule(rule);
     processes.world.run_for(2s);
     CHECK(processes.property("everybody-is-served").broken == 3);
-    CHECK(processes.complaint() == "everybody-is-served: n1 never came to what it waits for");
+    CHECK(processes.error_message() == "everybody-is-served: n1 never came to what it waits for");
   }
 }
 
@@ -181,7 +181,7 @@ TEST_CASE("snapshots come through") {
     CAPTURE(seed);
     Processes processes(random_setup(seed, programs[seed % 5]));
     processes.undergo(tolerated_faults(), 1s, 2s);
-    REQUIRE(processes.complaint() == "");
+    REQUIRE(processes.error_message() == "");
     for (const char* name :
          {"snapshot-reaches-end", "channels-held-messages", "snapshots-overlapped",
           "cut-was-no-instant", "stable-was-detected", "true-is-detected"}) {

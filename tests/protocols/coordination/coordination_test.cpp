@@ -13,10 +13,10 @@ using protocols::Ending;
 using protocols::Function;
 using protocols::Operation;
 
-const protocols::Room kRoom = protocols::coordination::room();
+const protocols::ProtocolSpec kSpec = protocols::coordination::spec();
 
 TEST_CASE("what one client writes another reads, and compares with") {
-  Cluster cluster(kRoom, {.nodes = 3});
+  Cluster cluster(kSpec, {.nodes = 3});
   cluster.start();
   CHECK(cluster.perform(0, read("x")).value == std::nullopt);
   CHECK(cluster.perform(0, write("x", 1)).ending == Ending::ok);
@@ -26,22 +26,22 @@ TEST_CASE("what one client writes another reads, and compares with") {
   CHECK(cluster.perform(0, read("x")).value == 2);
   CHECK(cluster.perform(0, {Function::remove, "x"}).ending == Ending::ok);
   CHECK(cluster.perform(1, read("x")).value == std::nullopt);
-  CHECK(cluster.complaint() == "");
+  CHECK(cluster.error_message() == "");
 }
 
 TEST_CASE("everybody remembers over a crash of everybody") {
-  Cluster cluster(kRoom, {.nodes = 3});
+  Cluster cluster(kSpec, {.nodes = 3});
   cluster.start();
   REQUIRE(cluster.perform(0, write("x", 1)).ending == Ending::ok);
   for (std::size_t i = 1; i <= 3; ++i)
     cluster.world.crash(cluster.id(i), sim::UnsyncedWrites::lose);
   cluster.start();
   CHECK(cluster.perform(1, read("x")).value == 1);
-  CHECK(cluster.complaint() == "");
+  CHECK(cluster.error_message() == "");
 }
 
 TEST_CASE("a lock goes to who has waited longest, and its number is the token") {
-  Cluster cluster(kRoom, {.nodes = 3, .client = {5s, true}});
+  Cluster cluster(kSpec, {.nodes = 3, .client = {5s, true}});
   cluster.start();
   const Operation acquire{Function::acquire, "x"};
   REQUIRE(cluster.perform(0, acquire).value == 1);
@@ -56,14 +56,14 @@ TEST_CASE("a lock goes to who has waited longest, and its number is the token") 
   CHECK(third->value == std::nullopt);
   CHECK(cluster.perform(1, {Function::write, "x", 7, 2}).ending == Ending::ok);
   CHECK(cluster.perform(0, {Function::write, "x", 8, 1}).error == "fenced off");
-  CHECK(cluster.complaint() == "");
+  CHECK(cluster.error_message() == "");
 }
 
 TEST_CASE("timeouts that cannot work are refused") {
-  CHECK(kRoom.object({}, 5) == "");
-  CHECK(kRoom.object({{"heartbeat", "100ms"}}, 5) ==
+  CHECK(kSpec.object({}, 5) == "");
+  CHECK(kSpec.object({{"heartbeat", "100ms"}}, 5) ==
         "answer_timeout is not longer than heartbeat: followers would not wait for their leader");
-  CHECK(kRoom.object({{"silence", "100ms"}}, 5) ==
+  CHECK(kSpec.object({{"silence", "100ms"}}, 5) ==
         "silence is not longer than answer_timeout: nobody asks twice");
 }
 
@@ -82,9 +82,9 @@ TEST_CASE("Zab comes through") {
   std::uint64_t cut = 0;
   for (std::uint64_t seed = 1; seed <= seeds(200, 20'000); ++seed) {
     CAPTURE(seed);
-    Cluster cluster(kRoom, setup_for(seed));
+    Cluster cluster(kSpec, setup_for(seed));
     cluster.undergo(many_faults(), read_write_or_cas, 5s, 3s);
-    REQUIRE(cluster.complaint() == "");
+    REQUIRE(cluster.error_message() == "");
     ok += cluster.ok;
     cut += cluster.looks("tail-cut");
   }
@@ -96,7 +96,7 @@ TEST_CASE("Zab comes through") {
 TEST_CASE("each rule is needed") {
   for (const Mistake& mistake : {Mistake{"acknowledge_without_sync", "acknowledged-is-kept", 50},
                                  {"keep_the_tail", "same-order-everywhere", 50}}) {
-    expect_caught(kRoom, mistake, setup_for, read_write_or_cas);
+    expect_caught(kSpec, mistake, setup_for, read_write_or_cas);
   }
 }
 

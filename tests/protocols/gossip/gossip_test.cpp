@@ -13,7 +13,7 @@ using namespace protocols::gossip;
 using protocols::Ending;
 using protocols::Function;
 
-const protocols::Room kRoom = protocols::gossip::room();
+const protocols::ProtocolSpec kSpec = protocols::gossip::spec();
 
 Value merged(Value a, const Value& b) {
   merge(a, b);
@@ -24,13 +24,13 @@ Value merged(Value a, const Value& b) {
 Value some_value(std::uint64_t seed) {
   Value value;
   for (std::uint64_t i = 0; i < 24; ++i) {
-    const std::uint64_t luck = sim::mix(seed * 100 + i);
-    if (luck % 2 == 0) continue;
+    const std::uint64_t random_bits = sim::mix(seed * 100 + i);
+    if (random_bits % 2 == 0) continue;
     const sim::NodeId node{static_cast<std::uint32_t>(i % 3)};
     const auto number = static_cast<std::int64_t>(i);
     Value change;
     change.tallies[node] = {i, i / 2};
-    change.elements[{node, i}] = {number % 5, luck % 3 == 0};
+    change.elements[{node, i}] = {number % 5, random_bits % 3 == 0};
     change.written = {number / 4, node, number};
     merge(value, change);
   }
@@ -53,7 +53,7 @@ TEST_CASE("values merge in any order, in any groups, and any number of times") {
 }
 
 TEST_CASE("a counter has what all nodes counted, also after all were down") {
-  Cluster cluster(kRoom, {.nodes = 3});
+  Cluster cluster(kSpec, {.nodes = 3});
   cluster.start();
   REQUIRE(cluster.perform(0, add("x", 5, "n1")).ending == Ending::ok);
   REQUIRE(cluster.perform(1, add("x", -7, "n2")).ending == Ending::ok);
@@ -65,11 +65,11 @@ TEST_CASE("a counter has what all nodes counted, also after all were down") {
   for (const char* node : {"n1", "n2", "n3"}) {
     CHECK(cluster.perform(2, read("x", node)).value == -1);
   }
-  CHECK(cluster.complaint() == "");
+  CHECK(cluster.error_message() == "");
 }
 
 TEST_CASE("a write of a set replaces what its node has seen, and nothing else") {
-  Cluster cluster(kRoom, {.nodes = 3, .settings = {{"type", "set"}}});
+  Cluster cluster(kSpec, {.nodes = 3, .settings = {{"type", "set"}}});
   cluster.start();
   cluster.perform(0, write("x", 1, "n1"));
   cluster.world.run_for(1s);
@@ -83,7 +83,7 @@ TEST_CASE("a write of a set replaces what its node has seen, and nothing else") 
   CHECK(cluster.perform(1, read("x", "n2")).values == std::vector<std::int64_t>{2, 3});
   cluster.perform(1, {Function::remove, "x", 0, 0, {}, "n2"});
   CHECK(cluster.perform(1, read("x", "n2")).values.empty());
-  CHECK(cluster.complaint() == "");
+  CHECK(cluster.error_message() == "");
 }
 
 TEST_CASE("phi grows with the silence, and more slowly where heartbeats are rare") {
@@ -97,13 +97,13 @@ TEST_CASE("phi grows with the silence, and more slowly where heartbeats are rare
 }
 
 TEST_CASE("an operation that the data has not is refused") {
-  Cluster cluster(kRoom, {.nodes = 1});
+  Cluster cluster(kSpec, {.nodes = 1});
   cluster.start();
   CHECK(cluster.perform(0, write("x", 1)).is_refusal);
 }
 
 TEST_CASE("a node that is cut off is held dead, and lives again when it is heard") {
-  Cluster cluster(kRoom, {.nodes = 4});
+  Cluster cluster(kSpec, {.nodes = 4});
   cluster.start();
   const auto holds_dead = [&](std::size_t who, std::size_t whom) {
     return cluster.node(who).program<Peer>()->members().holds_dead(cluster.id(whom));
@@ -118,7 +118,7 @@ TEST_CASE("a node that is cut off is held dead, and lives again when it is heard
 
 TEST_CASE("who is heard by others is not suspected") {
   for (const std::string helpers : {"0", "2"}) {
-    Cluster cluster(kRoom, {.nodes = 4, .settings = {{"helpers", helpers}}});
+    Cluster cluster(kSpec, {.nodes = 4, .settings = {{"helpers", helpers}}});
     cluster.start();
     cluster.cut(sim::LinkSet::between({{cluster.id(1)}, {cluster.id(2)}}));
     cluster.world.run_for(5s);

@@ -14,13 +14,13 @@ using namespace quorums;
 using namespace protocols::isolation;
 using protocols::Ending;
 
-const protocols::Room kRoom = protocols::isolation::room();
+const protocols::ProtocolSpec kSpec = protocols::isolation::spec();
 
 TEST_CASE("a transaction sees its own writes, in their order, however it is isolated") {
   for (const Isolation& isolation : kIsolations) {
     const std::string name(isolation.name);
     CAPTURE(name);
-    Cluster cluster(kRoom, {.nodes = 1, .settings = {{"isolation", name}}});
+    Cluster cluster(kSpec, {.nodes = 1, .settings = {{"isolation", name}}});
     cluster.start();
     const auto outcome =
         cluster.perform(0, transaction({reads("k"), appends("k", 1), reads("k"), writes("k", 7),
@@ -29,12 +29,12 @@ TEST_CASE("a transaction sees its own writes, in their order, however it is isol
     const auto overdrawn = cluster.perform(1, transaction({adds("k", -8)}));
     CHECK(overdrawn.is_refusal);
     CHECK(cluster.perform(1, transaction({reads("k")})).parts == std::vector<Value>{{7, 8}});
-    CHECK(cluster.complaint() == "");
+    CHECK(cluster.error_message() == "");
   }
 }
 
 TEST_CASE("what is committed is there after a crash, and nothing else is") {
-  Cluster cluster(kRoom, {.nodes = 1});
+  Cluster cluster(kSpec, {.nodes = 1});
   cluster.start();
   REQUIRE(cluster.perform(0, transaction({appends("x", 1), appends("y", 1)})).ending == Ending::ok);
   cluster.begin(1, transaction({appends("x", 2), appends("y", 2)}));
@@ -48,12 +48,12 @@ TEST_CASE("what is committed is there after a crash, and nothing else is") {
   cluster.start();
   CHECK(cluster.perform(0, transaction({reads("x"), reads("y")})).parts ==
         std::vector<Value>{{1}, {1}});
-  CHECK(cluster.complaint() == "");
+  CHECK(cluster.error_message() == "");
 }
 
 TEST_CASE("the store is one node") {
-  CHECK(kRoom.object({}, 1) == "");
-  CHECK(kRoom.object({}, 3) == "the store is one node, and there are 3");
+  CHECK(kSpec.object({}, 1) == "");
+  CHECK(kSpec.object({}, 3) == "the store is one node, and there are 3");
 }
 
 Setup setup_for(std::uint64_t seed) {
@@ -75,9 +75,9 @@ TEST_CASE("every way to isolate comes through") {
   faults.minority_down = false;
   for (std::uint64_t seed = 1; seed <= seeds(200, 20'000); ++seed) {
     CAPTURE(seed);
-    Cluster cluster(kRoom, setup_for(seed));
+    Cluster cluster(kSpec, setup_for(seed));
     cluster.undergo(faults, random_transaction, 5s, 3s);
-    REQUIRE(cluster.complaint() == "");
+    REQUIRE(cluster.error_message() == "");
     ok += cluster.ok;
     waited += cluster.looks("waited-for-a-lock");
     found += cluster.looks("pivot-was-found");

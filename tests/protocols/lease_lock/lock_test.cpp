@@ -12,7 +12,7 @@ using protocols::Ending;
 using protocols::Function;
 using protocols::Operation;
 
-const protocols::Room kRoom = protocols::lease_lock::room();
+const protocols::ProtocolSpec kSpec = protocols::lease_lock::spec();
 
 Operation acquire(const std::string& lock) { return {Function::acquire, lock}; }
 Operation release(const std::string& lock) { return {Function::release, lock}; }
@@ -25,7 +25,7 @@ Setup patient(sim::Duration timeout) {
 }
 
 TEST_CASE("a lock has one holder, until it is given back") {
-  Cluster cluster(kRoom, patient(200ms));
+  Cluster cluster(kSpec, patient(200ms));
   cluster.start();
   CHECK(cluster.perform(0, acquire("x")).value == 1);
   const auto refused = cluster.perform(1, acquire("x"));
@@ -34,18 +34,18 @@ TEST_CASE("a lock has one holder, until it is given back") {
   CHECK(cluster.perform(1, acquire("y")).value == 2);
   CHECK(cluster.perform(0, release("x")).ending == Ending::ok);
   CHECK(cluster.perform(1, acquire("x")).value == 3);
-  CHECK(cluster.complaint() == "");
+  CHECK(cluster.error_message() == "");
 }
 
 TEST_CASE("a lease ends by itself, and its holder knows") {
-  Cluster cluster(kRoom, patient(3s));
+  Cluster cluster(kSpec, patient(3s));
   cluster.start();
   CHECK(cluster.perform(0, acquire("x")).value == 1);
   CHECK(cluster.perform(0, write("x", 5)).ending == Ending::ok);
   CHECK(cluster.perform(1, acquire("x")).value == 2);  // waits for the lease to expire
   CHECK(cluster.perform(0, write("x", 6)).error == "the lease has run out");
   CHECK(cluster.perform(0, release("x")).error == "the lease has run out");
-  CHECK(cluster.complaint() == "");
+  CHECK(cluster.error_message() == "");
 }
 
 TEST_CASE("a lock server that restarts grants nothing for the length of a lease") {
@@ -53,14 +53,14 @@ TEST_CASE("a lock server that restarts grants nothing for the length of a lease"
     CAPTURE(variant);
     Setup setup = patient(500ms);
     setup.variant = variant;
-    Cluster cluster(kRoom, setup);
+    Cluster cluster(kSpec, setup);
     cluster.start();
     REQUIRE(cluster.perform(0, acquire("x")).value == 1);
     cluster.world.crash(cluster.id(1), sim::UnsyncedWrites::lose);
     cluster.start();
     const bool waits = setup.variant.empty();
     CHECK((cluster.perform(1, acquire("x")).ending == Ending::fail) == waits);
-    CHECK(cluster.complaint().empty() == waits);
+    CHECK(cluster.error_message().empty() == waits);
   }
 }
 
@@ -69,7 +69,7 @@ TEST_CASE("tokens survive a crash of the lock server") {
     CAPTURE(variant);
     Setup setup = patient(3s);
     setup.variant = variant;
-    Cluster cluster(kRoom, setup);
+    Cluster cluster(kSpec, setup);
     cluster.start();
     REQUIRE(cluster.perform(0, acquire("x")).value == 1);
     cluster.world.crash(cluster.id(1), sim::UnsyncedWrites::lose);

@@ -10,7 +10,7 @@ namespace {
 
 using namespace quorums;
 
-const protocols::Room kStore = protocols::lww_quorum::room();
+const protocols::ProtocolSpec kStore = protocols::lww_quorum::spec();
 
 protocols::Operation read_write_or_add(sim::Node& machine, std::int64_t fresh) {
   const std::uint64_t which = machine.draw_below("key", 3);
@@ -45,7 +45,7 @@ TEST_CASE("the store comes through") {
     CAPTURE(seed);
     Cluster cluster(kStore, setup_for(seed));
     cluster.undergo(many_faults(), read_write_or_add, 4s, 7s);
-    REQUIRE(cluster.complaint() == "");
+    REQUIRE(cluster.error_message() == "");
     CHECK(cluster.looks("replicas-converge") > 0);
     ok += cluster.ok;
     met += cluster.looks("siblings-met");
@@ -63,17 +63,17 @@ TEST_CASE("what is deleted under any faults stays deleted") {
     Setup setup = setup_for(seed);
     setup.settings["grace"] = "4s";
     Cluster cluster(kStore, setup);
-    sim::Node& desk = cluster.client_machine(50);
-    desk.spawn("operator", [&cluster, &desk] {
+    sim::Node& admin = cluster.client_machine(50);
+    admin.spawn("operator", [&cluster, &admin] {
       while (cluster.world.now() < sim::Time{4s}) {
-        desk.sleep(desk.draw("pause", sim::Distribution::uniform(50ms, 500ms)));
+        admin.sleep(admin.draw("pause", sim::Distribution::uniform(50ms, 500ms)));
         const char* const keys[] = {"x", "y", "cart"};
-        kStore.operate(cluster.inside(), desk,
-                       {"delete", {{"key", keys[desk.draw_below("key", 3)]}}});
+        kStore.operate(cluster.inside(), admin,
+                       {"delete", {{"key", keys[admin.draw_below("key", 3)]}}});
       }
     });
     cluster.undergo(many_faults(), read_write_or_add, 4s, 14s);
-    REQUIRE(cluster.complaint() == "");
+    REQUIRE(cluster.error_message() == "");
     forgotten += cluster.looks("tombstones-forgotten");
   }
   CHECK(forgotten > 20);

@@ -14,7 +14,7 @@ using namespace quorums;
 using protocols::Ending;
 using protocols::lww_quorum::Peer;
 
-const protocols::Room kRoom = protocols::lww_quorum::room();
+const protocols::ProtocolSpec kSpec = protocols::lww_quorum::spec();
 
 const Peer& peer(Cluster& cluster, std::size_t number) {
   const Peer* program = cluster.node(number).program<Peer>();
@@ -30,7 +30,7 @@ protocols::Settings quiet(protocols::Settings settings = {}) {
 }
 
 TEST_CASE("what was written is read, through any node") {
-  Cluster cluster(kRoom, {.nodes = 5});
+  Cluster cluster(kSpec, {.nodes = 5});
   cluster.start();
   CHECK(cluster.perform(0, read("x")).value == std::nullopt);
   for (std::size_t i = 1; i <= 5; ++i) {
@@ -43,22 +43,22 @@ TEST_CASE("what was written is read, through any node") {
     cluster.world.run_for(10ms);
   }
   CHECK(cluster.perform(0, {protocols::Function::cas, "x", 1, 2}).ending == Ending::fail);
-  CHECK(cluster.complaint() == "");
+  CHECK(cluster.error_message() == "");
 }
 
 TEST_CASE("what W replicas have acknowledged is there after a crash of all") {
-  Cluster cluster(kRoom, {.nodes = 3, .settings = quiet()});
+  Cluster cluster(kSpec, {.nodes = 3, .settings = quiet()});
   cluster.start();
   REQUIRE(cluster.perform(0, write("x", 7)).ending == Ending::ok);
   for (std::size_t i = 1; i <= 3; ++i)
     cluster.world.crash(cluster.id(i), sim::UnsyncedWrites::lose);
   cluster.start();
   CHECK(cluster.perform(1, read("x")).value == 7);
-  CHECK(cluster.complaint() == "");
+  CHECK(cluster.error_message() == "");
 }
 
 TEST_CASE("a clock that is ahead makes later writes of others vanish for as long as it is ahead") {
-  Cluster cluster(kRoom, {.nodes = 3, .settings = quiet()});
+  Cluster cluster(kSpec, {.nodes = 3, .settings = quiet()});
   cluster.start();
   cluster.world.step_wall(cluster.id(2), 2s);
   REQUIRE(cluster.perform(0, write("x", 1, "n2")).ending == Ending::ok);
@@ -82,7 +82,7 @@ TEST_CASE("who was away is told of what it missed: by hints, by readers, by comp
              "read-repaired"},
         Case{{{"handoff", "0s"}, {"read_repair", "none"}}, "ranges-differed"}}) {
     CAPTURE(each.sign);
-    Cluster cluster(kRoom, {.nodes = 3, .settings = each.settings});
+    Cluster cluster(kSpec, {.nodes = 3, .settings = each.settings});
     cluster.start();
     const auto cut = cluster.isolate(3);
     REQUIRE(cluster.perform(0, write("x", 1, "n1")).ending == Ending::ok);
@@ -93,13 +93,13 @@ TEST_CASE("who was away is told of what it missed: by hints, by readers, by comp
     cluster.world.run_for(5s);
     CHECK(version_count(cluster, 3, "x") == 1);
     CHECK(cluster.looks(each.sign) > 0);
-    CHECK(cluster.complaint() == "");
+    CHECK(cluster.error_message() == "");
   }
 }
 
 TEST_CASE("comparing sends only what differs (row P129)") {
   Cluster cluster(
-      kRoom, {.nodes = 2, .settings = {{"handoff", "0s"}, {"read_repair", "none"}, {"w", "1"}}});
+      kSpec, {.nodes = 2, .settings = {{"handoff", "0s"}, {"read_repair", "none"}, {"w", "1"}}});
   cluster.start();
   for (int i = 0; i < 100; ++i) {
     REQUIRE(cluster.perform(0, write("k" + std::to_string(i), i + 1, "n1")).ending == Ending::ok);
@@ -127,7 +127,7 @@ TEST_CASE("comparing sends only what differs (row P129)") {
 TEST_CASE("a doubled message does not write twice, not even after a crash") {
   Setup setup{.nodes = 3};
   setup.network.duplicate = sim::Probability::per_million(1'000'000);
-  Cluster cluster(kRoom, setup);
+  Cluster cluster(kSpec, setup);
   cluster.start();
   for (std::int64_t i = 1; i <= 20; ++i) {
     REQUIRE(cluster.perform(0, write("x", i)).ending == Ending::ok);
@@ -135,12 +135,12 @@ TEST_CASE("a doubled message does not write twice, not even after a crash") {
     CHECK(cluster.perform(1, read("x")).value == i);
   }
   CHECK(cluster.looks("doubled-write-refused") == 20);
-  CHECK(cluster.complaint() == "");
+  CHECK(cluster.error_message() == "");
 }
 
 TEST_CASE("keys stay with theirs: who is no replica of one is given none of it") {
   using namespace protocols::lww_quorum;
-  Cluster cluster(kRoom, {.nodes = 4, .settings = quiet()});
+  Cluster cluster(kSpec, {.nodes = 4, .settings = quiet()});
   cluster.start();
   Siblings written;
   cluster.world.watch<Numbered>(
@@ -153,13 +153,13 @@ TEST_CASE("keys stay with theirs: who is no replica of one is given none of it")
   // Simulate a coordinator that does not know the ring.
   cluster.client_machine(0).send(cluster.id(stranger), Keep{"x", written, Cause::handoff});
   cluster.world.run_for(100ms);
-  CHECK(cluster.complaint() == "keys-stay-with-theirs: n" + std::to_string(stranger) +
+  CHECK(cluster.error_message() == "keys-stay-with-theirs: n" + std::to_string(stranger) +
                                    " was given x, of which it is no replica");
 }
 
 // A hint may outlive the tombstone for which it was stored.
 TEST_CASE("to be told of nothing leaves nothing") {
-  Cluster cluster(kRoom, {.nodes = 3, .settings = quiet()});
+  Cluster cluster(kSpec, {.nodes = 3, .settings = quiet()});
   cluster.start();
   sim::Node& machine = cluster.client_machine(0);
   bool answered = false;
@@ -172,7 +172,7 @@ TEST_CASE("to be told of nothing leaves nothing") {
 }
 
 TEST_CASE("an operator's command that lacks a key says so") {
-  Cluster cluster(kRoom, {.nodes = 3});
+  Cluster cluster(kSpec, {.nodes = 3});
   cluster.start();
   CHECK(cluster.operate({"delete", {}}).find("needs a key") != std::string::npos);
 }

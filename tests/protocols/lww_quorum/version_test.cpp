@@ -112,7 +112,7 @@ TEST_CASE("vectors replace as the sets of writes do that they stand for") {
 // grouping of the versions. Each seed generates a history in which every writer first reads some
 // replica.
 TEST_CASE("merging is idempotent and does not mind the order") {
-  const auto luck = [](std::uint64_t& state, std::uint64_t count) {
+  const auto random_below = [](std::uint64_t& state, std::uint64_t count) {
     state = state * 6364136223846793005ULL + 1442695040888963407ULL;
     return (state >> 33) % count;
   };
@@ -125,13 +125,13 @@ TEST_CASE("merging is idempotent and does not mind the order") {
       std::vector<Version> all;
       std::uint64_t counts[3] = {0, 0, 0};
       for (std::uint64_t i = 1; i <= 12; ++i) {
-        const std::uint64_t at = luck(state, 3);
+        const std::uint64_t at = random_below(state, 3);
         Version made = version(i, {at + 1, ++counts[at]}, {});
-        made.stamp = luck(state, 6);
-        if (luck(state, 2) == 0) made.context = context_of(replicas[at]);
+        made.stamp = random_below(state, 6);
+        if (random_below(state, 2) == 0) made.context = context_of(replicas[at]);
         all.push_back(made);
         precedence.merge(replicas[at], {made});
-        precedence.merge(replicas[luck(state, 3)], replicas[luck(state, 3)]);
+        precedence.merge(replicas[random_below(state, 3)], replicas[random_below(state, 3)]);
       }
       Siblings forward;
       Siblings backward;

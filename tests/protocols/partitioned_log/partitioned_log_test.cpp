@@ -16,7 +16,7 @@ using protocols::Function;
 using protocols::partitioned_log::PartitionState;
 using protocols::partitioned_log::Recorded;
 
-const protocols::Room kRoom = protocols::partitioned_log::room();
+const protocols::ProtocolSpec kSpec = protocols::partitioned_log::spec();
 
 protocols::Operation send(const std::string& log, std::int64_t message) {
   return {Function::send, log, message};
@@ -26,7 +26,7 @@ protocols::Operation poll(const std::string& log) { return {Function::poll, log}
 using Messages = std::vector<std::vector<std::int64_t>>;
 
 TEST_CASE("each consumer gets every message once, in the order of their offsets") {
-  Cluster cluster(kRoom, {.nodes = 3});
+  Cluster cluster(kSpec, {.nodes = 3});
   cluster.start();
   CHECK(cluster.perform(0, send("x", 10)).value == 0);
   CHECK(cluster.perform(1, send("x", 20)).value == 1);
@@ -36,11 +36,11 @@ TEST_CASE("each consumer gets every message once, in the order of their offsets"
   CHECK(cluster.perform(0, send("x", 40)).value == 2);
   CHECK(cluster.perform(0, poll("x")).parts == Messages{{2, 40}});
   CHECK(cluster.perform(1, poll("x")).parts == Messages{{0, 10}, {1, 20}, {2, 40}});
-  CHECK(cluster.complaint() == "");
+  CHECK(cluster.error_message() == "");
 }
 
 TEST_CASE("logs of one partition share its offsets") {
-  Cluster cluster(kRoom, {.nodes = 3, .settings = {{"partitions", "1"}}});
+  Cluster cluster(kSpec, {.nodes = 3, .settings = {{"partitions", "1"}}});
   cluster.start();
   CHECK(cluster.perform(0, send("x", 10)).value == 0);
   CHECK(cluster.perform(0, send("y", 20)).value == 1);
@@ -63,7 +63,7 @@ std::string standing(const Cluster& cluster, const PartitionState& state) {
 }
 
 TEST_CASE("who leaves when too few are in sync may lead, unless it restarts") {
-  Cluster cluster(kRoom, {.nodes = 3, .settings = {{"partitions", "1"}, {"min_insync", "2"}}});
+  Cluster cluster(kSpec, {.nodes = 3, .settings = {{"partitions", "1"}, {"min_insync", "2"}}});
   PartitionState state;
   cluster.world.watch<Recorded>([&](const Recorded& fact, sim::Node&) { state = fact.state; });
   cluster.start();
@@ -92,10 +92,10 @@ TEST_CASE("who leaves when too few are in sync may lead, unless it restarts") {
 }
 
 TEST_CASE("replicas that there cannot be are refused") {
-  CHECK(kRoom.object({}, 5) == "");
-  CHECK(kRoom.object({}, 1) == "");
-  CHECK(kRoom.object({{"replicas", "4"}}, 3) == "replicas is 4, and there are 3 brokers");
-  CHECK(kRoom.object({{"min_insync", "4"}}, 5) ==
+  CHECK(kSpec.object({}, 5) == "");
+  CHECK(kSpec.object({}, 1) == "");
+  CHECK(kSpec.object({{"replicas", "4"}}, 3) == "replicas is 4, and there are 3 brokers");
+  CHECK(kSpec.object({{"min_insync", "4"}}, 5) ==
         "min_insync is 4, and a partition has 3 replicas: nothing could ever be acknowledged");
 }
 
@@ -117,9 +117,9 @@ TEST_CASE("a partitioned log comes through") {
     if (seed % 2 == 0) setup.network = bad_network();
     if (seed % 3 != 0) setup.settings["min_insync"] = "2";
     if (seed % 7 == 0) setup.disk.sync_latency = sim::Distribution::uniform(1ms, 30ms);
-    Cluster cluster(kRoom, setup);
+    Cluster cluster(kSpec, setup);
     cluster.undergo(many_faults(), send_or_poll, 5s, 3s);
-    REQUIRE(cluster.complaint() == "");
+    REQUIRE(cluster.error_message() == "");
     ok += cluster.ok;
     truncated += cluster.looks("log-truncated");
     eligible += cluster.looks("eligible-elected");

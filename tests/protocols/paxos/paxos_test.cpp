@@ -11,10 +11,10 @@ using namespace quorums;
 using protocols::Ending;
 using protocols::Function;
 
-const protocols::Room kRoom = protocols::paxos::room();
+const protocols::ProtocolSpec kSpec = protocols::paxos::spec();
 
 TEST_CASE("what one client writes another reads, and compares with") {
-  Cluster cluster(kRoom, {.nodes = 3});
+  Cluster cluster(kSpec, {.nodes = 3});
   cluster.start();
   CHECK(cluster.perform(0, read("x")).value == std::nullopt);
   CHECK(cluster.perform(0, write("x", 1)).ending == Ending::ok);
@@ -24,26 +24,26 @@ TEST_CASE("what one client writes another reads, and compares with") {
   CHECK(cluster.perform(0, read("x")).value == 2);
   CHECK(cluster.perform(0, {Function::remove, "x"}).ending == Ending::ok);
   CHECK(cluster.perform(1, read("x")).value == std::nullopt);
-  CHECK(cluster.complaint() == "");
+  CHECK(cluster.error_message() == "");
 }
 
 TEST_CASE("everybody remembers over a crash of everybody") {
-  Cluster cluster(kRoom, {.nodes = 3});
+  Cluster cluster(kSpec, {.nodes = 3});
   cluster.start();
   REQUIRE(cluster.perform(0, write("x", 1)).ending == Ending::ok);
   for (std::size_t i = 1; i <= 3; ++i)
     cluster.world.crash(cluster.id(i), sim::UnsyncedWrites::lose);
   cluster.start();
   CHECK(cluster.perform(1, read("x")).value == 1);
-  CHECK(cluster.complaint() == "");
+  CHECK(cluster.error_message() == "");
 }
 
 TEST_CASE("quorums and leases that cannot work are refused") {
-  CHECK(kRoom.object({}, 5) == "");
-  CHECK(kRoom.object({{"accept_quorum", "2"}}, 5) == "");
-  CHECK(kRoom.object({{"accept_quorum", "4"}}, 3) == "accept_quorum is 4, and there are 3 nodes");
-  CHECK(kRoom.object({{"lease", "1s"}}, 5) == "");
-  CHECK(kRoom.object({{"lease", "200ms"}}, 5) ==
+  CHECK(kSpec.object({}, 5) == "");
+  CHECK(kSpec.object({{"accept_quorum", "2"}}, 5) == "");
+  CHECK(kSpec.object({{"accept_quorum", "4"}}, 3) == "accept_quorum is 4, and there are 3 nodes");
+  CHECK(kSpec.object({{"lease", "1s"}}, 5) == "");
+  CHECK(kSpec.object({{"lease", "200ms"}}, 5) ==
         "lease is not longer than two heartbeats: it would be over before it is renewed");
 }
 
@@ -63,9 +63,9 @@ TEST_CASE("Paxos comes through") {
   std::uint64_t taken_over = 0;
   for (std::uint64_t seed = 1; seed <= seeds(200, 20'000); ++seed) {
     CAPTURE(seed);
-    Cluster cluster(kRoom, setup_for(seed));
+    Cluster cluster(kSpec, setup_for(seed));
     cluster.undergo(many_faults(), read_write_or_cas, 5s, 3s);
-    REQUIRE(cluster.complaint() == "");
+    REQUIRE(cluster.error_message() == "");
     ok += cluster.ok;
     taken_over += cluster.looks("value-taken-over");
   }
@@ -80,7 +80,7 @@ TEST_CASE("each rule is needed") {
                                  {"shared_ballots", "ballots-are-unique", 50},
                                  {"own_value_first", "chosen-value-stays", 20},
                                  {"quorums_miss_each_other", "chosen-value-stays", 100}}) {
-    expect_caught(kRoom, mistake, setup_for, read_write_or_cas);
+    expect_caught(kSpec, mistake, setup_for, read_write_or_cas);
   }
 }
 

@@ -22,19 +22,19 @@ sim::WorldOptions world_options(const Setup& setup) {
 
 }  // namespace
 
-Cluster::Cluster(const protocols::Room& room, const Setup& setup)
+Cluster::Cluster(const protocols::ProtocolSpec& spec, const Setup& setup)
     : world(world_options(setup)),
-      room_(room),
+      spec_(spec),
       cluster_{world, {}, setup.variant, setup.settings},
       client_options_(setup.client) {
   for (std::size_t i = 1; i <= setup.nodes; ++i) cluster_.nodes.push_back(id(i));
   for (std::size_t i = 1; i <= setup.nodes; ++i) {
     names_.push_back("n" + std::to_string(i));
-    world.add_node(names_.back(), room_.boot(cluster_, id(i)));
+    world.add_node(names_.back(), spec_.boot(cluster_, id(i)));
   }
-  if (room_.furnish) room_.furnish(cluster_);
+  if (spec_.add_auxiliary_nodes) spec_.add_auxiliary_nodes(cluster_);
   properties_ =
-      room_.properties ? room_.properties(cluster_) : std::make_unique<protocols::Properties>();
+      spec_.properties ? spec_.properties(cluster_) : std::make_unique<protocols::Properties>();
 }
 
 void Cluster::start() {
@@ -70,7 +70,7 @@ std::shared_ptr<protocols::Outcome> Cluster::begin(int process,
   sim::Node& machine = client_machine(process);
   // Keep one client per process, because its session state must persist across operations.
   std::unique_ptr<protocols::Client>& client = clients_[process];
-  if (!client) client = room_.client(cluster_, machine, process, client_options_);
+  if (!client) client = spec_.client(cluster_, machine, process, client_options_);
   auto outcome = std::make_shared<protocols::Outcome>();
   outcome->error = "pending";
   machine.spawn("client", [&client, operation, outcome] { *outcome = client->perform(operation); });
@@ -84,23 +84,23 @@ protocols::Outcome Cluster::perform(int process, const protocols::Operation& ope
 }
 
 std::string Cluster::operate(const protocols::Command& command) {
-  sim::Node& desk = client_machine(99);
-  std::optional<std::string> complaint;
-  desk.spawn("operator", [&] { complaint = room_.operate(cluster_, desk, command); });
-  run_until([&] { return complaint.has_value(); }, 3600s);
-  return complaint.value_or("no end");
+  sim::Node& admin = client_machine(99);
+  std::optional<std::string> error_message;
+  admin.spawn("operator", [&] { error_message = spec_.operate(cluster_, admin, command); });
+  run_until([&] { return error_message.has_value(); }, 3600s);
+  return error_message.value_or("no end");
 }
 
 void Cluster::work(int process, const Next& next) {
   sim::Node& machine = client_machine(process);
   int number = process;  // as in Jepsen, a new process follows an `info` operation
-  auto client = room_.client(cluster_, machine, number, client_options_);
+  auto client = spec_.client(cluster_, machine, number, client_options_);
   for (std::int64_t i = 1; working_; ++i) {
     const auto outcome = client->perform(next(machine, (process + 1) * 1'000'000 + i));
     if (outcome.ending == protocols::Ending::ok) ++ok;
     if (outcome.ending == protocols::Ending::info) {
       number += kProcesses;
-      client = room_.client(cluster_, machine, number, client_options_);
+      client = spec_.client(cluster_, machine, number, client_options_);
     }
     machine.sleep(machine.draw("pause", sim::Distribution::uniform(0ms, 60ms)));
   }
@@ -123,13 +123,13 @@ void Cluster::undergo(const sim::RandomFaults& faults, const Next& next, sim::Du
     world.start(node);
   }
   world.run_for(recovery);
-  complaint();  // evaluates the final properties while the fault driver still exists
+  error_message();  // evaluates the final properties while the fault driver still exists
   world.end();
 }
 
-std::string Cluster::complaint() {
+std::string Cluster::error_message() {
   if (!std::exchange(finished_, true)) properties_->finish();
-  return complaint_of(world, *properties_);
+  return violation_message_of(world, *properties_);
 }
 
 std::uint64_t Cluster::looks(const std::string& name) const {
@@ -140,7 +140,7 @@ std::uint64_t Cluster::looks(const std::string& name) const {
 }
 
 std::uint64_t Cluster::broken(const std::string& name) {
-  complaint();
+  error_message();
   for (const protocols::Property& property : properties_->all()) {
     if (property.name == name) return property.broken;
   }
@@ -172,14 +172,14 @@ sim::NetworkOptions bad_network() {
   return network;
 }
 
-void expect_caught(const protocols::Room& room, const Mistake& mistake,
+void expect_caught(const protocols::ProtocolSpec& spec, const Mistake& mistake,
                    Setup (*setup_for)(std::uint64_t seed), const Cluster::Next& next,
                    sim::Duration recovery) {
   CAPTURE(mistake.variant);
   for (std::uint64_t seed = 1; seed <= mistake.within; ++seed) {
     Setup setup = setup_for(seed);
     setup.variant = mistake.variant;
-    Cluster cluster(room, setup);
+    Cluster cluster(spec, setup);
     cluster.undergo(many_faults(), next, 5s, recovery);
     if (cluster.broken(mistake.property) > 0) return;
   }

@@ -31,7 +31,7 @@ struct Setup {
 /// A simulated cluster that runs the given protocol. Nodes are numbered from 1.
 class Cluster {
  public:
-  Cluster(const protocols::Room& room, const Setup& setup);
+  Cluster(const protocols::ProtocolSpec& spec, const Setup& setup);
   ~Cluster() { world.end(); }
 
   sim::World world;
@@ -74,7 +74,7 @@ class Cluster {
 
   /// Returns a description of the simulation failure or of the first violated property, or an empty
   /// string if there is neither.
-  std::string complaint();
+  std::string error_message();
   /// Returns how often `property` was evaluated, or 0 if there is no such property.
   std::uint64_t looks(const std::string& property) const;
   /// Returns how often `property` was violated, or 0 if there is no such property.
@@ -83,7 +83,7 @@ class Cluster {
  private:
   void work(int process, const Next& next);
 
-  protocols::Room room_;
+  protocols::ProtocolSpec spec_;
   protocols::Cluster cluster_;
   protocols::ClientOptions client_options_;
   std::vector<std::string> names_;
@@ -109,7 +109,7 @@ struct Mistake {
 };
 /// Fails the test unless the variant violates the property for one of its seeds. Each run has 5 s
 /// of many_faults(), followed by `recovery`.
-void expect_caught(const protocols::Room& room, const Mistake& mistake,
+void expect_caught(const protocols::ProtocolSpec& spec, const Mistake& mistake,
                    Setup (*setup_for)(std::uint64_t seed), const Cluster::Next& next,
                    sim::Duration recovery = 3s);
 

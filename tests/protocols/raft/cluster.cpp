@@ -29,12 +29,12 @@ std::vector<sim::NodeId> first_ids(std::size_t count) {
 Cluster::Cluster(const Setup& setup)
     : world(world_options(setup)),
       cluster_{world, first_ids(setup.servers), setup.variant, setup.settings},
-      room_(protocols::raft::room()),
+      spec_(protocols::raft::spec()),
       client_options_(setup.client) {
   for (std::size_t i = 1; i <= setup.servers; ++i) {
-    world.add_node("n" + std::to_string(i), room_.boot(cluster_, id(i)));
+    world.add_node("n" + std::to_string(i), spec_.boot(cluster_, id(i)));
   }
-  properties_ = room_.properties(cluster_);
+  properties_ = spec_.properties(cluster_);
 }
 
 void Cluster::start() {
@@ -79,15 +79,15 @@ sim::Node& Cluster::machine(const std::string& name) {
 }
 
 void Cluster::operate(const protocols::Command& command) {
-  sim::Node& desk = machine("operator");
-  desk.spawn("operate", [this, &desk, command] { room_.operate(cluster_, desk, command); });
+  sim::Node& admin = machine("operator");
+  admin.spawn("operate", [this, &admin, command] { spec_.operate(cluster_, admin, command); });
 }
 
 protocols::Outcome Cluster::perform(int process, const protocols::Operation& operation) {
   sim::Node& machine = client_machine(process);
   // Keep one client per process, because its serial numbers must continue across operations.
   std::unique_ptr<protocols::Client>& client = clients_[process];
-  if (!client) client = room_.client(cluster_, machine, process, client_options_);
+  if (!client) client = spec_.client(cluster_, machine, process, client_options_);
   std::optional<protocols::Outcome> outcome;
   machine.spawn("client", [&] { outcome = client->perform(operation); });
   run_until([&] { return outcome.has_value(); }, 3600s);
@@ -102,7 +102,7 @@ void Cluster::start_process(int process, sim::Time until, int keys) {
 }
 
 void Cluster::run_process(int process, sim::Node& machine, sim::Time until, int keys) {
-  const auto client = room_.client(cluster_, machine, process, {1s, true});
+  const auto client = spec_.client(cluster_, machine, process, {1s, true});
   std::map<std::string, std::int64_t> last_seen;
   for (std::int64_t i = 1; world.now() < until; ++i) {
     const auto which = machine.draw_below("key", static_cast<std::uint64_t>(keys));
@@ -126,8 +126,8 @@ void Cluster::run_process(int process, sim::Node& machine, sim::Time until, int 
   }
 }
 
-std::string Cluster::complaint() const {
-  const std::string told = complaint_of(world, *properties_);
+std::string Cluster::error_message() const {
+  const std::string told = violation_message_of(world, *properties_);
   return told.empty() ? impossible_read(history) : told;
 }
 

@@ -84,7 +84,7 @@ class Cluster {
 
   /// Returns a description of the first violated property, a simulation failure or a
   /// non-linearizable read. Empty if there is none.
-  std::string complaint() const;
+  std::string error_message() const;
   /// Returns the names of all violated properties, plus "history" if a read is not linearizable.
   std::vector<std::string> violated() const;
   /// Returns how often `property` was evaluated.
@@ -97,7 +97,7 @@ class Cluster {
   void run_process(int process, sim::Node& machine, sim::Time until, int keys);
 
   protocols::Cluster cluster_;
-  protocols::Room room_;
+  protocols::ProtocolSpec spec_;
   protocols::ClientOptions client_options_;
   std::unique_ptr<protocols::Properties> properties_;
   std::map<int, std::unique_ptr<protocols::Client>> clients_;  // keyed by process

@@ -23,7 +23,7 @@ TEST_CASE("a log is no longer than two snapshots are apart, in memory and on dis
     CHECK(cluster.raft(i)->machine().read("x") == 3000);
   }
   CHECK(cluster.looks("snapshot-installed") == 0);  // no server fell far behind
-  CHECK(cluster.complaint() == "");
+  CHECK(cluster.error_message() == "");
 }
 
 TEST_CASE("who was away for long is sent the snapshot, in pieces, and the entries behind it") {
@@ -50,7 +50,7 @@ TEST_CASE("who was away for long is sent the snapshot, in pieces, and the entrie
     cluster.world.start(cluster.id(away));
     cluster.world.run_for(1ms);
     CHECK(cluster.raft(away)->machine().read("x").value_or(0) >= 30);
-    CHECK(cluster.complaint() == "");
+    CHECK(cluster.error_message() == "");
   }
 }
 

@@ -22,7 +22,7 @@ TEST_CASE("a quiet cluster elects one leader and keeps it") {
     CHECK(cluster.leader() == leader);
     CHECK(cluster.raft(leader)->current_term() == term);
     for (std::size_t i = 1; i <= 5; ++i) CHECK(cluster.raft(i)->current_term() == term);
-    CHECK(cluster.complaint() == "");
+    CHECK(cluster.error_message() == "");
   }
 }
 
@@ -31,7 +31,7 @@ TEST_CASE("one server alone is its own majority") {
   cluster.start();
   CHECK(cluster.perform(0, write("x", 1)).ending == Ending::ok);
   CHECK(cluster.perform(0, read("x")).value == 1);
-  CHECK(cluster.complaint() == "");
+  CHECK(cluster.error_message() == "");
 }
 
 TEST_CASE("when the leader crashes another takes over, and the old one follows it") {
@@ -49,7 +49,7 @@ TEST_CASE("when the leader crashes another takes over, and the old one follows i
     cluster.world.start(cluster.id(old));
     cluster.world.run_for(2s);
     CHECK(cluster.raft(old)->role() == Role::follower);
-    CHECK(cluster.complaint() == "");
+    CHECK(cluster.error_message() == "");
     CHECK(cluster.looks("leadership-changed") > 0);
   }
 }
@@ -64,7 +64,7 @@ TEST_CASE("a minority elects nobody") {
   CHECK(cluster.perform(0, read("x")).ending == Ending::fail);
   cluster.world.start(cluster.id(1));
   CHECK(cluster.run_until_leader());
-  CHECK(cluster.complaint() == "");
+  CHECK(cluster.error_message() == "");
 }
 
 TEST_CASE("an isolated leader steps down when it hears of a later term") {
@@ -77,7 +77,7 @@ TEST_CASE("an isolated leader steps down when it hears of a later term") {
   CHECK(cluster.raft(old)->role() == Role::leader);  // unaware of the new leader
   cluster.heal(cut);
   CHECK(cluster.run_until([&] { return cluster.raft(old)->role() == Role::follower; }, 1s));
-  CHECK(cluster.complaint() == "");
+  CHECK(cluster.error_message() == "");
 }
 
 TEST_CASE("a leader that pauses is replaced, and steps down when it wakes") {
@@ -91,7 +91,7 @@ TEST_CASE("a leader that pauses is replaced, and steps down when it wakes") {
   cluster.world.resume(cluster.id(old));
   CHECK(cluster.run_until([&] { return cluster.raft(old)->role() == Role::follower; }, 1s));
   CHECK(cluster.perform(0, read("x")).value == 1);
-  CHECK(cluster.complaint() == "");
+  CHECK(cluster.error_message() == "");
 }
 
 TEST_CASE("a split vote ends without a leader, and the next term has one") {
@@ -111,7 +111,7 @@ TEST_CASE("a split vote ends without a leader, and the next term has one") {
   cluster.heal(to_n4);
   REQUIRE(cluster.run_until_leader(5s));
   CHECK(cluster.raft(cluster.leader())->current_term() >= 2);
-  CHECK(cluster.complaint() == "");
+  CHECK(cluster.error_message() == "");
 }
 
 TEST_CASE("a server without all committed entries is not elected (5.4.1)") {
@@ -130,21 +130,21 @@ TEST_CASE("a server without all committed entries is not elected (5.4.1)") {
     REQUIRE(cluster.run_until_leader());
     CHECK(cluster.leader() == third);
     CHECK(cluster.perform(0, read("x")).value == 7);
-    CHECK(cluster.complaint() == "");
+    CHECK(cluster.error_message() == "");
   }
 }
 
 TEST_CASE("a vote that was told survives a crash at any moment") {
   // Every server that votes crashes, before or after its sync, and restarts within the same term.
-  for (const std::string mark : {"vote_cast_unsynced", "vote_granted"}) {
+  for (const std::string failpoint : {"vote_cast_unsynced", "vote_granted"}) {
     for (std::uint64_t seed = 1; seed <= 40; ++seed) {
-      CAPTURE(mark);
+      CAPTURE(failpoint);
       CAPTURE(seed);
       Cluster cluster({.seed = seed,
                        .settings = {{"election_timeout", "100ms..110ms"}, {"heartbeat", "20ms"}}});
       int crashes = 0;
-      cluster.world.watch_marks([&](std::string_view reached, sim::NodeId node) {
-        if (reached != mark || ++crashes > 20) return;
+      cluster.world.watch_failpoints([&](std::string_view reached, sim::NodeId node) {
+        if (reached != failpoint || ++crashes > 20) return;
         cluster.world.crash(node, sim::UnsyncedWrites::lose);
         cluster.world.kernel().at(cluster.world.now() + 1ms,
                                   [&cluster, node] { cluster.world.start(node); });
@@ -152,7 +152,7 @@ TEST_CASE("a vote that was told survives a crash at any moment") {
       cluster.start();
       cluster.world.run_for(10s);
       CHECK(crashes > 20);
-      CHECK(cluster.complaint() == "");
+      CHECK(cluster.error_message() == "");
       CHECK(cluster.leader() != 0);
     }
   }
@@ -223,7 +223,7 @@ TEST_CASE("clocks that drift far apart decide only who leads") {
   for (int process = 0; process < 3; ++process) cluster.start_process(process, sim::Time{20s});
   cluster.world.run_for(22s);
   CHECK(cluster.history.size() > 500);
-  CHECK(cluster.complaint() == "");
+  CHECK(cluster.error_message() == "");
 }
 
 }  // namespace

@@ -30,7 +30,7 @@ TEST_CASE("with pre-vote, a server that was cut off deposes nobody") {
     cluster.heal(cut);
     cluster.world.run_for(1s);
     CHECK((cluster.raft(1)->current_term() == 1) == (pre_vote == "on"));
-    CHECK(cluster.complaint() == "");
+    CHECK(cluster.error_message() == "");
   }
 }
 
@@ -82,7 +82,7 @@ TEST_CASE("leadership goes to who the operator names, at once") {
     cluster.operate({"transfer", {{"to", "n" + std::to_string(next)}}});
     CHECK(cluster.run_until([&] { return cluster.leader() == next; }, 60ms));
   }
-  CHECK(cluster.complaint() == "");
+  CHECK(cluster.error_message() == "");
 }
 
 TEST_CASE("who only learns has the log and no vote, until it is added") {
@@ -101,7 +101,7 @@ TEST_CASE("who only learns has the log and no vote, until it is added") {
   CHECK(cluster.raft(2)->membership().members().size() == 3);
   cluster.isolate(2);
   CHECK(cluster.perform(0, write("x", 3)).ending == Ending::ok);
-  CHECK(cluster.complaint() == "");
+  CHECK(cluster.error_message() == "");
 }
 
 TEST_CASE("a leader that is removed leads until that is committed, and never again") {
@@ -121,7 +121,7 @@ TEST_CASE("a leader that is removed leads until that is committed, and never aga
   CHECK(cluster.leader() > 1);
   CHECK(cluster.raft(1)->membership().members().size() == 2);
   CHECK(cluster.raft(1)->machine().read("x") == 9);
-  CHECK(cluster.complaint() == "");
+  CHECK(cluster.error_message() == "");
 }
 
 TEST_CASE("a member is replaced in one change, or in two, and the leader may be that member") {
@@ -140,7 +140,7 @@ TEST_CASE("a member is replaced in one change, or in two, and the leader may be 
     CHECK(members.changed_at() == 4);
     cluster.isolate(1);
     CHECK(cluster.perform(0, write("x", 2)).ending == Ending::ok);
-    CHECK(cluster.complaint() == "");
+    CHECK(cluster.error_message() == "");
   }
 }
 
@@ -157,7 +157,7 @@ TEST_CASE("who comes to lead in the midst of a joint change ends it") {
   CHECK(cluster.run_until([&] { return !cluster.raft(2)->membership().is_joint(); }, 3s));
   cluster.world.run_for(1s);
   CHECK(cluster.leader() > 1);
-  CHECK(cluster.complaint() == "");
+  CHECK(cluster.error_message() == "");
 }
 
 }  // namespace

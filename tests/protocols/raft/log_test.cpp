@@ -168,12 +168,12 @@ TEST_CASE("what a crash leaves of any log is a beginning of it that holds all th
     Machine machine(seed);
     std::vector<Term> written;
     std::size_t synced = 0;
-    for (int life = 0; life < 3; ++life) {
+    for (int incarnation = 0; incarnation < 3; ++incarnation) {
       machine.run([&] {
         Log log(machine.node);
         for (int i = 0; i < 6; ++i) {
           written.push_back(1 + machine.node.draw_below("term", 3));
-          log.append(entry(written.back(), life));
+          log.append(entry(written.back(), incarnation));
           if (machine.node.draw_below("sync", 3) > 0) continue;
           log.sync();
           synced = written.size();
@@ -197,7 +197,7 @@ TEST_CASE("a log that forgets its beginning stays the same behind it, whatever a
     Prefix snapshot;  // durable; replaces the discarded entries
     std::vector<Prefix> written{{}};  // indexed by log index
     LogIndex synced = 0;
-    for (int life = 0; life < 4; ++life) {
+    for (int incarnation = 0; incarnation < 4; ++incarnation) {
       machine.run([&] {
         Log log(machine.node, snapshot);
         REQUIRE(log.before_first() <= snapshot.last.index);
@@ -218,9 +218,9 @@ TEST_CASE("a log that forgets its beginning stays the same behind it, whatever a
             snapshot = log.prefix(std::max(synced, snapshot.last.index));
             log.forget_through(before.last.index);
           } else if (what == 2 && log.last_index() > std::max(synced, snapshot.last.index)) {
-            log.store(log.last_index() - 1, {entry(100 + written.size(), life)});
+            log.store(log.last_index() - 1, {entry(100 + written.size(), incarnation)});
           } else {
-            log.append(entry(1 + machine.node.draw_below("term", 3), life));
+            log.append(entry(1 + machine.node.draw_below("term", 3), incarnation));
           }
           written.resize(log.last_index() + 1);
           written.back() = log.prefix(log.last_index());

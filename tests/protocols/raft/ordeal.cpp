@@ -10,8 +10,8 @@ constexpr int kProcesses = 3;
 class Nemesis {
  public:
   Nemesis(Cluster& cluster, const Troubles& troubles) : cluster_(cluster), troubles_(troubles) {
-    cluster_.world.watch_marks([this](std::string_view mark, sim::NodeId node) {
-      if (over_ || mark != troubles_.aimed_mark || draw(troubles_.aimed_one_in) != 0) return;
+    cluster_.world.watch_failpoints([this](std::string_view failpoint, sim::NodeId node) {
+      if (over_ || failpoint != troubles_.target_failpoint || draw(troubles_.aimed_one_in) != 0) return;
       if (!troubles_.aimed_at_all) return crash(node, between(1ms, 6ms));
       for (std::size_t i = 1; i <= cluster_.size(); ++i) {
         crash(cluster_.id(i), between(1ms, 6ms), sim::UnsyncedWrites::lose);
@@ -120,7 +120,7 @@ Ordeal undergo(Setup setup, const Troubles& troubles, sim::Duration span) {
   Ordeal ordeal;
   ordeal.is_alive = cluster.perform(kProcesses, write("x", 1)).ending == protocols::Ending::ok &&
                     cluster.perform(kProcesses, read("x")).value == 1;
-  ordeal.complaint = cluster.complaint();
+  ordeal.error_message = cluster.error_message();
   ordeal.violated = cluster.violated();
   ordeal.digest = cluster.world.trace().digest();
   ordeal.operations = cluster.history.size();

@@ -31,14 +31,14 @@ Setup setup_for(std::uint64_t seed) {
 
 Troubles troubles_for(std::uint64_t seed) {
   Troubles troubles;
-  const char* const marks[] = {"",
+  const char* const failpoints[] = {"",
                                "vote_cast_unsynced",
                                "vote_granted",
                                "entry_appended_unsynced",
                                "committed_before_reply",
                                "committed_before_reply"};
   const std::uint64_t aim = seed / 2 % 6;
-  troubles.aimed_mark = marks[aim];
+  troubles.target_failpoint = failpoints[aim];
   troubles.aimed_at_all = aim == 5;
   troubles.aimed_one_in = 20;
   if (seed % 6 == 1) troubles.every_greatest = 100ms;
@@ -50,7 +50,7 @@ TEST_CASE("Raft comes through") {
   for (std::uint64_t seed = 1; seed <= seeds(300, 20'000); ++seed) {
     CAPTURE(seed);
     const Ordeal ordeal = undergo(setup_for(seed), troubles_for(seed));
-    REQUIRE(ordeal.complaint == "");
+    REQUIRE(ordeal.error_message == "");
     REQUIRE(ordeal.is_alive);
     ok += ordeal.ok;
   }
@@ -74,7 +74,7 @@ TEST_CASE("Raft with its later chapters comes through") {
     troubles.transfer = 3;
     troubles.change_member = seed % 2 * 4;
     const Ordeal ordeal = undergo(setup, troubles);
-    REQUIRE(ordeal.complaint == "");
+    REQUIRE(ordeal.error_message == "");
     REQUIRE(ordeal.is_alive);
     ok += ordeal.ok;
   }
@@ -124,7 +124,7 @@ TEST_CASE("a read before an entry of the new leader's term is committed is stale
   Setup slow_disks;
   slow_disks.disk.sync_latency = sim::Distribution::uniform(1ms, 20ms);
   Troubles troubles;
-  troubles.aimed_mark = "committed_before_reply";
+  troubles.target_failpoint = "committed_before_reply";
   troubles.aimed_one_in = 10;
   expect_caught({"read_before_own_commit", "history", 100, slow_disks, troubles});
 }
@@ -141,7 +141,7 @@ TEST_CASE("an old entry that is committed by counting is lost") {
   one_by_one.settings["batch_max"] = "1";
   Troubles troubles = only_isolated_leaders();
   troubles.isolate_leader = 6;
-  troubles.aimed_mark = "committed_before_reply";
+  troubles.target_failpoint = "committed_before_reply";
   troubles.aimed_one_in = 10;
   expect_caught({"commit_counts_old_terms", "leader-completeness", 200, one_by_one, troubles});
 }

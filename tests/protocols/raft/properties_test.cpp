@@ -21,7 +21,7 @@ struct Suspects {
     REQUIRE(cluster.run_until_leader());
     REQUIRE(cluster.perform(0, write("x", 1)).ending == protocols::Ending::ok);
     cluster.world.run_for(200ms);
-    REQUIRE(cluster.complaint() == "");
+    REQUIRE(cluster.error_message() == "");
     leader = cluster.leader();
     follower = leader % 3 + 1;
     term = cluster.raft(leader)->current_term();
@@ -38,16 +38,16 @@ TEST_CASE("one vote per term") {
   node.note(Voted{9, sim::NodeId{1}});
   node.note(Voted{9, sim::NodeId{1}});  // a duplicate
   node.note(Voted{8, sim::NodeId{2}});  // a late event
-  CHECK(suspects.cluster.complaint() == "");
+  CHECK(suspects.cluster.error_message() == "");
   node.note(Voted{9, sim::NodeId{2}});
-  CHECK(suspects.cluster.complaint() == "one-vote-per-term: n1 voted for n2 and for n3 in term 9");
+  CHECK(suspects.cluster.error_message() == "one-vote-per-term: n1 voted for n2 and for n3 in term 9");
 }
 
 TEST_CASE("election safety") {
   Suspects suspects;
   const std::string term = std::to_string(suspects.term);
   suspects.cluster.node(suspects.follower).note(BecameLeader{suspects.term, 2});
-  CHECK(suspects.cluster.complaint() == "election-safety: n" + std::to_string(suspects.leader) +
+  CHECK(suspects.cluster.error_message() == "election-safety: n" + std::to_string(suspects.leader) +
                                             " and n" + std::to_string(suspects.follower) +
                                             " both lead term " + term);
 }
@@ -55,7 +55,7 @@ TEST_CASE("election safety") {
 TEST_CASE("leader append-only") {
   Suspects removed;
   removed.cluster.node(removed.follower).note(Truncated{2});
-  CHECK(removed.cluster.complaint() == "");
+  CHECK(removed.cluster.error_message() == "");
   removed.cluster.node(removed.leader).note(Truncated{2});
   CHECK(removed.cluster.violated() == std::vector<std::string>{"leader-append-only"});
   Suspects overwritten;
@@ -73,9 +73,9 @@ TEST_CASE("log matching") {
   cluster.node(1).note(Appended{1, 3});
   cluster.node(1).note(Appended{2, 3});  // the same entries again
   cluster.node(3).note(Appended{2, 2});  // a different term at index 2
-  CHECK(cluster.complaint() == "");
+  CHECK(cluster.error_message() == "");
   cluster.node(2).note(Appended{3, 3});
-  CHECK(cluster.complaint() ==
+  CHECK(cluster.error_message() ==
         "log-matching: n2 has an entry of term 2 at index 3, as another log has, but they differ "
         "there or before");
 }
@@ -94,9 +94,9 @@ TEST_CASE("leader completeness, of what was committed in earlier terms") {
   cluster.world.run_for(1ms);
   sim::Node& blank = cluster.node(suspects.follower);
   blank.note(BecameLeader{term - 1, 0});
-  CHECK(cluster.complaint() == "");
+  CHECK(cluster.error_message() == "");
   blank.note(BecameLeader{term + 1, 0});
-  CHECK(cluster.complaint() ==
+  CHECK(cluster.error_message() ==
         "leader-completeness: " + blank.name() + " leads term " + std::to_string(term + 1) +
             " without the entry of term " + std::to_string(term) + " at index 1, which " +
             cluster.node(suspects.leader).name() + " committed in term " + std::to_string(term));
@@ -127,9 +127,9 @@ TEST_CASE("leader completeness, when the commitment comes after the election") {
   REQUIRE(cluster.run_until([&] { return cluster.leader() == 3; }, 1s));
   cluster.cut(sim::LinkSet::touching({cluster.id(3)}));
   CHECK(cluster.raft(1)->role() == Role::leader);
-  CHECK(cluster.complaint() == "");
+  CHECK(cluster.error_message() == "");
   cluster.world.run_for(2s);
-  CHECK(cluster.complaint().find("leader-completeness: n3 leads term 2 without") == 0);
+  CHECK(cluster.error_message().find("leader-completeness: n3 leads term 2 without") == 0);
 }
 
 TEST_CASE("state machine safety") {
@@ -141,7 +141,7 @@ TEST_CASE("state machine safety") {
   cluster.node(1).note(BecameLeader{2, 3});
   SUBCASE("entries that are not applied") {
     cluster.node(1).note(Committed{3, 2});
-    CHECK(cluster.complaint() ==
+    CHECK(cluster.error_message() ==
           "state-machine-safety: n1 applied the entries up to index 3 and is not in the state "
           "that they make");
   }
@@ -155,7 +155,7 @@ TEST_CASE("state machine safety") {
     suspects.cluster.world.start(suspects.cluster.id(blank));
     suspects.cluster.world.run_for(1ms);
     suspects.cluster.node(blank).note(Committed{2, suspects.term});
-    CHECK(suspects.cluster.complaint().find("that are not the committed ones") !=
+    CHECK(suspects.cluster.error_message().find("that are not the committed ones") !=
           std::string::npos);
     suspects.cluster.heal(cut);
   }
@@ -191,18 +191,18 @@ TEST_CASE("everybody catches up") {
   Cluster& cluster = suspects.cluster;
   const std::uint32_t cut = cluster.isolate(suspects.follower);
   REQUIRE(cluster.perform(0, write("x", 2)).ending == protocols::Ending::ok);
-  cluster.properties().before_mending();
+  cluster.properties().before_healing();
   SUBCASE("where it is mended") {
     cluster.heal(cut);
     cluster.world.run_for(2s);
     cluster.properties().finish();
-    CHECK(cluster.complaint() == "");
+    CHECK(cluster.error_message() == "");
     CHECK(cluster.looks("everybody-catches-up") == 3);
   }
   SUBCASE("where it is not") {
     cluster.world.run_for(2s);
     cluster.properties().finish();
-    CHECK(cluster.complaint() ==
+    CHECK(cluster.error_message() ==
           "everybody-catches-up: n" + std::to_string(suspects.follower) +
               " has applied entries up to index 2, and those up to index 3 were committed before "
               "the faults were mended");

@@ -40,7 +40,7 @@ TEST_CASE("whatever logs followers have, they come to hold the leader's (figure 
       CHECK(cluster.raft(i)->commit_index() == 11);
     }
     CHECK(cluster.looks("suffix-truncated") == 4);
-    CHECK(cluster.complaint() == "");
+    CHECK(cluster.error_message() == "");
   }
 }
 
@@ -90,7 +90,7 @@ std::string figure_8(const std::string& variant) {
   REQUIRE(cluster.run_until([&] { return cluster.leader() == 5; }));
   cluster.world.run_for(500ms);
   CHECK(cluster.raft(3)->log().term_at(2) == 3);
-  return cluster.complaint();
+  return cluster.error_message();
 }
 
 TEST_CASE("an entry of an earlier term is not committed by counting (figure 8)") {
@@ -107,9 +107,9 @@ TEST_CASE("a leader that crashes with unsynced entries loses only what nobody wa
     Cluster cluster({.seed = seed, .servers = 3});
     bool crashed = false;
     bool armed = false;
-    cluster.world.watch_marks([&](std::string_view mark, sim::NodeId node) {
+    cluster.world.watch_failpoints([&](std::string_view failpoint, sim::NodeId node) {
       const bool leads = cluster.leader() != 0 && cluster.id(cluster.leader()) == node;
-      if (!armed || crashed || !leads || mark != "entry_appended_unsynced") return;
+      if (!armed || crashed || !leads || failpoint != "entry_appended_unsynced") return;
       crashed = true;
       cluster.world.crash(node, sim::UnsyncedWrites::lose);
     });
@@ -128,7 +128,7 @@ TEST_CASE("a leader that crashes with unsynced entries loses only what nobody wa
       REQUIRE(cluster.raft(i)->log().last_index() == last);
       CHECK(cluster.raft(i)->log().checksum(last) == cluster.raft(1)->log().checksum(last));
     }
-    CHECK(cluster.complaint() == "");
+    CHECK(cluster.error_message() == "");
   }
 }
 
@@ -149,7 +149,7 @@ sim::Duration time_to_catch_up(const std::string& pipeline) {
   REQUIRE(cluster.run_until([&] {
     return cluster.raft(2)->log().last_index() == 41 && cluster.raft(3)->log().last_index() == 41;
   }));
-  CHECK(cluster.complaint() == "");
+  CHECK(cluster.error_message() == "");
   return cluster.world.now() - elected;
 }
 
@@ -169,7 +169,7 @@ TEST_CASE("a follower that was away for long catches up, in batches") {
   cluster.world.run_for(1s);
   CHECK(cluster.raft(away)->commit_index() == cluster.raft(cluster.leader())->commit_index());
   CHECK(cluster.raft(away)->machine().read("x") == 100);
-  CHECK(cluster.complaint() == "");
+  CHECK(cluster.error_message() == "");
 }
 
 TEST_CASE("nothing is acknowledged before a majority has it on disk") {
@@ -187,7 +187,7 @@ TEST_CASE("nothing is acknowledged before a majority has it on disk") {
     cluster.start();
     REQUIRE(cluster.run_until_leader());
     CHECK(cluster.perform(0, read("x")).value == 1);
-    CHECK(cluster.complaint() == "");
+    CHECK(cluster.error_message() == "");
   }
 }
 
@@ -205,7 +205,7 @@ TEST_CASE("a network that loses, doubles and reorders costs time, nothing else")
     cluster.world.run_for(12s);
     CHECK(cluster.history.size() > 100);
     CHECK(cluster.looks("retry-deduplicated") > 0);
-    CHECK(cluster.complaint() == "");
+    CHECK(cluster.error_message() == "");
   }
 }
 

@@ -26,7 +26,7 @@ TEST_CASE("read, write and cas do what a register does") {
   CHECK(cluster.perform(0, read("x")).served_by ==
         "n" + std::to_string(leader) + ", leader of term " +
             std::to_string(cluster.raft(leader)->current_term()));
-  CHECK(cluster.complaint() == "");
+  CHECK(cluster.error_message() == "");
 }
 
 // Reads from a leader that is cut off from its peers but not from clients, after a new leader has
@@ -66,7 +66,7 @@ TEST_CASE("who is told through which server stays with it, leader or not") {
   CHECK(cluster.perform(0, through(follower, read("x"))).ending == Ending::fail);
   CHECK(cluster.perform(0, through(follower, write("x", 2))).ending == Ending::info);
   CHECK(cluster.perform(0, read("x")).value == 1);  // no server specified: finds the leader
-  CHECK(cluster.complaint() == "");
+  CHECK(cluster.error_message() == "");
 }
 
 TEST_CASE("... and where it does not ask a majority, it answers with what was overwritten") {
@@ -108,7 +108,7 @@ std::size_t change_leader(Cluster& cluster) {
   cluster.world.crash(cluster.id(1));
   REQUIRE(cluster.run_until([&] { return cluster.leader() == 2; }));
   std::size_t syncs = 0;
-  for (const sim::AskedDecision& asked : cluster.world.decisions().asked()) {
+  for (const sim::DecisionRecord& asked : cluster.world.decisions().asked()) {
     if (asked.name.starts_with("n2/disk/sync/")) ++syncs;
   }
   return syncs;
@@ -162,14 +162,14 @@ TEST_CASE("many reads share one round of heartbeats") {
 // responding.
 struct Retried {
   Outcome outcome;
-  std::string complaint;
+  std::string error_message;
   std::uint64_t deduplicated = 0;
 };
 Retried cas_whose_answer_is_lost(const std::string& variant) {
   Cluster cluster({.servers = 3, .variant = variant});
   bool armed = false;
-  cluster.world.watch_marks([&](std::string_view mark, sim::NodeId node) {
-    if (!armed || mark != "committed_before_reply") return;
+  cluster.world.watch_failpoints([&](std::string_view failpoint, sim::NodeId node) {
+    if (!armed || failpoint != "committed_before_reply") return;
     armed = false;
     cluster.world.crash(node);
   });
@@ -179,7 +179,7 @@ Retried cas_whose_answer_is_lost(const std::string& variant) {
   Retried retried;
   retried.outcome = cluster.perform(0, cas("x", 1, 2));
   CHECK(!armed);
-  retried.complaint = cluster.complaint();
+  retried.error_message = cluster.error_message();
   retried.deduplicated = cluster.looks("retry-deduplicated");
   return retried;
 }
@@ -187,7 +187,7 @@ Retried cas_whose_answer_is_lost(const std::string& variant) {
 TEST_CASE("a command that is sent again is applied once, and answered as the first time") {
   const Retried retried = cas_whose_answer_is_lost("");
   CHECK(retried.outcome.ending == Ending::ok);
-  CHECK(retried.complaint == "");
+  CHECK(retried.error_message == "");
   CHECK(retried.deduplicated > 0);
 }
 
@@ -200,8 +200,8 @@ TEST_CASE("without retries a lost answer ends the operation: nobody can say") {
     CAPTURE(retries);
     Cluster cluster({.servers = 3, .client = {5s, retries}});
     bool armed = false;
-    cluster.world.watch_marks([&](std::string_view mark, sim::NodeId node) {
-      if (!armed || mark != "committed_before_reply") return;
+    cluster.world.watch_failpoints([&](std::string_view failpoint, sim::NodeId node) {
+      if (!armed || failpoint != "committed_before_reply") return;
       armed = false;
       cluster.world.crash(node);
     });

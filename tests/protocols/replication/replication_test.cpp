@@ -11,12 +11,12 @@ using namespace quorums;
 using protocols::Ending;
 using protocols::Function;
 
-const protocols::Room kRoom = protocols::replication::room();
+const protocols::ProtocolSpec kSpec = protocols::replication::spec();
 
 TEST_CASE("what one client writes another reads, and compares with") {
   for (const std::string shape : {"star", "chain"}) {
     CAPTURE(shape);
-    Cluster cluster(kRoom, {.nodes = 3, .settings = {{"shape", shape}}});
+    Cluster cluster(kSpec, {.nodes = 3, .settings = {{"shape", shape}}});
     cluster.start();
     CHECK(cluster.perform(0, read("x")).value == std::nullopt);
     CHECK(cluster.perform(0, write("x", 1)).ending == Ending::ok);
@@ -26,21 +26,21 @@ TEST_CASE("what one client writes another reads, and compares with") {
     CHECK(cluster.perform(0, read("x")).value == 2);
     CHECK(cluster.perform(0, {Function::remove, "x"}).ending == Ending::ok);
     CHECK(cluster.perform(1, read("x")).value == std::nullopt);
-    CHECK(cluster.complaint() == "");
+    CHECK(cluster.error_message() == "");
   }
 }
 
 // Returns the number of updates that each node sends for ten writes, after all replicas have caught
 // up.
 std::map<std::string, int> updates_sent(const std::string& shape) {
-  Cluster cluster(kRoom, {.nodes = 5, .settings = {{"shape", shape}}});
+  Cluster cluster(kSpec, {.nodes = 5, .settings = {{"shape", shape}}});
   std::map<std::string, int> sent;
   cluster.start();
   REQUIRE(cluster.perform(0, write("x", 0)).ending == Ending::ok);
   cluster.world.run_for(1s);
   cluster.world.network().watch_messages(
-      [&](sim::MessageMoment moment, std::string_view type, sim::NodeId from, sim::NodeId) {
-        if (moment != sim::MessageMoment::sent || type != "Update") return;
+      [&](sim::MessagePhase moment, std::string_view type, sim::NodeId from, sim::NodeId) {
+        if (moment != sim::MessagePhase::sent || type != "Update") return;
         ++sent[cluster.world.node(from).name()];
       });
   for (std::int64_t i = 1; i <= 10; ++i) {
@@ -56,12 +56,12 @@ TEST_CASE("a leader tells everybody, and in a chain each tells one") {
 }
 
 TEST_CASE("settings that cannot work together are refused") {
-  CHECK(kRoom.object({}, 3) == "");
-  CHECK(kRoom.object({{"shape", "chain"}, {"reads", "tail"}}, 3) == "");
-  CHECK(kRoom.object({{"reads", "tail"}}, 3) == "reads: tail needs shape: chain");
-  CHECK(kRoom.object({{"shape", "chain"}, {"acknowledged_by", "one"}}, 3) ==
+  CHECK(kSpec.object({}, 3) == "");
+  CHECK(kSpec.object({{"shape", "chain"}, {"reads", "tail"}}, 3) == "");
+  CHECK(kSpec.object({{"reads", "tail"}}, 3) == "reads: tail needs shape: chain");
+  CHECK(kSpec.object({{"shape", "chain"}, {"acknowledged_by", "one"}}, 3) ==
         "acknowledged_by is for a star: a chain answers when its tail has the command");
-  CHECK(kRoom.object({{"patience", "200ms"}}, 3) ==
+  CHECK(kSpec.object({{"patience", "200ms"}}, 3) ==
         "patience is not longer than two round_timeouts: one lost message ends it");
 }
 
@@ -81,9 +81,9 @@ TEST_CASE("a leader with backups, and a chain, come through") {
   std::uint64_t rejoined = 0;
   for (std::uint64_t seed = 1; seed <= seeds(200, 20'000); ++seed) {
     CAPTURE(seed);
-    Cluster cluster(kRoom, setup_for(seed));
+    Cluster cluster(kSpec, setup_for(seed));
     cluster.undergo(many_faults(), read_write_or_cas, 5s, 3s);
-    REQUIRE(cluster.complaint() == "");
+    REQUIRE(cluster.error_message() == "");
     ok += cluster.ok;
     replaced += cluster.looks("leader-replaced");
     rejoined += cluster.looks("server-rejoined");

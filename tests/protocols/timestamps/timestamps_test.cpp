@@ -13,12 +13,12 @@ using namespace quorums;
 using namespace protocols::timestamps;
 using protocols::Ending;
 
-const protocols::Room kRoom = protocols::timestamps::room();
+const protocols::ProtocolSpec kSpec = protocols::timestamps::spec();
 
 TEST_CASE("a transaction sees its own writes, and others see all of them") {
   for (const std::string uncertainty : {"7ms", "0ms"}) {
     CAPTURE(uncertainty);
-    Cluster cluster(kRoom, {.nodes = 3, .settings = {{"uncertainty", uncertainty}}});
+    Cluster cluster(kSpec, {.nodes = 3, .settings = {{"uncertainty", uncertainty}}});
     cluster.start();
     const auto outcome = cluster.perform(
         0, transaction({reads("x"), appends("x", 1), reads("x"), writes("y", 7), appends("y", 8)}));
@@ -26,12 +26,12 @@ TEST_CASE("a transaction sees its own writes, and others see all of them") {
     CHECK(cluster.perform(1, transaction({reads("x"), reads("y")})).parts ==
           std::vector<Value>{{1}, {7, 8}});
     CHECK(cluster.perform(1, transaction({adds("y", 1), adds("x", -2)})).is_refusal);
-    CHECK(cluster.complaint() == "");
+    CHECK(cluster.error_message() == "");
   }
 }
 
 TEST_CASE("a commit takes as long as the clocks are uncertain") {
-  Cluster cluster(kRoom, {.nodes = 3, .settings = {{"uncertainty", "300ms"}}});
+  Cluster cluster(kSpec, {.nodes = 3, .settings = {{"uncertainty", "300ms"}}});
   cluster.start();
   const sim::Time before = cluster.world.now();
   CHECK(cluster.perform(0, transaction({writes("x", 1)})).ending == Ending::ok);
@@ -40,7 +40,7 @@ TEST_CASE("a commit takes as long as the clocks are uncertain") {
 }
 
 TEST_CASE("what is committed is there after a crash of everybody") {
-  Cluster cluster(kRoom, {.nodes = 3});
+  Cluster cluster(kSpec, {.nodes = 3});
   cluster.start();
   REQUIRE(cluster.perform(0, transaction({writes("x", 1), writes("y", 2)})).ending == Ending::ok);
   for (std::size_t i = 1; i <= 3; ++i)
@@ -48,7 +48,7 @@ TEST_CASE("what is committed is there after a crash of everybody") {
   cluster.start();
   CHECK(cluster.perform(1, transaction({reads("x"), reads("y")})).parts ==
         std::vector<Value>{{1}, {2}});
-  CHECK(cluster.complaint() == "");
+  CHECK(cluster.error_message() == "");
 }
 
 TEST_CASE("timestamps come through") {
@@ -66,9 +66,9 @@ TEST_CASE("timestamps come through") {
     if (seed % 2 == 0) setup.network = bad_network();
     const bool is_hybrid = seed % 3 == 0;
     if (is_hybrid) setup.settings["uncertainty"] = "0ms";
-    Cluster cluster(kRoom, setup);
+    Cluster cluster(kSpec, setup);
     cluster.undergo(is_hybrid ? any : right_clocks, random_transaction, 5s, 3s);
-    REQUIRE(cluster.complaint() == "");
+    REQUIRE(cluster.error_message() == "");
     ok += cluster.ok;
     asked += cluster.looks("learned-by-asking");
   }

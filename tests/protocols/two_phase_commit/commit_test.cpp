@@ -19,7 +19,7 @@ using protocols::Operation;
 using protocols::two_phase_commit::Site;
 using protocols::two_phase_commit::Value;
 
-const protocols::Room kRoom = protocols::two_phase_commit::room();
+const protocols::ProtocolSpec kSpec = protocols::two_phase_commit::spec();
 
 Operation transaction(std::vector<MicroOperation> parts, const std::string& through = "n1") {
   Operation operation{protocols::Function::transaction, "", 0, 0};
@@ -43,10 +43,10 @@ Operation transfer(std::int64_t amount, const std::string& through = "n1") {
 struct Bank : Cluster {
   explicit Bank(const protocols::Settings& settings = {}, const std::string& variant = "",
                 std::size_t nodes = 3)
-      : Cluster(kRoom, setup(settings, variant, nodes)) {
+      : Cluster(kSpec, setup(settings, variant, nodes)) {
     start();
-    world.watch_marks([this](std::string_view mark, sim::NodeId node) {
-      if (on_mark) on_mark(mark, node);
+    world.watch_failpoints([this](std::string_view failpoint, sim::NodeId node) {
+      if (on_failpoint) on_failpoint(failpoint, node);
     });
     REQUIRE(perform(9, transaction({writes("x", 100), writes("y", 100)})).ending == Ending::ok);
     world.run_for(100ms);
@@ -69,15 +69,15 @@ struct Bank : Cluster {
     return site == nullptr ? 0 : site->in_doubt().size();
   }
   void crash(std::size_t number) { world.crash(id(number), sim::UnsyncedWrites::lose); }
-  /// Crashes `victim` the next time node `who` reaches the failpoint `mark`.
-  void crash_at(const std::string& mark, std::size_t who, std::size_t victim) {
-    on_mark = [this, mark, who, victim](std::string_view reached, sim::NodeId node) {
-      if (reached != mark || node != id(who)) return;
+  /// Crashes `victim` the next time node `who` reaches the failpoint `failpoint`.
+  void crash_at(const std::string& failpoint, std::size_t who, std::size_t victim) {
+    on_failpoint = [this, failpoint, who, victim](std::string_view reached, sim::NodeId node) {
+      if (reached != failpoint || node != id(who)) return;
       crash(victim);
-      on_mark = nullptr;
+      on_failpoint = nullptr;
     };
   }
-  std::function<void(std::string_view, sim::NodeId)> on_mark;
+  std::function<void(std::string_view, sim::NodeId)> on_failpoint;
 };
 
 TEST_CASE("all vote, the coordinator decides, all commit (figure 24)") {
@@ -89,7 +89,7 @@ TEST_CASE("all vote, the coordinator decides, all commit (figure 24)") {
   const auto audit = bank.perform(2, transaction({reads("x"), reads("y")}));
   CHECK(audit.parts == std::vector<Value>{{70}, {130}});
   CHECK(audit.served_by == "n1, coordinator");
-  CHECK(bank.complaint() == "");
+  CHECK(bank.error_message() == "");
 }
 
 TEST_CASE("what one participant cannot do is done nowhere") {
@@ -103,7 +103,7 @@ TEST_CASE("what one participant cannot do is done nowhere") {
   CHECK(bank.perform(1, transfer(-1)).ending == Ending::fail);
   CHECK(bank.perform(2, transaction({reads("x"), reads("y")})).parts ==
         std::vector<Value>{{200}, {0}});
-  CHECK(bank.complaint() == "");
+  CHECK(bank.error_message() == "");
 }
 
 TEST_CASE("a transaction sees its own writes, in their order") {
@@ -116,7 +116,7 @@ TEST_CASE("a transaction sees its own writes, in their order") {
                                                     reads("k")}));
   CHECK(outcome.parts == std::vector<Value>{{}, {}, {1}, {}, {}, {7, 8}});
   bank.world.run_for(100ms);
-  CHECK(bank.complaint() == "");
+  CHECK(bank.error_message() == "");
 }
 
 TEST_CASE("a participant that fails before its vote: the coordinator aborts, for all") {
@@ -129,7 +129,7 @@ TEST_CASE("a participant that fails before its vote: the coordinator aborts, for
   bank.world.run_for(500ms);
   CHECK(bank.in_doubt(2) == 0);
   CHECK(bank.balance(2, "x") == 100);
-  CHECK(bank.complaint() == "");
+  CHECK(bank.error_message() == "");
 }
 
 TEST_CASE("a participant that fails after its yes commits when it is back") {
@@ -142,7 +142,7 @@ TEST_CASE("a participant that fails after its yes commits when it is back") {
   bank.start();
   CHECK(bank.run_until([&] { return bank.balance(3, "y") == 130; }));
   CHECK(bank.looks("in-doubt-over-a-restart") == 1);
-  CHECK(bank.complaint() == "");
+  CHECK(bank.error_message() == "");
 }
 
 TEST_CASE("a restarted participant asks, where the coordinator cannot tell it") {
@@ -155,7 +155,7 @@ TEST_CASE("a restarted participant asks, where the coordinator cannot tell it") 
   CHECK(bank.balance(3, "y") == 130);  // the decision arrived; only replies are cut
   bank.heal(deaf);
   bank.world.run_for(1s);
-  CHECK(bank.complaint() == "");
+  CHECK(bank.error_message() == "");
 }
 
 TEST_CASE("a coordinator that fails after it asked: all wait, whoever wants the keys waits too") {
@@ -173,7 +173,7 @@ TEST_CASE("a coordinator that fails after it asked: all wait, whoever wants the 
   CHECK(bank.balance(2, "x") == 100);
   CHECK(bank.looks("learned-by-asking") == 2);
   CHECK(bank.perform(1, transfer(10)).ending == Ending::ok);
-  CHECK(bank.complaint() == "");
+  CHECK(bank.error_message() == "");
 }
 
 TEST_CASE("the window in which it blocks is told: who is in doubt, what is locked, who waits") {
@@ -199,7 +199,7 @@ TEST_CASE("the window in which it blocks is told: who is in doubt, what is locke
   REQUIRE(after.size() == 5);
   CHECK(after[0].find(" to 3.") != std::string::npos);
   CHECK(after[0].ends_with(": it asked the coordinator"));
-  CHECK(bank.complaint() == "");
+  CHECK(bank.error_message() == "");
 }
 
 TEST_CASE("a coordinator that fails after it decided resumes where it was") {
@@ -214,7 +214,7 @@ TEST_CASE("a coordinator that fails after it decided resumes where it was") {
   CHECK(bank.balance(2, "x") == 70);
   CHECK(bank.balance(3, "y") == 130);
   CHECK(bank.looks("coordinator-resumed") == 1);
-  CHECK(bank.complaint() == "");
+  CHECK(bank.error_message() == "");
 }
 
 TEST_CASE("who is in doubt asks the others, and one who has heard is enough") {
@@ -222,9 +222,9 @@ TEST_CASE("who is in doubt asks the others, and one who has heard is enough") {
     CAPTURE(peers);
     Bank bank(protocols::Settings{{"asks", peers ? "everybody" : "coordinator"}});
     std::uint32_t cut = 0;
-    bank.on_mark = [&](std::string_view mark, sim::NodeId) {
-      if (mark == "decided") cut = bank.cut(sim::LinkSet::one_way({bank.id(1)}, {bank.id(3)}));
-      if (mark == "committed") bank.crash(1);
+    bank.on_failpoint = [&](std::string_view failpoint, sim::NodeId) {
+      if (failpoint == "decided") cut = bank.cut(sim::LinkSet::one_way({bank.id(1)}, {bank.id(3)}));
+      if (failpoint == "committed") bank.crash(1);
     };
     bank.perform(1, transfer(30));
     bank.world.run_for(5s);
@@ -232,12 +232,12 @@ TEST_CASE("who is in doubt asks the others, and one who has heard is enough") {
     CHECK(bank.balance(3, "y") == (peers ? 130 : 100));
     CHECK(bank.in_doubt(3) == (peers ? 0 : 1));
     CHECK(bank.looks("learned-from-a-peer") == (peers ? 1 : 0));
-    bank.on_mark = nullptr;
+    bank.on_failpoint = nullptr;
     bank.heal(cut);
     bank.start();
     bank.world.run_for(1s);
     CHECK(bank.balance(3, "y") == 130);
-    CHECK(bank.complaint() == "");
+    CHECK(bank.error_message() == "");
   }
 }
 
@@ -247,11 +247,11 @@ std::string take_over(const std::string& variant, std::size_t& in_doubt) {
   bank.perform(1, transaction({writes("z", 100)}));
   bank.world.run_for(100ms);
   std::vector<std::uint32_t> cuts;
-  bank.on_mark = [&](std::string_view mark, sim::NodeId) {
-    if (mark == "decided") {
+  bank.on_failpoint = [&](std::string_view failpoint, sim::NodeId) {
+    if (failpoint == "decided") {
       cuts.push_back(bank.cut(sim::LinkSet::one_way({bank.id(1)}, {bank.id(3), bank.id(4)})));
     }
-    if (mark == "committed") {
+    if (failpoint == "committed") {
       bank.crash(1);
       bank.crash(2);
     }
@@ -259,11 +259,11 @@ std::string take_over(const std::string& variant, std::size_t& in_doubt) {
   bank.perform(1, transaction({adds("x", -30), adds("y", 10), adds("z", 20)}));
   bank.world.run_for(5s);
   in_doubt = bank.in_doubt(3) + bank.in_doubt(4);
-  bank.on_mark = nullptr;
+  bank.on_failpoint = nullptr;
   for (const std::uint32_t cut : cuts) bank.heal(cut);
   bank.start();
   bank.world.run_for(2s);
-  return bank.complaint();
+  return bank.error_message();
 }
 
 TEST_CASE("who cannot know must wait: survivors that guess abort what another has committed") {
@@ -287,7 +287,7 @@ TEST_CASE("an operator decides what is in doubt, and is wrong") {
   CHECK(bank.balance(2, "x") == 70);
   CHECK(bank.balance(3, "y") == 100);  // the 30 transferred are lost
   CHECK(bank.looks("heuristic-damage") > 0);
-  CHECK(bank.complaint().starts_with("agreement: "));
+  CHECK(bank.error_message().starts_with("agreement: "));
   CHECK(bank.operate({"decide", {{"at", "n9"}, {"outcome", "abort"}}}) != "");
   CHECK(bank.operate({"decide", {{"at", "n2"}, {"outcome", "maybe"}}}) != "");
 }
@@ -319,7 +319,7 @@ TEST_CASE("two who want what the other has: one is given up, or it does not come
                         (second->error == "aborted: a participant refused");
     CHECK(ok == (std::string(how) == "ordered" ? 2 : 1));
     CHECK(ok + refused == 2);
-    CHECK(bank.complaint() == "");
+    CHECK(bank.error_message() == "");
   }
 }
 
@@ -330,7 +330,7 @@ TEST_CASE("... and where nobody looks they wait for ever") {
   bank.world.run_for(60s);
   CHECK(first->error == "timeout");
   CHECK(second->error == "timeout");
-  CHECK(bank.complaint().starts_with("no-circle-lasts: "));
+  CHECK(bank.error_message().starts_with("no-circle-lasts: "));
 }
 
 Operation random_transaction(sim::Node& machine, std::int64_t fresh) {
@@ -359,9 +359,9 @@ TEST_CASE("two-phase commit comes through") {
     if (seed % 11 == 0) setup.disk.sync_latency = sim::Distribution::uniform(1ms, 30ms);
     sim::RandomFaults faults = many_faults();
     faults.minority_down = false;
-    Cluster cluster(kRoom, setup);
+    Cluster cluster(kSpec, setup);
     cluster.undergo(faults, random_transaction, 5s, 3s);
-    REQUIRE(cluster.complaint() == "");
+    REQUIRE(cluster.error_message() == "");
     ok += cluster.ok;
     learned += cluster.looks("learned-by-asking");
   }

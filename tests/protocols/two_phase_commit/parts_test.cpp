@@ -82,7 +82,7 @@ TEST_CASE("keys with names that follow each other are on nodes that do") {
 TEST_CASE("the log gives back what was durable, counts lives, and keeps places") {
   sim::World world{sim::WorldOptions{}};
   sim::Node& node = world.add_node("n1");
-  const auto in_a_life = [&](const std::function<void()>& task) {
+  const auto in_an_incarnation = [&](const std::function<void()>& task) {
     world.start(node.id());
     node.spawn("test", task);
     world.run_for(std::chrono::seconds(1));
@@ -90,7 +90,7 @@ TEST_CASE("the log gives back what was durable, counts lives, and keeps places")
   };
   std::vector<RecordKind> kinds;
   const auto take = [&](const Record& record) { kinds.push_back(record.kind); };
-  in_a_life([&] {
+  in_an_incarnation([&] {
     Wal wal(node, 3);
     wal.recover(take);
     CHECK(wal.life() == 1);
@@ -105,7 +105,7 @@ TEST_CASE("the log gives back what was durable, counts lives, and keeps places")
     CHECK(wal.reserve(1));
   });
   CHECK(kinds.empty());
-  in_a_life([&] {
+  in_an_incarnation([&] {
     Wal wal(node, 3);
     wal.recover(take);
     CHECK(wal.life() == 2);

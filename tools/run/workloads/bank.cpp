@@ -54,7 +54,7 @@ class Bank final : public Generator {
            std::ranges::all_of(outcome.parts, [](const auto& seen) { return seen.empty(); });
   }
 
-  Operation next(const Asker& asker) override {
+  Operation next(const RequestContext& asker) override {
     const auto percent = static_cast<int>(asker.machine.draw_below("function", 100));
     if (percent < read_percent_) return over_all_accounts(MicroFunction::read, 0);
     const std::uint64_t from = asker.machine.draw_below("from", accounts_);

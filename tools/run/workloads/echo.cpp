@@ -12,7 +12,7 @@ using protocols::Operation;
 class Echo final : public Generator {
  public:
   explicit Echo(std::size_t clients) : clients_(clients) {}
-  Operation next(const Asker& asker) override {
+  Operation next(const RequestContext& asker) override {
     Operation operation{Function::other, "x", unique_value(asker.asked + 1, asker.index, clients_)};
     operation.word = "echo";
     return operation;

@@ -24,7 +24,7 @@ class Lock final : public Generator {
         write_percent_(workload.percent("write")),
         held_(clients) {}
 
-  Operation next(const Asker& asker) override {
+  Operation next(const RequestContext& asker) override {
     const std::optional<Held>& held = held_[asker.index];
     if (!held) return {Function::acquire, key_name(asker.machine.draw_below("key", keys_)), 0, 0};
     const auto percent = static_cast<int>(asker.machine.draw_below("function", 100));
@@ -33,7 +33,7 @@ class Lock final : public Generator {
             0};
   }
 
-  Operation as_asked(const Asker& asker, Operation operation) const override {
+  Operation as_asked(const RequestContext& asker, Operation operation) const override {
     const std::optional<Held>& held = held_[asker.index];
     if (operation.function == Function::write && held && held->key == operation.key) {
       operation.expected = held->token;
@@ -42,7 +42,7 @@ class Lock final : public Generator {
   }
 
   // After a rejected operation, the process assumes that it no longer holds the lock.
-  void learn(const Asker& asker, const Operation& operation, const Outcome& outcome) override {
+  void learn(const RequestContext& asker, const Operation& operation, const Outcome& outcome) override {
     std::optional<Held>& held = held_[asker.index];
     if (operation.function == Function::acquire) {
       if (outcome.ending == Ending::ok) held = {operation.key, outcome.value.value_or(0)};

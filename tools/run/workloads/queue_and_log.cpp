@@ -25,7 +25,7 @@ class Conveyor : public Generator {
         put_percent_(put_percent),
         clients_(clients) {}
 
-  Operation next(const Asker& asker) override {
+  Operation next(const RequestContext& asker) override {
     const auto percent = static_cast<int>(asker.machine.draw_below("function", 100));
     const std::string key = key_name(asker.machine.draw_below("key", keys_));
     if (percent >= put_percent_) return {take_, key, 0, 0};

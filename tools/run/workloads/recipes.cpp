@@ -15,7 +15,7 @@ class Recipes final : public Generator {
  public:
   Recipes(const Workload& workload, std::size_t clients) : mix_(workload.mix), held_(clients) {}
 
-  Operation next(const Asker& asker) override {
+  Operation next(const RequestContext& asker) override {
     if (!held_[asker.index].empty()) return {Function::release, held_[asker.index]};
     const std::string word = draw_word(asker.machine);
     if (word == "acquire") return {Function::acquire, "lock"};
@@ -34,7 +34,7 @@ class Recipes final : public Generator {
     return operation;
   }
 
-  void learn(const Asker& asker, const Operation& operation,
+  void learn(const RequestContext& asker, const Operation& operation,
              const protocols::Outcome& outcome) override {
     const bool takes = operation.function == Function::acquire || operation.word == "share" ||
                        operation.word == "join" || operation.word == "enter";

@@ -20,7 +20,7 @@ class Register final : public Generator {
         cas_percent_(workload.percent("cas")),
         last_seen_(clients, std::vector<std::int64_t>(keys_, 0)) {}
 
-  Operation next(const Asker& asker) override {
+  Operation next(const RequestContext& asker) override {
     const auto percent = static_cast<int>(asker.machine.draw_below("function", 100));
     const std::uint64_t key = asker.machine.draw_below("key", keys_);
     const std::int64_t value = unique_value(asker.asked + 1, asker.index, last_seen_.size());
@@ -36,7 +36,7 @@ class Register final : public Generator {
     return {Function::cas, key_name(key), value, expected};
   }
 
-  void learn(const Asker& asker, const Operation& operation,
+  void learn(const RequestContext& asker, const Operation& operation,
              const protocols::Outcome& outcome) override {
     if (outcome.ending != Ending::ok) return;
     const bool reads = operation.function == Function::read;

@@ -37,39 +37,39 @@ constexpr std::array<Names, 1> kLockCheckers = {"mutex"};
 constexpr std::array<Names, 1> kBankCheckers = {"bank"};
 constexpr std::array<Names, 2> kTransactionCheckers = {"strict-serializable", "serializable"};
 
-constexpr NumberRow kKeys = {"keys", 3, 1, 10'000, "the number of keys"};
-constexpr NumberRow kFewKeys = {"keys", 1, 1, 10'000, "the number of keys"};
+constexpr NumberSpec kKeys = {"keys", 3, 1, 10'000, "the number of keys"};
+constexpr NumberSpec kFewKeys = {"keys", 1, 1, 10'000, "the number of keys"};
 constexpr std::array kKeyNumbers = {kKeys};
 constexpr std::array kFewKeyNumbers = {kFewKeys};
 constexpr std::array kCounterNumbers = {
-    kFewKeys, NumberRow{"add_max", 5, 1, 1'000'000, "the greatest number that is added"},
-    NumberRow{"subtract_max", 0, 0, 1'000'000, "the greatest number that is taken away"}};
+    kFewKeys, NumberSpec{"add_max", 5, 1, 1'000'000, "the greatest number that is added"},
+    NumberSpec{"subtract_max", 0, 0, 1'000'000, "the greatest number that is taken away"}};
 constexpr std::array kBankNumbers = {
-    NumberRow{"accounts", 5, 2, 10'000, "the number of accounts"},
-    NumberRow{"balance", 100, 0, 1'000'000'000, "what each account holds in the beginning"},
-    NumberRow{"transfer_max", 5, 1, 1'000'000, "the greatest amount of a transfer"}};
+    NumberSpec{"accounts", 5, 2, 10'000, "the number of accounts"},
+    NumberSpec{"balance", 100, 0, 1'000'000'000, "what each account holds in the beginning"},
+    NumberSpec{"transfer_max", 5, 1, 1'000'000, "the greatest amount of a transfer"}};
 constexpr std::array kTransactionNumbers = {
-    kKeys, NumberRow{"parts_max", 4, 1, 64, "the greatest number of parts of a transaction"},
-    NumberRow{"transactions_per_key", 40, 1, 1'000'000'000,
+    kKeys, NumberSpec{"parts_max", 4, 1, 64, "the greatest number of parts of a transaction"},
+    NumberSpec{"transactions_per_key", 40, 1, 1'000'000'000,
               "after so many transactions a client turns to fresh keys"}};
 
-constexpr std::array kRegisterMix = {MixRow{"read", 50}, MixRow{"write", 25}, MixRow{"cas", 25},
-                                     MixRow{"delete", 0}};
-constexpr std::array kAddMix = {MixRow{"read", 50}, MixRow{"add", 50}};
-constexpr std::array kQueueMix = {MixRow{"enqueue", 50}, MixRow{"dequeue", 50}};
-constexpr std::array kLogMix = {MixRow{"send", 50}, MixRow{"poll", 50}};
-constexpr std::array kIdMix = {MixRow{"generate", 100}};
-constexpr std::array kEchoMix = {MixRow{"echo", 100}};
-constexpr std::array kHolderMix = {MixRow{"release", 50}, MixRow{"write", 50}};
-constexpr std::array kRecipeMix = {MixRow{"acquire", 20}, MixRow{"share", 25}, MixRow{"join", 5},
-                                   MixRow{"members", 10}, MixRow{"enter", 20}, MixRow{"write", 15},
-                                   MixRow{"watch", 5}};
-constexpr std::array kBankMix = {MixRow{"read", 40}, MixRow{"transfer", 60}};
-constexpr std::array kAppendMix = {MixRow{"read", 50}, MixRow{"append", 50}};
-constexpr std::array kWriteMix = {MixRow{"read", 50}, MixRow{"write", 50}};
+constexpr std::array kRegisterMix = {MixSpec{"read", 50}, MixSpec{"write", 25}, MixSpec{"cas", 25},
+                                     MixSpec{"delete", 0}};
+constexpr std::array kAddMix = {MixSpec{"read", 50}, MixSpec{"add", 50}};
+constexpr std::array kQueueMix = {MixSpec{"enqueue", 50}, MixSpec{"dequeue", 50}};
+constexpr std::array kLogMix = {MixSpec{"send", 50}, MixSpec{"poll", 50}};
+constexpr std::array kIdMix = {MixSpec{"generate", 100}};
+constexpr std::array kEchoMix = {MixSpec{"echo", 100}};
+constexpr std::array kHolderMix = {MixSpec{"release", 50}, MixSpec{"write", 50}};
+constexpr std::array kRecipeMix = {MixSpec{"acquire", 20}, MixSpec{"share", 25}, MixSpec{"join", 5},
+                                   MixSpec{"members", 10}, MixSpec{"enter", 20}, MixSpec{"write", 15},
+                                   MixSpec{"watch", 5}};
+constexpr std::array kBankMix = {MixSpec{"read", 40}, MixSpec{"transfer", 60}};
+constexpr std::array kAppendMix = {MixSpec{"read", 50}, MixSpec{"append", 50}};
+constexpr std::array kWriteMix = {MixSpec{"read", 50}, MixSpec{"write", 50}};
 
 constexpr std::array kWorkloads = {
-    WorkloadRow{"register",
+    WorkloadSpec{"register",
                 "reads, writes, compare-and-sets and deletes of single values",
                 "read, write, cas",
                 kRegisterFunctions,
@@ -78,7 +78,7 @@ constexpr std::array kWorkloads = {
                 kKeyNumbers,
                 kRegisterMix,
                 &make_register},
-    WorkloadRow{"set",
+    WorkloadSpec{"set",
                 "adds elements, each once, and reads whole sets",
                 "add, read",
                 kAddFunctions,
@@ -87,7 +87,7 @@ constexpr std::array kWorkloads = {
                 kFewKeyNumbers,
                 kAddMix,
                 &make_set},
-    WorkloadRow{"broadcast",
+    WorkloadSpec{"broadcast",
                 "tells one node, and reads what each has heard",
                 "add, read",
                 kAddFunctions,
@@ -96,7 +96,7 @@ constexpr std::array kWorkloads = {
                 kFewKeyNumbers,
                 kAddMix,
                 &make_set},
-    WorkloadRow{"counter",
+    WorkloadSpec{"counter",
                 "adds to numbers, and reads them",
                 "add, read",
                 kAddFunctions,
@@ -105,7 +105,7 @@ constexpr std::array kWorkloads = {
                 kCounterNumbers,
                 kAddMix,
                 &make_counter},
-    WorkloadRow{"queue",
+    WorkloadSpec{"queue",
                 "puts values in, each once, and takes them out",
                 "enqueue, dequeue",
                 kQueueFunctions,
@@ -114,7 +114,7 @@ constexpr std::array kWorkloads = {
                 kFewKeyNumbers,
                 kQueueMix,
                 &make_queue},
-    WorkloadRow{"log",
+    WorkloadSpec{"log",
                 "sends messages to logs, each once, and polls them",
                 "send, poll",
                 kLogFunctions,
@@ -123,7 +123,7 @@ constexpr std::array kWorkloads = {
                 kKeyNumbers,
                 kLogMix,
                 &make_log},
-    WorkloadRow{"unique-ids",
+    WorkloadSpec{"unique-ids",
                 "asks for ids",
                 "generate",
                 kIdFunctions,
@@ -132,7 +132,7 @@ constexpr std::array kWorkloads = {
                 {},
                 kIdMix,
                 &make_unique_ids},
-    WorkloadRow{"echo",
+    WorkloadSpec{"echo",
                 "says something, and wants to hear it again",
                 "echo",
                 kEchoFunctions,
@@ -141,7 +141,7 @@ constexpr std::array kWorkloads = {
                 {},
                 kEchoMix,
                 &make_echo},
-    WorkloadRow{"lock",
+    WorkloadSpec{"lock",
                 "takes a lock, writes what it guards, and gives it back",
                 "acquire, write, release",
                 kLockFunctions,
@@ -150,7 +150,7 @@ constexpr std::array kWorkloads = {
                 kFewKeyNumbers,
                 kHolderMix,
                 &make_lock},
-    WorkloadRow{"recipes",
+    WorkloadSpec{"recipes",
                 "shares and takes a lock, joins a group, enters barriers, watches a value",
                 "acquire, share, join, members, enter, release, write, watch",
                 kRecipeFunctions,
@@ -159,41 +159,41 @@ constexpr std::array kWorkloads = {
                 {},
                 kRecipeMix,
                 &make_recipes},
-    WorkloadRow{"bank", "moves money between accounts, and reads all of them at once",
+    WorkloadSpec{"bank", "moves money between accounts, and reads all of them at once",
                 "transfer, read", kTransactions, kBankParts, kBankCheckers, kBankNumbers, kBankMix,
                 &make_bank},
-    WorkloadRow{"list-append", "transactions that append to lists and read them", "txn",
+    WorkloadSpec{"list-append", "transactions that append to lists and read them", "txn",
                 kTransactions, kAppendParts, kTransactionCheckers, kTransactionNumbers, kAppendMix,
                 &make_list_append},
-    WorkloadRow{"rw-register", "transactions that write single values and read them", "txn",
+    WorkloadSpec{"rw-register", "transactions that write single values and read them", "txn",
                 kTransactions, kWriteParts, kTransactionCheckers, kTransactionNumbers, kWriteMix,
                 &make_rw_register},
 };
 
 // Returns the built-in workloads followed by those registered with add_workload().
-std::vector<WorkloadRow>& all_workloads() {
-  static std::vector<WorkloadRow> rows(kWorkloads.begin(), kWorkloads.end());
+std::vector<WorkloadSpec>& all_workloads() {
+  static std::vector<WorkloadSpec> rows(kWorkloads.begin(), kWorkloads.end());
   return rows;
 }
 
 }  // namespace
 
-std::span<const WorkloadRow> workload_table() { return all_workloads(); }
+std::span<const WorkloadSpec> workload_table() { return all_workloads(); }
 
-const WorkloadRow* find_workload(std::string_view name) {
-  const auto found = std::ranges::find(all_workloads(), name, &WorkloadRow::name);
+const WorkloadSpec* find_workload(std::string_view name) {
+  const auto found = std::ranges::find(all_workloads(), name, &WorkloadSpec::name);
   return found == all_workloads().end() ? nullptr : &*found;
 }
 
-bool add_workload(const WorkloadRow& row) {
+bool add_workload(const WorkloadSpec& row) {
   if (find_workload(row.name) != nullptr) return false;
   all_workloads().push_back(row);
   return true;
 }
 
-bool asks_for(const WorkloadRow& row, const protocols::Operation& operation) {
+bool asks_for(const WorkloadSpec& row, const protocols::Operation& operation) {
   if (operation.function == protocols::Function::other) {
-    return std::ranges::find(row.mix, operation.word, &MixRow::name) != row.mix.end();
+    return std::ranges::find(row.mix, operation.word, &MixSpec::name) != row.mix.end();
   }
   return std::ranges::find(row.functions, operation.function) != row.functions.end() &&
          std::ranges::all_of(operation.parts, [&](const protocols::MicroOperation& part) {
@@ -201,15 +201,15 @@ bool asks_for(const WorkloadRow& row, const protocols::Operation& operation) {
          });
 }
 
-Workload Workload::standard(std::string_view kind) {
-  const WorkloadRow* row = find_workload(kind);
+Workload Workload::default_value(std::string_view kind) {
+  const WorkloadSpec* row = find_workload(kind);
   sim::require(row != nullptr, "a workload is a row of the table");
   Workload workload;
   workload.kind = kind;
-  for (const NumberRow& number : row->numbers) {
-    workload.numbers[std::string(number.name)] = number.standard;
+  for (const NumberSpec& number : row->numbers) {
+    workload.numbers[std::string(number.name)] = number.default_value;
   }
-  for (const MixRow& part : row->mix) workload.mix[std::string(part.name)] = part.percent;
+  for (const MixSpec& part : row->mix) workload.mix[std::string(part.name)] = part.percent;
   return workload;
 }
 
@@ -220,7 +220,7 @@ bool Generator::precedes_opening(const protocols::Operation& /*operation*/,
   return false;
 }
 
-protocols::Operation Generator::as_asked(const Asker& /*asker*/,
+protocols::Operation Generator::as_asked(const RequestContext& /*asker*/,
                                          protocols::Operation operation) const {
   return operation;
 }
@@ -229,7 +229,7 @@ void Generator::forget(std::size_t /*client*/) {}
 
 bool Generator::leaves_more(const protocols::Outcome& /*outcome*/) const { return false; }
 
-void Generator::learn(const Asker& /*asker*/, const protocols::Operation& /*operation*/,
+void Generator::learn(const RequestContext& /*asker*/, const protocols::Operation& /*operation*/,
                       const protocols::Outcome& /*outcome*/) {}
 
 checkers::Invocation Generator::invocation(checkers::HistoryBuilder& history,

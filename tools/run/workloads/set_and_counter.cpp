@@ -17,7 +17,7 @@ class Adder : public Generator {
       : keys_(static_cast<std::size_t>(workload.number("keys"))),
         read_percent_(workload.percent("read")) {}
 
-  Operation next(const Asker& asker) override {
+  Operation next(const RequestContext& asker) override {
     const auto percent = static_cast<int>(asker.machine.draw_below("function", 100));
     const std::string key = key_name(asker.machine.draw_below("key", keys_));
     if (percent < read_percent_) return {Function::read, key, 0, 0};
@@ -27,7 +27,7 @@ class Adder : public Generator {
   std::vector<Operation> final_reads() const override { return read_of_each(keys_); }
 
  private:
-  virtual std::int64_t amount(const Asker& asker) const = 0;
+  virtual std::int64_t amount(const RequestContext& asker) const = 0;
 
   std::size_t keys_;
   int read_percent_;
@@ -43,7 +43,7 @@ class Set final : public Adder {
   }
 
  private:
-  std::int64_t amount(const Asker& asker) const override {
+  std::int64_t amount(const RequestContext& asker) const override {
     return unique_value(asker.asked + 1, asker.index, clients_);
   }
 
@@ -61,13 +61,13 @@ class Counter final : public Adder {
   checkers::Value output(checkers::HistoryBuilder& history, const Operation& operation,
                          const protocols::Outcome& outcome) const override {
     const checkers::Value output = recorded_output(history, operation, outcome);
-    const bool is_told =
+    const bool is_specified =
         operation.function == Function::read && outcome.ending == protocols::Ending::ok;
-    return is_told && output.is_nil() ? checkers::Value::integer(0) : output;
+    return is_specified && output.is_nil() ? checkers::Value::integer(0) : output;
   }
 
  private:
-  std::int64_t amount(const Asker& asker) const override {
+  std::int64_t amount(const RequestContext& asker) const override {
     const auto amounts = static_cast<std::uint64_t>(add_max_ + subtract_max_);
     const auto drawn = static_cast<std::int64_t>(asker.machine.draw_below("amount", amounts));
     return drawn < add_max_ ? drawn + 1 : add_max_ - drawn - 1;

@@ -28,7 +28,7 @@ class Transactions final : public Generator {
 
   // A client moves to fresh keys based on its own transaction count, so that its operations do not
   // depend on other clients.
-  Operation next(const Asker& asker) override {
+  Operation next(const RequestContext& asker) override {
     const std::uint64_t first_key = asker.asked / transactions_per_key_ * keys_;
     keys_used_ = std::max(keys_used_, first_key + keys_);
     Operation transaction{Function::transaction, "", 0, 0};

@@ -10,7 +10,7 @@ using protocols::Operation;
 
 class UniqueIds final : public Generator {
  public:
-  Operation next(const Asker& /*asker*/) override { return {Function::generate, "id", 0, 0}; }
+  Operation next(const RequestContext& /*asker*/) override { return {Function::generate, "id", 0, 0}; }
   std::vector<Operation> final_reads() const override { return {}; }
 };
 

@@ -19,7 +19,7 @@
 
 namespace ordeal::tools {
 
-struct WorkloadRow;
+struct WorkloadSpec;
 
 /// Which clients read every key once after all faults are healed.
 enum class FinalReads : std::uint8_t { none, one, all };
@@ -39,7 +39,7 @@ struct Workload {
 
   /// Returns the default configuration of workload `kind`.
   /// REQUIRES: `kind` is registered.
-  static Workload standard(std::string_view kind);
+  static Workload default_value(std::string_view kind);
   bool operator==(const Workload&) const = default;
   bool is_only_steps() const { return operations_max == 0; }
   std::int64_t number(const std::string& name) const { return numbers.at(name); }
@@ -48,7 +48,7 @@ struct Workload {
 
 /// The process that is about to issue an operation. Its random decisions are named under its node
 /// (`c4/random/function/12`), so adding a client does not change the other clients' operations.
-struct Asker {
+struct RequestContext {
   sim::Node& machine;
   std::size_t index = 0;  ///< 0-based client index; kept when the process is replaced
   std::uint64_t asked = 0;  ///< number of earlier operations
@@ -68,15 +68,15 @@ class Generator {
   virtual bool precedes_opening(const protocols::Operation& operation,
                                 const protocols::Outcome& outcome) const;
   /// Returns the next operation for `asker`.
-  virtual protocols::Operation next(const Asker& asker) = 0;
+  virtual protocols::Operation next(const RequestContext& asker) = 0;
   /// Returns `operation` completed with the state of the process. For example, a script says "write
   /// x = 1", and the generator adds the fencing token of the lock that the process holds.
-  virtual protocols::Operation as_asked(const Asker& asker, protocols::Operation operation) const;
+  virtual protocols::Operation as_asked(const RequestContext& asker, protocols::Operation operation) const;
   /// Called when the client continues as a new process, which holds no locks and has seen no
   /// values.
   virtual void forget(std::size_t client);
   /// Called when an operation of this process completes.
-  virtual void learn(const Asker& asker, const protocols::Operation& operation,
+  virtual void learn(const RequestContext& asker, const protocols::Operation& operation,
                      const protocols::Outcome& outcome);
   /// Returns operations that together read all the data once.
   virtual std::vector<protocols::Operation> final_reads() const = 0;
@@ -96,23 +96,23 @@ class Generator {
   virtual std::string text(const protocols::Operation& operation) const;
 };
 
-/// Describes an integer parameter of a workload: its default (`standard`) and its range.
-struct NumberRow {
+/// Describes an integer parameter of a workload: its default (`default_value`) and its range.
+struct NumberSpec {
   std::string_view name;  ///< "keys"
-  std::int64_t standard = 0;
+  std::int64_t default_value = 0;
   std::int64_t least = 0;
   std::int64_t greatest = 0;
   std::string_view about;  ///< "the number of keys"
 };
 
 /// An operation name and its default share of the operation mix.
-struct MixRow {
+struct MixSpec {
   std::string_view name;
   int percent = 0;
 };
 
 /// A workload's entry in the registry.
-struct WorkloadRow {
+struct WorkloadSpec {
   std::string_view name;
   std::string_view about;
   std::string_view records;  ///< functions in its history: "read, write, cas"
@@ -121,27 +121,27 @@ struct WorkloadRow {
   std::span<const protocols::Function> functions;
   std::span<const protocols::MicroFunction> parts;
   std::span<const std::string_view> checkers;  ///< suitable checkers, best first
-  std::span<const NumberRow> numbers;
-  std::span<const MixRow> mix;
+  std::span<const NumberSpec> numbers;
+  std::span<const MixSpec> mix;
   /// Creates a generator for `clients` clients.
   std::unique_ptr<Generator> (*make)(const Workload& workload, std::size_t clients);
 };
 
 /// Returns all workloads: the built-in ones in registry.cpp and those added by add_workload().
-std::span<const WorkloadRow> workload_table();
+std::span<const WorkloadSpec> workload_table();
 
 /// Registers a custom workload, which protocols can then refer to by name. Returns false and adds
 /// nothing if the name is taken.
 /// REQUIRES: no workload has been looked up yet, because entries may move in memory; call this at
 /// the start of main().
 /// REQUIRES: the data that `row` refers to lives until the program exits.
-bool add_workload(const WorkloadRow& row);
+bool add_workload(const WorkloadSpec& row);
 
 /// Returns true if the workload issues operations of the same kind as `operation`.
-bool asks_for(const WorkloadRow& row, const protocols::Operation& operation);
+bool asks_for(const WorkloadSpec& row, const protocols::Operation& operation);
 
 /// Returns the workload called `name`, or null if there is none.
-const WorkloadRow* find_workload(std::string_view name);
+const WorkloadSpec* find_workload(std::string_view name);
 
 /// Returns the name of the key with this 0-based index: x, y, z, k4, k5, ...
 std::string key_name(std::size_t key);

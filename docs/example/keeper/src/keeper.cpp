@@ -61,7 +61,7 @@ Outcome perform(const protocols::Request& request) {
 }  // namespace
 
 int main(int argc, char** argv) {
-  protocols::Room keeper = protocols::simple_room<Keeper>(
+  protocols::ProtocolSpec keeper = protocols::simple_protocol<Keeper>(
       "keeper", "a register that one machine keeps", {"register"}, &perform);
   keeper.unserved = {"cas", "delete"};
   return tools::run_cli(argc, argv, {keeper});
