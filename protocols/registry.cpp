@@ -2,22 +2,22 @@
 
 #include <algorithm>
 
-#include "protocols/abd/room.hpp"
-#include "protocols/atomic_commit/room.hpp"
-#include "protocols/calvin/room.hpp"
-#include "protocols/chandy_lamport/room.hpp"
-#include "protocols/consumer_group/room.hpp"
-#include "protocols/coordination/room.hpp"
-#include "protocols/gossip/room.hpp"
-#include "protocols/isolation/room.hpp"
-#include "protocols/lease_lock/room.hpp"
-#include "protocols/lww_quorum/room.hpp"
-#include "protocols/partitioned_log/room.hpp"
-#include "protocols/paxos/room.hpp"
-#include "protocols/raft/room.hpp"
-#include "protocols/replication/room.hpp"
-#include "protocols/timestamps/room.hpp"
-#include "protocols/two_phase_commit/room.hpp"
+#include "protocols/abd/spec.hpp"
+#include "protocols/atomic_commit/spec.hpp"
+#include "protocols/calvin/spec.hpp"
+#include "protocols/chandy_lamport/spec.hpp"
+#include "protocols/consumer_group/spec.hpp"
+#include "protocols/coordination/spec.hpp"
+#include "protocols/gossip/spec.hpp"
+#include "protocols/isolation/spec.hpp"
+#include "protocols/lease_lock/spec.hpp"
+#include "protocols/lww_quorum/spec.hpp"
+#include "protocols/partitioned_log/spec.hpp"
+#include "protocols/paxos/spec.hpp"
+#include "protocols/raft/spec.hpp"
+#include "protocols/replication/spec.hpp"
+#include "protocols/timestamps/spec.hpp"
+#include "protocols/two_phase_commit/spec.hpp"
 
 namespace ordeal::protocols {
 
@@ -32,7 +32,7 @@ const std::vector<ProtocolSpec>& registry() {
 }
 
 std::vector<std::string> names_enabled_by(const ProtocolSpec& spec, const Settings& settings,
-                                    std::vector<std::string> words) {
+                                          std::vector<std::string> words) {
   const auto comes = [&](const ConditionalNames& rare) {
     const auto row = std::ranges::find(spec.settings, rare.setting, &SettingSpec::name);
     if (row == spec.settings.end()) return false;  // Enabled only by an admin command.
@@ -50,8 +50,8 @@ std::vector<std::string> names_enabled_by(const ProtocolSpec& spec, const Settin
 }
 
 const ProtocolSpec* find_protocol(const std::vector<ProtocolSpec>& specs, const std::string& name) {
-  const auto found =
-      std::find_if(specs.begin(), specs.end(), [&](const ProtocolSpec& spec) { return spec.name == name; });
+  const auto found = std::find_if(specs.begin(), specs.end(),
+                                  [&](const ProtocolSpec& spec) { return spec.name == name; });
   return found == specs.end() ? nullptr : &*found;
 }
 

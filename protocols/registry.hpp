@@ -1,7 +1,7 @@
 #pragma once
 #include <vector>
 
-#include "protocols/common/room.hpp"
+#include "protocols/api/protocol_spec.hpp"
 
 namespace ordeal::protocols {
 

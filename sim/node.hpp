@@ -169,7 +169,7 @@ class Node {
   std::unique_ptr<Program> program_;
   std::unique_ptr<Disk> disk_;
   std::vector<Counter> counters_;
-  AnyInbox* inboxes_ = nullptr;  // Head of the list, oldest first.
+  AnyInbox* inboxes_ = nullptr;                // Head of the list, oldest first.
   std::vector<const PayloadType*> collected_;  // Message types that have ever had an inbox.
   std::string role_;
 };

@@ -9,8 +9,9 @@ World::World(WorldOptions options)
     : options_(std::move(options)),
       own_stacks_(options_.stacks == nullptr ? std::make_unique<StackPool>(options_.stack_size)
                                              : nullptr),
-      kernel_(Decisions(options_.seed, options_.overrides, options_.randomness), options_.keep_events,
-              options_.limits, options_.stacks != nullptr ? *options_.stacks : *own_stacks_),
+      kernel_(Decisions(options_.seed, options_.overrides, options_.randomness),
+              options_.keep_events, options_.limits,
+              options_.stacks != nullptr ? *options_.stacks : *own_stacks_),
       network_(kernel_, options_.network) {
   kernel_.world = this;
   decisions().answer_by(options_.answers);
@@ -139,7 +140,8 @@ void World::notify_clock_watchers(NodeId id) const {
 void World::retime_timers(NodeId id, const std::function<Duration(Duration)>& from_remaining) {
   const std::uint32_t incarnation = kernel_.machine(id).incarnation;
   kernel_.queue().retime([&](const Event& event, Time when) {
-    const bool moves = event.type->by_clock && event.node == id.value && event.incarnation == incarnation;
+    const bool moves =
+        event.type->by_clock && event.node == id.value && event.incarnation == incarnation;
     return moves ? now() + from_remaining(when - now()) : when;
   });
 }
@@ -196,7 +198,8 @@ void World::notify_machine_watchers(NodeId id) const {
 
 void World::notify_failpoint_watchers(std::string_view failpoint, NodeId node) {
   // Linear search; the list is short.
-  if (std::ranges::find(failpoints_, failpoint) == failpoints_.end()) failpoints_.push_back(failpoint);
+  if (std::ranges::find(failpoints_, failpoint) == failpoints_.end())
+    failpoints_.push_back(failpoint);
   if (failpoint_watchers_.empty()) return;
   kernel_.in_hub([this, failpoint, node] {
     for (const auto& watch : failpoint_watchers_) watch(failpoint, node);

@@ -25,7 +25,8 @@
 
 namespace ordeal::sim {
 
-/// The configuration of a World. See sim/core/decision.hpp for `seed`, `overrides` and `randomness`.
+/// The configuration of a World. See sim/core/decision.hpp for `seed`, `overrides` and
+/// `randomness`.
 struct WorldOptions {
   std::uint64_t seed = 1;
   Overrides overrides;

@@ -23,9 +23,6 @@ endfunction()
 # ordeal_doctests(FOLDER LIBRARY): tests/FOLDER/**/*.cpp, linked with the library it is about.
 function(ordeal_doctests folder library)
   file(GLOB_RECURSE sources RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} CONFIGURE_DEPENDS ${folder}/*.cpp)
-  if(NOT sources OR NOT TARGET ${library})
-    return()
-  endif()
   add_executable(ordeal_tests_${folder} ${sources})
   target_link_libraries(ordeal_tests_${folder} PRIVATE
     ${library} ordeal_flags ordeal_doctest doctest::doctest)
@@ -51,16 +48,14 @@ target_link_libraries(ordeal_tests_checkers PRIVATE nlohmann_json::nlohmann_json
 ordeal_doctests(protocols ordeal::protocols)
 ordeal_doctests(tools ordeal::tools)
 # Small histories that several folders' tests speak of.
-if(TARGET ordeal_tests_tools)
-  target_sources(ordeal_tests_tools PRIVATE checkers/canonical_histories.cpp
-    checkers/canonical_transactions.cpp checkers/history_text.cpp checkers/interleave.cpp
-    checkers/plant.cpp checkers/read_text.cpp checkers/recorded_sessions.cpp
-    checkers/transaction_text.cpp)
-endif()
+target_sources(ordeal_tests_tools PRIVATE checkers/canonical_histories.cpp
+  checkers/canonical_transactions.cpp checkers/history_text.cpp checkers/interleave.cpp
+  checkers/plant.cpp checkers/read_text.cpp checkers/recorded_sessions.cpp
+  checkers/transaction_text.cpp)
 
 # Built with the tests so that it cannot rot; run by `./dev bench`, never timed by a test.
 file(GLOB_RECURSE bench_sources CONFIGURE_DEPENDS bench/*.cpp)
-if(bench_sources AND TARGET ordeal::tools AND NOT ORDEAL_SANITIZE)
+if(NOT ORDEAL_SANITIZE)
   add_executable(ordeal_bench ${bench_sources})
   set_target_properties(ordeal_bench PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/bin)
   target_link_libraries(ordeal_bench PRIVATE ordeal::tools ordeal_flags)
@@ -72,7 +67,6 @@ ordeal_test(incidents unit ${CMAKE_CURRENT_SOURCE_DIR}/incidents.sh)
 if(NOT ORDEAL_SANITIZE)  # pages and sources are the same, and exercises are about programs in Python
   ordeal_test(tidy house ${PROJECT_SOURCE_DIR}/tools/tidy)
   ordeal_test(tidy/snapshots house ${CMAKE_CURRENT_SOURCE_DIR}/tidy/snapshots.sh)
-  ordeal_test(catalogue house ${PROJECT_SOURCE_DIR}/tools/catalogue --check)
   ordeal_optional_test(browser browser unit ${CMAKE_CURRENT_SOURCE_DIR}/browser/run)
   file(GLOB exercises RELATIVE ${PROJECT_SOURCE_DIR}/docs/exercises CONFIGURE_DEPENDS
     ${PROJECT_SOURCE_DIR}/docs/exercises/*)
@@ -96,11 +90,9 @@ endif()
 ordeal_test(fuzz nightly ${CMAKE_CURRENT_SOURCE_DIR}/fuzz/run)
 
 # The golden digests, from this build; and from every build, in other locales and memory layouts.
-if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/golden/digests.txt AND TARGET ordeal_cli)
-  set(matrix ${CMAKE_CURRENT_SOURCE_DIR}/determinism_matrix.sh)
-  ordeal_test(golden_digests unit ${matrix} --plain $<TARGET_FILE:ordeal_cli>)
-  ordeal_test(determinism_matrix nightly ${matrix})
-endif()
+set(matrix ${CMAKE_CURRENT_SOURCE_DIR}/determinism_matrix.sh)
+ordeal_test(golden_digests unit ${matrix} --plain $<TARGET_FILE:ordeal_cli>)
+ordeal_test(determinism_matrix nightly ${matrix})
 
 # Real databases, where they are installed. They take their time, and are no slower with sanitizers.
 if(NOT ORDEAL_SANITIZE)
@@ -127,7 +119,7 @@ ordeal_test(installed_program unit
   ${CMAKE_CURRENT_SOURCE_DIR}/installed_program.sh ${PROJECT_BINARY_DIR})
 
 # A project outside the tree, built from an installed Ordeal. Sanitized libraries are not for it.
-if(EXISTS ${PROJECT_SOURCE_DIR}/docs/example/CMakeLists.txt AND NOT ORDEAL_SANITIZE)
+if(NOT ORDEAL_SANITIZE)
   set(installed ${PROJECT_BINARY_DIR}/installed)
   ordeal_test(example/install unit
     ${CMAKE_COMMAND} --install ${PROJECT_BINARY_DIR} --component library --prefix ${installed})

@@ -143,7 +143,7 @@ class EdnScanner {
   // offset of column 0 from begin_, counting each code point as one byte
   std::ptrdiff_t column_0_ = -1;
   std::size_t depth_ = 0;
-  std::size_t value_depth_ = 0;  // depth at which value() started
+  std::size_t value_depth_ = 0;       // depth at which value() started
   std::size_t micro_operations_ = 0;  // count directly inside that value
   bool is_transaction_ = false;
   bool has_appends_ = false;  // if so, reads return list versions

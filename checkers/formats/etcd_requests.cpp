@@ -14,14 +14,15 @@ struct EtcdRequest : Forms {
   // Adds one single-key operation. A nil `value` means that the key is deleted or absent.
   void add(std::string_view function, Value key, Value value, bool may_have_happened) const {
     ParsedOperation& operation = operations.begin(whole.place);
-    for (const OperationField field_id : {OperationField::kClient, OperationField::kCall, OperationField::kReturn}) {
+    for (const OperationField field_id :
+         {OperationField::kClient, OperationField::kCall, OperationField::kReturn}) {
       operation.set_field({field_id}, whole.member(field_id).value, whole.member(field_id).place);
     }
     operation.set_field({OperationField::kFunction}, pool.string(function), whole.place);
     operation.set_field({OperationField::kKey}, key, whole.place);
     operation.set_field({OperationField::kValue}, value, whole.place);
-    operation.set_field({OperationField::kOutcome}, pool.string(may_have_happened ? "unknown" : "ok"),
-                   whole.place);
+    operation.set_field({OperationField::kOutcome},
+                        pool.string(may_have_happened ? "unknown" : "ok"), whole.place);
     operations.end();
   }
 

@@ -46,7 +46,7 @@ class InitialSearch {
  private:
   struct Key {
     EventNumber written_by = kNever;  // completion of the first successful write
-    bool was_empty = false;  // a read returned nil
+    bool was_empty = false;           // a read returned nil
   };
   using Place = std::pair<std::uint32_t, Value>;  // (key, value)
 
@@ -137,7 +137,7 @@ class InitialSearch {
   History& history_;
   bool sees_later_;
   bool may_be_rewritten_;  // a later write may store the initial value again
-  ValueIndex keys_;  // keys used in transactions
+  ValueIndex keys_;        // keys used in transactions
   std::vector<Key> known_;
   // values read before any attempt to write them, with the earliest completion of such a read
   std::map<Place, EventNumber> seen_;
@@ -158,7 +158,7 @@ std::optional<Value> number_before(const Operation& operation) {
 std::size_t find_beginnings_of_counters(History& history) {
   struct Key {
     EventNumber added_from = kNever;  // invocation of the first add
-    EventNumber next_from = kNever;  // invocation of the second add
+    EventNumber next_from = kNever;   // invocation of the second add
     std::optional<Value> number;
     bool is_unclear = false;
   };

@@ -27,10 +27,10 @@ struct JepsenEvent {
   std::optional<Function> function;
   Place function_place;
   Field index, time, process, key, value, error, rebalance_log;
-  bool is_refused = false;  // a cas failed because the value differed
-  bool is_final = false;  // a Maelstrom final read, which must observe everything
+  bool is_refused = false;      // a cas failed because the value differed
+  bool is_final = false;        // a Maelstrom final read, which must observe everything
   bool is_transaction = false;  // the value is a transaction; if unset, JepsenEvents detects it
-  bool is_of_logs = false;  // a transaction of Kafka-style sends and polls
+  bool is_of_logs = false;      // a transaction of Kafka-style sends and polls
 
   // Parses the event type, given as a keyword or a string.
   void read_type(EdnScanner& scanner);
@@ -123,11 +123,11 @@ class JepsenEvents {
   std::optional<bool> has_invocations_;
   std::optional<std::int64_t> latest_index_;
   bool all_have_times_ = true;
-  bool has_refused_cas_ = false;  // a cas returned false
+  bool has_refused_cas_ = false;      // a cas returned false
   bool has_failed_cas_ = false;       // a cas failed for an unknown reason
   std::map<Value, Renamed> renamed_;  // processes that continued after an info
-  std::map<Value, Value> origins_;  // generated name -> name in the file
-  std::set<Value> named_in_file_;  // string process names kept from the file
+  std::map<Value, Value> origins_;    // generated name -> name in the file
+  std::set<Value> named_in_file_;     // string process names kept from the file
 };
 
 }  // namespace ordeal::checkers

@@ -66,7 +66,7 @@ class JsonLine {
   const char* at_ = nullptr;
   const char* end_ = nullptr;
   bool is_transaction_ = false;
-  int indexed_from_ = 0;  // minimum depth of interned lists
+  int indexed_from_ = 0;      // minimum depth of interned lists
   std::vector<Value> stack_;  // elements of the currently open lists
   std::string decoded_;
 };

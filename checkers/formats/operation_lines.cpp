@@ -31,7 +31,8 @@ OperationLines::Time OperationLines::read_time(OperationField field_id) {
   if (value.is_nil()) return std::nullopt;
   if (unit == TimeUnit::kUntold && field_id != OperationField::kDuration && value.is_integer()) {
     const bool is_needed = operation_.member(OperationField::kDuration).unit != TimeUnit::kUntold;
-    if (!integer_time_unit_) integer_time_unit_ = is_needed ? unit_since_1970(value.as_integer()) : unit;
+    if (!integer_time_unit_)
+      integer_time_unit_ = is_needed ? unit_since_1970(value.as_integer()) : unit;
     unit = *integer_time_unit_;
   }
   if (const Time time = events_.times.nanoseconds(value, unit)) return time;
@@ -45,7 +46,8 @@ OperationLines::Times OperationLines::read_times() {
   const auto shifted = [&](std::int64_t time, int sign) {
     const WideInteger sum = time + sign * WideInteger{*duration};
     if (sum != static_cast<std::int64_t>(sum)) {
-      operation_.member(OperationField::kDuration).place.refuse("time plus duration exceeds 64 bits");
+      operation_.member(OperationField::kDuration)
+          .place.refuse("time plus duration exceeds 64 bits");
     }
     return static_cast<std::int64_t>(sum);
   };
@@ -53,7 +55,8 @@ OperationLines::Times OperationLines::read_times() {
   if (duration && times.end && !times.call) times.call = shifted(*times.end, -1);
   // A single timestamp could be the call or the return, so widen the interval by the duration on
   // both sides.
-  if (const Time moment = duration && !times.call ? read_time(OperationField::kTime) : std::nullopt) {
+  if (const Time moment =
+          duration && !times.call ? read_time(OperationField::kTime) : std::nullopt) {
     times = {std::max<std::int64_t>(shifted(*moment, -1), 0), shifted(*moment, 1)};
   }
   // Go writes 0 for an unset time.
@@ -74,10 +77,12 @@ OperationLines::Times OperationLines::settle_times(Completion& completion) {
   has_times_ = has_times;
   if (!has_times) return times;
   if (!times.call) place.refuse("the operation has no time of its call, such as \"call\":12.5");
-  if (*times.call < 0) operation_.member(OperationField::kCall).place.refuse("the time is before 0");
+  if (*times.call < 0)
+    operation_.member(OperationField::kCall).place.refuse("the time is before 0");
   if (times.end && times.end < times.call) {
-    const Place end =
-        operation_.has(OperationField::kReturn) ? operation_.member(OperationField::kReturn).place : place;
+    const Place end = operation_.has(OperationField::kReturn)
+                          ? operation_.member(OperationField::kReturn).place
+                          : place;
     end.refuse("it returns before it is called (are both times of one clock, in one unit?)");
   }
   if (times.end) return times;

@@ -5,7 +5,7 @@
 
 #include "checkers/formats/jepsen_events.hpp"
 #include "checkers/formats/line_scanner.hpp"
-#include "checkers/formats/told_operation.hpp"
+#include "checkers/formats/parsed_operation.hpp"
 
 namespace ordeal::checkers {
 
@@ -44,7 +44,7 @@ class OperationLines {
   Value client_ = Value::integer(0);
   bool is_time_cut_ = false;
   std::optional<TimeUnit> integer_time_unit_;  // unit of integer times, set by the first one
-  std::optional<bool> has_halves_;  // each line is a call or a return
+  std::optional<bool> has_halves_;             // each line is a call or a return
   std::optional<bool> has_times_;
   bool has_outcomes_ = false;
   std::vector<OperationId> untold_;  // operations that returned with no stated outcome

@@ -11,7 +11,7 @@
 
 #include "checkers/formats/function_renaming.hpp"
 #include "checkers/formats/line_scanner.hpp"
-#include "checkers/history/told_names.hpp"
+#include "checkers/history/field_names.hpp"
 
 namespace ordeal::checkers {
 namespace {

@@ -62,15 +62,15 @@ struct CobraLayout {
   }
 
   bool has_times = false;
-  std::size_t end = 0;  // offset after the last record
+  std::size_t end = 0;           // offset after the last record
   std::int64_t transaction = 0;  // most recently started
   bool is_open = false;
 };
 
 std::string hex(std::int64_t number) {
   std::array<char, 16> buffer{};
-  const auto end =
-      std::to_chars(buffer.data(), buffer.data() + buffer.size(), static_cast<std::uint64_t>(number), 16);
+  const auto end = std::to_chars(buffer.data(), buffer.data() + buffer.size(),
+                                 static_cast<std::uint64_t>(number), 16);
   return joined({"0x", {buffer.data(), end.ptr}});
 }
 

@@ -104,9 +104,9 @@ class DbcopReader {
   [[noreturn]] void refuse_cut(std::string_view whole) const {
     std::string suspects;
     for (const Count& count : counts_) {
-      suspects +=
-          joined({suspects.empty() ? ", or a number is wrong: " : ", ", std::to_string(count.reported),
-                  " ", count.things, " (byte ", std::to_string(count.byte), ")"});
+      suspects += joined({suspects.empty() ? ", or a number is wrong: " : ", ",
+                          std::to_string(count.reported), " ", count.things, " (byte ",
+                          std::to_string(count.byte), ")"});
     }
     refuse_byte(bytes_.offset() + bytes_.window().size(),
                 {"the file ends inside of ", whole, ": it was cut off", suspects});

@@ -9,7 +9,7 @@
 #include <string>
 
 #include "checkers/formats/jepsen_events.hpp"
-#include "checkers/history/told_names.hpp"
+#include "checkers/history/field_names.hpp"
 
 namespace ordeal::checkers {
 namespace {
@@ -108,7 +108,8 @@ class EdnReader {
     const auto row = std::ranges::find(kEventMembers, name, &EventMember::name);
     if (row != std::end(kEventMembers)) return usual.member = *row;
     const FieldName field_id = field_named(name);
-    const MemberKind kind = field_id.field_id == OperationField::kTime ? MemberKind::kOtherTime : MemberKind::kOther;
+    const MemberKind kind =
+        field_id.field_id == OperationField::kTime ? MemberKind::kOtherTime : MemberKind::kOther;
     return usual.member = {{}, kind, nullptr, field_id.unit};
   }
 
@@ -157,7 +158,7 @@ class EdnReader {
   JepsenEvents events_;
   Forms forms_{events_.builder.values()};
   EdnScanner scanner_;
-  bool is_first_ = true;  // no event has been read yet
+  bool is_first_ = true;              // no event has been read yet
   std::array<UsualMember, 8> usual_;  // members of the previous event, by position
 };
 

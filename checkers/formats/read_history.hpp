@@ -11,7 +11,7 @@
 
 #include "checkers/formats/byte_source.hpp"
 #include "checkers/history/history.hpp"
-#include "checkers/models/semantics.hpp"
+#include "checkers/options/semantics.hpp"
 
 namespace ordeal::checkers {
 
@@ -42,12 +42,12 @@ struct FaultNote {
 // with a malformed line is not checked at all.
 struct HistoryFile {
   std::optional<History> history;
-  ReadError error;  // set if `history` is empty
+  ReadError error;     // set if `history` is empty
   std::string format;  // name of the format used
   // The conventions of the projects that use this format (meaning of fail, nil reads and so on).
   // Users may override them.
   Semantics semantics;
-  std::string header;  // verbatim header line, if the format has one
+  std::string header;                  // verbatim header line, if the format has one
   std::vector<FaultNote> faults = {};  // in order, if the format records faults
 };
 

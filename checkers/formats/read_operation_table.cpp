@@ -42,7 +42,8 @@ struct TableHeader {
     if (const std::size_t at = line.find_first_of(",;\t"); at != line.npos) separator = line[at];
     for (const Cell& cell : cells_of(line, separator)) {
       const OperationField field_id = columns.emplace_back(field_named(cell.text)).field_id;
-      has_function_column = has_function_column || field_id == OperationField::kFunction || field_id == OperationField::kType;
+      has_function_column = has_function_column || field_id == OperationField::kFunction ||
+                            field_id == OperationField::kType;
       if (field_id != OperationField::kNothing) ++known;
     }
   }
@@ -98,13 +99,16 @@ std::optional<TrailingToken> read_operation_table(ByteSource& bytes, OperationLi
     ParsedOperation& operation = operations.begin(line.place(0));
     for (std::size_t i = 0; i < cells.size(); ++i) {
       const Place place = line.place(cells[i].start);
-      operation.set_field(header->columns[i], value_of(cells[i], place, scanner, {operations.values()}),
-                     place);
+      operation.set_field(header->columns[i],
+                          value_of(cells[i], place, scanner, {operations.values()}), place);
     }
     // The last cell of an unterminated line may be a truncated time or value.
-    const OperationField last = line.is_unterminated() ? header->columns.back().field_id : OperationField::kNothing;
-    if (last == OperationField::kReturn || last == OperationField::kDuration) operations.expect_cut_time();
-    if ((last == OperationField::kInput || last == OperationField::kOutput || last == OperationField::kValue) &&
+    const OperationField last =
+        line.is_unterminated() ? header->columns.back().field_id : OperationField::kNothing;
+    if (last == OperationField::kReturn || last == OperationField::kDuration)
+      operations.expect_cut_time();
+    if ((last == OperationField::kInput || last == OperationField::kOutput ||
+         last == OperationField::kValue) &&
         !operation.member(last).value.is_list()) {
       last_word = {line.place(cells.back().start), Value::nil(), operation.member(last).value};
     }

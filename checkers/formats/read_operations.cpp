@@ -78,7 +78,7 @@ class OperationFiles : public LogFiles {
 
   OperationLines operations_;
   Forms forms_{operations_.values()};
-  std::vector<Value> names_;  // member names seen in this object
+  std::vector<Value> names_;             // member names seen in this object
   std::map<Value, FieldName> meanings_;  // cache of field_named()
   std::optional<TrailingToken> last_word_;
 };
@@ -116,15 +116,19 @@ bool looks_like_operation_objects(std::string_view beginning) {
     const OperationField field_id = all.emplace_back(field_named(name).field_id);
     value.take_while([](char c) { return c == '"' || c == ':' || is_blank(c); });
     has_event_type |= name == "type" && event_type_of(value.take_until("\""));
-    has_other_words |=
-        (field_id == OperationField::kClient && name != "process") || (field_id == OperationField::kFunction && name != "f");
+    has_other_words |= (field_id == OperationField::kClient && name != "process") ||
+                       (field_id == OperationField::kFunction && name != "f");
     has_value |= name == "value";
   }
-  const auto tells = [&](OperationField field_id) { return std::ranges::find(all, field_id) != all.end(); };
+  const auto tells = [&](OperationField field_id) {
+    return std::ranges::find(all, field_id) != all.end();
+  };
   if (tells(OperationField::kCall) || tells(OperationField::kReturn))
     return tells(OperationField::kFunction) || tells(OperationField::kInput);
-  const bool has_other_value = (tells(OperationField::kInput) || tells(OperationField::kOutput)) && !has_value;
-  return tells(OperationField::kFunction) && (!has_event_type || has_other_words || has_other_value);
+  const bool has_other_value =
+      (tells(OperationField::kInput) || tells(OperationField::kOutput)) && !has_value;
+  return tells(OperationField::kFunction) &&
+         (!has_event_type || has_other_words || has_other_value);
 }
 
 }  // namespace

@@ -15,9 +15,11 @@
 namespace ordeal::checkers {
 namespace {
 
-constexpr OperationField kPolyLinOrder[] = {OperationField::kFunction, OperationField::kValue, OperationField::kCall, OperationField::kReturn};
-constexpr OperationField kFptlinOrder[] = {OperationField::kClient, OperationField::kCall, OperationField::kReturn, OperationField::kFunction,
-                                 OperationField::kValue};
+constexpr OperationField kPolyLinOrder[] = {OperationField::kFunction, OperationField::kValue,
+                                            OperationField::kCall, OperationField::kReturn};
+constexpr OperationField kFptlinOrder[] = {OperationField::kClient, OperationField::kCall,
+                                           OperationField::kReturn, OperationField::kFunction,
+                                           OperationField::kValue};
 
 Value read_polylin_word(LineScanner& line, OperationField field_id, ValuePool& pool) {
   const std::size_t start = line.at();
@@ -31,7 +33,8 @@ Value read_polylin_word(LineScanner& line, OperationField field_id, ValuePool& p
   if (!number)
     line.refuse_at(start,
                    "expected a whole number: an operation is a line `METHOD VALUE START END`");
-  return field_id == OperationField::kValue && number == -1 ? Value::nil() : Value::integer(*number);
+  return field_id == OperationField::kValue && number == -1 ? Value::nil()
+                                                            : Value::integer(*number);
 }
 
 }  // namespace
@@ -55,7 +58,8 @@ HistoryFile read_polylin(ByteSource& bytes) {
     for (const OperationField field_id :
          is_digit(line.peek()) ? kFptlinOrder : std::span<const OperationField>(kPolyLinOrder)) {
       const Place place = line.place(line.at());
-      operation.set_field({field_id}, read_polylin_word(line, field_id, operations.values()), place);
+      operation.set_field({field_id}, read_polylin_word(line, field_id, operations.values()),
+                          place);
       line.skip_blanks();
     }
     line.expect_end();

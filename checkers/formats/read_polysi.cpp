@@ -13,7 +13,7 @@ namespace ordeal::checkers {
 namespace {
 
 struct PolysiSession {
-  ValueIndex begun;  // the session's transactions; the last is open
+  ValueIndex begun;          // the session's transactions; the last is open
   std::vector<Value> parts;  // micro-operations of the open transaction
 };
 

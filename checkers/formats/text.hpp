@@ -31,7 +31,7 @@ struct ShortNumber {
 
   const char* end;
   std::int64_t number;  // valid only if is_plain
-  bool is_plain;  // 1 to 18 digits (cannot overflow) and no leading 0
+  bool is_plain;        // 1 to 18 digits (cannot overflow) and no leading 0
 };
 
 // A left-to-right cursor over a string. A take...() method that finds no match leaves the cursor

@@ -41,8 +41,8 @@ class GrowingClosure {
   const std::uint64_t* row(NodeId node) const { return leads_.data() + node * width_; }
   void join(NodeId from, NodeId to);
 
-  std::size_t width_;  // words per row
-  std::vector<std::uint64_t> leads_;  // per node: bit set of reachable nodes, including itself
+  std::size_t width_;                     // words per row
+  std::vector<std::uint64_t> leads_;      // per node: bit set of reachable nodes, including itself
   std::vector<std::vector<Link>> links_;  // outgoing edges per node
 };
 

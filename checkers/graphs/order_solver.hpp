@@ -7,8 +7,8 @@
 #include <utility>
 #include <vector>
 
+#include "checkers/core/stop.hpp"
 #include "checkers/graphs/digraph.hpp"
-#include "checkers/stop.hpp"
 
 namespace ordeal::checkers {
 
@@ -101,7 +101,7 @@ class OrderSolver {
   struct Requirement {
     std::vector<Statement> some;
     std::vector<std::uint32_t> learned_from;  // clauses that it was resolved from
-    std::vector<NodeId> known;  // endpoints of the known edges that it depends on
+    std::vector<NodeId> known;                // endpoints of the known edges that it depends on
   };
 
   int value(Statement statement) const {
@@ -132,12 +132,12 @@ class OrderSolver {
   std::vector<std::uint32_t> place_;
   std::uint32_t first_changed_place_ = 0;
   std::vector<std::pair<NodeId, NodeId>> known_;  // until begin()
-  FlatRows<NodeId> known_after_;  // known edges consistent with the initial order
+  FlatRows<NodeId> known_after_;                  // known edges consistent with the initial order
   FlatRows<NodeId> known_before_;
   std::vector<std::vector<Neighbour>> after_;  // all other edges
   std::vector<std::vector<Neighbour>> before_;
   std::vector<std::pair<NodeId, NodeId>> edges_;  // edges in after_, oldest first, for undo
-  std::vector<std::uint32_t> visited_;  // per node: the last search to visit it
+  std::vector<std::uint32_t> visited_;            // per node: the last search to visit it
   std::uint32_t search_ = 0;
   std::vector<Neighbour> came_from_;  // by node
   std::vector<NodeId> forward_;
@@ -148,10 +148,10 @@ class OrderSolver {
   std::unordered_map<std::uint64_t, std::uint32_t> of_pair_;  // lookups only, never iterated
   std::vector<Requirement> requirements_;
   std::vector<std::vector<std::uint32_t>> watched_by_;  // watch lists, by literal
-  std::vector<Statement> decided_;  // the trail, oldest first
+  std::vector<Statement> decided_;                      // the trail, oldest first
   std::size_t followed_ = 0;
   std::vector<std::pair<std::size_t, std::size_t>> level_begins_;  // sizes of decided_, edges_
-  std::vector<bool> is_met_;  // per variable: seen during learn()
+  std::vector<bool> is_met_;       // per variable: seen during learn()
   std::uint32_t broken_ = kKnown;  // the conflicting clause
   bool is_contradictory_ = false;
   std::uint64_t steps_ = 0;

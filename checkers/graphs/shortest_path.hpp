@@ -4,8 +4,8 @@
 #include <span>
 #include <vector>
 
+#include "checkers/core/verdict.hpp"
 #include "checkers/graphs/digraph.hpp"
-#include "checkers/verdict.hpp"
 
 namespace ordeal::checkers {
 

@@ -19,12 +19,12 @@ bool has_timestamps(const History& history) {
 
 std::string invoked_text(const History& history, const Operation& operation) {
   return has_timestamps(history) ? seconds_text(operation.invoked_ns)
-                              : "event " + std::to_string(operation.invoke_event);
+                                 : "event " + std::to_string(operation.invoke_event);
 }
 
 std::string completed_text(const History& history, const Operation& operation) {
   return has_timestamps(history) ? seconds_text(operation.completed_ns)
-                              : "event " + std::to_string(operation.complete_event);
+                                 : "event " + std::to_string(operation.complete_event);
 }
 
 std::string operation_text(const History& history, const Operation& operation) {

@@ -196,7 +196,8 @@ void HistoryBuilder::take_keys_apart(bool (*is_whole)(Function)) {
     operation.key = KeyId{names_->keys.id_of(key)};
     if (is_cas) operation.expected = asked[0];
     operation.input = asked[1];
-    if (const auto reported = pair_in(operation.output); !reported.empty()) operation.output = reported[1];
+    if (const auto reported = pair_in(operation.output); !reported.empty())
+      operation.output = reported[1];
   }
 }
 

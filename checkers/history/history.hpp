@@ -8,7 +8,7 @@
 #include <string_view>
 #include <vector>
 
-#include "checkers/history/operation.hpp"
+#include "checkers/core/operation.hpp"
 
 namespace ordeal::checkers {
 

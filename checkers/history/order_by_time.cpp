@@ -70,7 +70,7 @@ class HistoryBuilder::NewOrder {
     bool is_retired = false;
     std::optional<ProcessId> beside = {};
     std::optional<ProcessId> origin = {};  // the process that this one was split from
-    std::uint64_t names = 0;  // number of processes split from this one
+    std::uint64_t names = 0;               // number of processes split from this one
     bool is_free() const { return open == kNone && !is_retired; }
   };
 

@@ -7,7 +7,7 @@
 #include <set>
 #include <utility>
 
-#include "checkers/history/told_names.hpp"
+#include "checkers/history/field_names.hpp"
 
 namespace ordeal::checkers {
 namespace {
@@ -303,7 +303,7 @@ class SettledWords {
   const ValueIndex& keys_;
   std::vector<std::string> names_;  // by function
   std::vector<bool> is_used_;       // by function
-  std::vector<bool> sums_;  // per operation: returned the new total; may be empty
+  std::vector<bool> sums_;          // per operation: returned the new total; may be empty
 };
 
 }  // namespace

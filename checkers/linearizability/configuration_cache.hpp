@@ -6,7 +6,7 @@
 #include <span>
 #include <vector>
 
-#include "checkers/history/intern_index.hpp"
+#include "checkers/core/intern_index.hpp"
 
 namespace ordeal::checkers {
 
@@ -99,8 +99,8 @@ class ConfigurationCache {
   // A linked list per key of the sets of optional operations used. Empty if there are no optional
   // operations.
   Rows<std::uint32_t> newest_{1};  // per key: list head
-  Rows<std::uint32_t> older_{1};  // per entry: next in the list
-  Rows<std::uint64_t> used_;  // per entry: the set
+  Rows<std::uint32_t> older_{1};   // per entry: next in the list
+  Rows<std::uint64_t> used_;       // per entry: the set
 };
 
 }  // namespace ordeal::checkers

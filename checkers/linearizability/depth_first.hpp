@@ -5,9 +5,9 @@
 #include <utility>
 #include <vector>
 
+#include "checkers/core/stop.hpp"
 #include "checkers/linearizability/configuration_cache.hpp"
 #include "checkers/linearizability/search.hpp"
-#include "checkers/stop.hpp"
 
 namespace ordeal::checkers {
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <string>
 
-#include "checkers/codes.hpp"
+#include "checkers/core/codes.hpp"
 #include "checkers/history/describe.hpp"
 
 namespace ordeal::checkers {

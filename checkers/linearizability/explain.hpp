@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "checkers/history/history.hpp"
-#include "checkers/linearizability/model_row.hpp"
+#include "checkers/linearizability/model_spec.hpp"
 
 namespace ordeal::checkers {
 
@@ -19,7 +19,7 @@ namespace ordeal::checkers {
 // A set of operations on one object that is not linearizable on its own.
 struct ObjectWitness {
   const History& history;
-  SearchTask task;  // the members that participate in the search
+  SearchTask task;                       // the members that participate in the search
   std::span<const OperationId> members;  // ascending; includes failed operations
   // All operations on the object. They affect only wording such as "or something newer", so a
   // witness gets the same code when it is checked on its own.
@@ -88,7 +88,7 @@ using Rule = ObjectExplanation(const ObjectWitness& witness);
 
 // Defined in explain_register.cpp.
 Rule register_pattern;                // see register_refutation.hpp
-Rule each_after_the_other;  // long writes of 1 and 2; reads return 1, 2, 1, 2
+Rule each_after_the_other;            // long writes of 1 and 2; reads return 1, 2, 1, 2
 Rule impossible_read_in_transaction;  // read of an unwritten or overwritten value
 // Defined in explain_text.cpp.
 Rule impossible_text;  // see text_states.hpp; covers every witness that TextStates refutes

@@ -1,7 +1,7 @@
 #include <algorithm>
 #include <map>
 
-#include "checkers/codes.hpp"
+#include "checkers/core/codes.hpp"
 #include "checkers/linearizability/explain.hpp"
 #include "checkers/models/counter.hpp"
 #include "checkers/models/set.hpp"
@@ -30,7 +30,7 @@ class Elements {
     bool may_be_removed = false;
   };
 
-  Ids members;  // participating operations
+  Ids members;       // participating operations
   Ids observers;     // ok reads, and ok takes that returned a value
   Ids sole_sources;  // operations that are their element's only source
   // From this event on, an indeterminate take may have removed any value.

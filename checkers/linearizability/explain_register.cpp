@@ -1,7 +1,7 @@
 #include <algorithm>
 #include <array>
 
-#include "checkers/codes.hpp"
+#include "checkers/core/codes.hpp"
 #include "checkers/linearizability/explain.hpp"
 #include "checkers/linearizability/register_refutation.hpp"
 #include "checkers/linearizability/witness_closure.hpp"

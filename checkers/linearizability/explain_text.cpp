@@ -1,6 +1,6 @@
 #include <algorithm>
 
-#include "checkers/codes.hpp"
+#include "checkers/core/codes.hpp"
 #include "checkers/linearizability/explain.hpp"
 #include "checkers/linearizability/text_states.hpp"
 #include "checkers/models/key_value.hpp"
@@ -123,7 +123,8 @@ class TextReasons {
     std::vector<Position> reported;
     for (const Position end : {a.last_to_begin, a.first_to_end, b.first_to_end, b.last_to_begin}) {
       if (is_initial && end != a.last_to_begin && end != b.first_to_end) continue;
-      if (read_of(end) == kNoOperationId || std::ranges::count(reported, read_of(end)) > 0) continue;
+      if (read_of(end) == kNoOperationId || std::ranges::count(reported, read_of(end)) > 0)
+        continue;
       reasons.push_back(returned(reported.emplace_back(read_of(end))));
     }
     reasons.push_back(

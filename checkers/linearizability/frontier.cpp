@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "checkers/linearizability/model_row.hpp"
+#include "checkers/linearizability/model_spec.hpp"
 
 namespace ordeal::checkers {
 namespace {

@@ -41,7 +41,8 @@ class Frontier {
   std::span<const std::uint64_t> taken() const { return taken_; }
   std::span<const std::uint64_t> used() const { return used_; }
 
-  // Returns the rank in this slot if real-time order allows it to be linearized next, or kNoOperationId.
+  // Returns the rank in this slot if real-time order allows it to be linearized next, or
+  // kNoOperationId.
   std::uint32_t waiting_in(std::uint32_t slot) const {
     return test(taken_, slot) ? kNoOperationId : occupant_[slot];
   }
@@ -66,7 +67,8 @@ class Frontier {
     const EventNumber deadline = is_done() ? kNever : entries_[rank_].completed;
     for (std::uint32_t at = 0; at < earlier_twin_.size(); ++at) {
       if (entries_[required_count_ + at].invoked > deadline) return;
-      const bool waits_for_twin = earlier_twin_[at] != kNoOperationId && !test(used_, earlier_twin_[at]);
+      const bool waits_for_twin =
+          earlier_twin_[at] != kNoOperationId && !test(used_, earlier_twin_[at]);
       if (!test(used_, at) && !waits_for_twin) visit(required_count_ + at);
     }
   }
@@ -103,12 +105,12 @@ class Frontier {
   std::vector<std::uint32_t> arrivals_;
   // per rank: index in arrivals_ of the first operation that it admits
   std::vector<std::uint32_t> arrived_;
-  std::vector<std::uint32_t> slots_;         // by rank
+  std::vector<std::uint32_t> slots_;  // by rank
   // per optional operation: the previous identical one, or kNoOperationId
   std::vector<std::uint32_t> earlier_twin_;
 
-  std::vector<std::uint64_t> taken_;  // per slot: above rank_ and linearized
-  std::vector<std::uint64_t> used_;  // per optional operation: linearized
+  std::vector<std::uint64_t> taken_;     // per slot: above rank_ and linearized
+  std::vector<std::uint64_t> used_;      // per optional operation: linearized
   std::vector<std::uint32_t> occupant_;  // per slot: its rank, which overlaps rank_
   std::uint32_t rank_ = 0;
 };

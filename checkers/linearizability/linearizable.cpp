@@ -5,12 +5,12 @@
 #include <utility>
 #include <vector>
 
-#include "checkers/evidence.hpp"
-#include "checkers/exhaustion.hpp"
 #include "checkers/history/describe.hpp"
+#include "checkers/history/evidence.hpp"
 #include "checkers/linearizability/explain.hpp"
 #include "checkers/linearizability/proof.hpp"
 #include "checkers/linearizability/shrink_witness.hpp"
+#include "checkers/options/exhaustion.hpp"
 
 namespace ordeal::checkers {
 namespace {

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "checkers/history/intern_index.hpp"
+#include "checkers/core/intern_index.hpp"
 #include "checkers/models/model.hpp"
 
 namespace ordeal::checkers {
@@ -35,7 +35,7 @@ class ModelStates {
   std::uint64_t bytes() const { return bytes_ + 3 * index_.bytes(); }
 
  protected:
-  static constexpr std::uint64_t kBytesOfStep = 64;  // approximate bytes copied per step
+  static constexpr std::uint64_t kBytesOfStep = 64;   // approximate bytes copied per step
   static constexpr std::uint64_t kBytesOfBlock = 16;  // approximate overhead per allocation
 
   std::uint64_t steps_ = 0;

@@ -4,7 +4,7 @@
 #include <array>
 #include <vector>
 
-#include "checkers/codes.hpp"
+#include "checkers/core/codes.hpp"
 #include "checkers/models/register.hpp"
 
 namespace ordeal::checkers {
@@ -86,7 +86,7 @@ class RegisterFacts {
     // In invocation order. `completed` holds the running maximum of the completion events.
     std::vector<Participant> writers;
     const Showing* first_sighting = nullptr;  // the first observer to complete
-    std::vector<OperationId> replacers;  // ok cas operations that have replaced this value
+    std::vector<OperationId> replacers;       // ok cas operations that have replaced this value
   };
 
   std::uint32_t value_id(Value value) {

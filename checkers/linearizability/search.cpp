@@ -7,7 +7,7 @@
 
 #include "checkers/linearizability/depth_first.hpp"
 #include "checkers/linearizability/frontier.hpp"
-#include "checkers/linearizability/model_row.hpp"
+#include "checkers/linearizability/model_spec.hpp"
 
 namespace ordeal::checkers {
 namespace {
@@ -124,7 +124,7 @@ class RealTimeSearch {
   std::uint32_t state_ = 0;
   std::vector<Taken> taken_;
   std::vector<Taken> longest_;
-  std::uint32_t deepest_ = 0;  // highest rank reached
+  std::uint32_t deepest_ = 0;          // highest rank reached
   std::vector<std::uint64_t> others_;  // scratch buffer for add_other_choices()
 };
 
@@ -274,8 +274,8 @@ class ProcessOrderSearch {
   std::span<const Operation> operations_;
   std::unique_ptr<ModelStates> states_;
   std::vector<std::vector<Entry>> processes_;  // each process's operations, in order
-  std::vector<std::uint32_t> next_;  // per process: index of its next entry
-  std::vector<std::uint32_t> held_;  // per object: state id
+  std::vector<std::uint32_t> next_;            // per process: index of its next entry
+  std::vector<std::uint32_t> held_;            // per object: state id
   std::uint64_t required_left_ = 0;
   std::vector<std::uint64_t> words_;  // next_ and held_, packed for the cache
   SearchBudget budget_;

@@ -6,10 +6,10 @@
 #include <string_view>
 #include <vector>
 
-#include "checkers/exhaustion.hpp"
+#include "checkers/core/verdict.hpp"
 #include "checkers/history/history.hpp"
-#include "checkers/models/semantics.hpp"
-#include "checkers/verdict.hpp"
+#include "checkers/options/exhaustion.hpp"
+#include "checkers/options/semantics.hpp"
 
 namespace ordeal::checkers {
 

@@ -5,8 +5,8 @@
 #include <optional>
 #include <utility>
 
-#include "checkers/leave_out.hpp"
-#include "checkers/stop.hpp"
+#include "checkers/core/leave_out.hpp"
+#include "checkers/core/stop.hpp"
 
 namespace ordeal::checkers {
 namespace {
@@ -192,7 +192,8 @@ class WitnessShrinker {
     };
     // keep every failed source
     const bool is_specified = !model_.is_written_over && !closure_.takes_part(id);
-    return closure_.is_needed(rest, id) && (is_specified || std::ranges::none_of(rest, is_source_too));
+    return closure_.is_needed(rest, id) &&
+           (is_specified || std::ranges::none_of(rest, is_source_too));
   }
 
   bool is_minimal(const Ids& set) {

@@ -3,8 +3,8 @@
 #include <span>
 #include <vector>
 
-#include "checkers/check_options.hpp"
 #include "checkers/linearizability/witness_closure.hpp"
+#include "checkers/options/check_options.hpp"
 
 namespace ordeal::checkers {
 

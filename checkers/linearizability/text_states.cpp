@@ -62,8 +62,10 @@ void TextStates::follow(std::uint32_t read) {
   ZonePlace place{ZonePlace::kInitialChain, 0, read};
   for (std::size_t at = 0; at < text.size(); at += texts_[state - 1].size()) {
     const std::uint32_t write = write_at(state, std::string_view(text).substr(at));
-    const bool is_put = write != kNoOperationId && task_.operation(write).function == Function::kWrite;
-    if (write == kNoOperationId || (is_put && state != kNothingYet)) return impossible_.push_back(read);
+    const bool is_put =
+        write != kNoOperationId && task_.operation(write).function == Function::kWrite;
+    if (write == kNoOperationId || (is_put && state != kNothingYet))
+      return impossible_.push_back(read);
     const bool is_new = places_[write].shown_by == kNoOperationId;
     if (!is_put && next_[state] != write) {
       if (!is_new || next_[state] != kNoOperationId) {  // conflicts with this or another read
@@ -81,8 +83,8 @@ void TextStates::follow(std::uint32_t read) {
   places_[read] = {place.chain, place.block + 1};
 }
 
-// Returns the write whose string starts `rest`, or kNoOperationId. Tries the known successor of `state`
-// first, which usually matches, before a binary search.
+// Returns the write whose string starts `rest`, or kNoOperationId. Tries the known successor of
+// `state` first, which usually matches, before a binary search.
 std::uint32_t TextStates::write_at(std::uint32_t state, std::string_view rest) const {
   if (next_[state] != kNoOperationId && rest.starts_with(texts_[next_[state]])) return next_[state];
   const auto after = std::ranges::partition_point(

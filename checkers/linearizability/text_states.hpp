@@ -58,10 +58,10 @@ class TextStates {
 
   const SearchTask& task_;
   std::vector<ZonePlace> places_;
-  std::vector<std::string> texts_;  // per position; empty for reads
-  std::vector<bool> is_repeated_;  // per position: another write has the same string
+  std::vector<std::string> texts_;      // per position; empty for reads
+  std::vector<bool> is_repeated_;       // per position: another write has the same string
   std::vector<std::uint32_t> by_text_;  // writes, sorted by string
-  std::vector<std::uint32_t> next_;  // per state: the append observed to follow it
+  std::vector<std::uint32_t> next_;     // per state: the append observed to follow it
   std::vector<std::uint32_t> impossible_;
   bool has_all_reads_ = true;
 };

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "checkers/history/history.hpp"
-#include "checkers/linearizability/model_row.hpp"
+#include "checkers/linearizability/model_spec.hpp"
 
 namespace ordeal::checkers {
 
@@ -47,8 +47,8 @@ class WitnessClosure {
   // Returns the operations that may have supplied the value `need` to `observer`.
   Ids sources(OperationId observer, const Uses::Name& need) const;
   // overwriter() returns the last-invoked write to register `place` that certainly took effect
-  // before `observer` was invoked, or kNoOperationId. is_overwritten() returns true if `by` certainly took
-  // effect after `writer`.
+  // before `observer` was invoked, or kNoOperationId. is_overwritten() returns true if `by`
+  // certainly took effect after `writer`.
   OperationId overwriter(OperationId observer, Value place) const;
   bool is_overwritten(OperationId writer, OperationId by) const;
 
@@ -72,8 +72,8 @@ class WitnessClosure {
   const Semantics& semantics_;
   bool keeps_time_;
   std::map<OperationId, Value> held_;  // per lock operation: index of its critical section
-  std::vector<Change> changes_;  // sorted; includes failed operations
-  std::vector<Change> by_place_;  // the same without values, for overwritten models
+  std::vector<Change> changes_;        // sorted; includes failed operations
+  std::vector<Change> by_place_;       // the same without values, for overwritten models
   // Computed lazily.
   mutable std::map<OperationId, Uses> uses_;
   mutable std::vector<std::pair<std::string, Value>> written_texts_;  // sorted

@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "checkers/history/history.hpp"
-#include "checkers/models/semantics.hpp"
+#include "checkers/options/semantics.hpp"
 
 namespace ordeal::checkers {
 

@@ -4,7 +4,7 @@
 #include <string>
 #include <string_view>
 
-#include "checkers/history/value.hpp"
+#include "checkers/core/value.hpp"
 
 namespace ordeal::checkers {
 

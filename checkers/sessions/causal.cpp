@@ -7,11 +7,11 @@
 #include <algorithm>
 #include <tuple>
 
+#include "checkers/core/stop.hpp"
 #include "checkers/graphs/components.hpp"
 #include "checkers/graphs/session_clocks.hpp"
 #include "checkers/sessions/deciders.hpp"
 #include "checkers/sessions/forced_order.hpp"
-#include "checkers/stop.hpp"
 
 namespace ordeal::checkers {
 namespace {

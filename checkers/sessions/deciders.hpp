@@ -4,7 +4,7 @@
 #include <optional>
 #include <string_view>
 
-#include "checkers/occurrence.hpp"
+#include "checkers/history/occurrence.hpp"
 #include "checkers/sessions/session_table.hpp"
 #include "checkers/sessions/sessions.hpp"
 #include "checkers/verify/certificate.hpp"
@@ -21,7 +21,7 @@ struct SessionQuestion;
 struct SessionAnswer {
   std::optional<Occurrence> violation = {};
   bool is_undecided = false;  // the step budget ran out
-  std::uint64_t steps = 0;  // steps used beyond one visit to each node
+  std::uint64_t steps = 0;    // steps used beyond one visit to each node
   // Set if the model holds and `options.keep_order` is true, unless the certificate would be too
   // long.
   std::optional<Certificate> proof = {};

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "checkers/codes.hpp"
+#include "checkers/core/codes.hpp"
 #include "checkers/graphs/components.hpp"
 #include "checkers/graphs/shortest_path.hpp"
 
@@ -32,12 +32,14 @@ Path short_cycle(const Digraph& graph) {
   return merged(shortest_cycle(graph, edges_on_cycles(graph, kAllEdges, others), {}));
 }
 
-// Appends `reason`, the dependency that it describes and the dependency's two operations to `explained`.
-void report_finding(const SessionTable& table, NodeId from, NodeId to, Dependency kind, std::string reason,
-          Occurrence& explained) {
+// Appends `reason`, the dependency that it describes and the dependency's two operations to
+// `explained`.
+void report_finding(const SessionTable& table, NodeId from, NodeId to, Dependency kind,
+                    std::string reason, Occurrence& explained) {
   const DependencyStep step = {table.node(from).id, table.node(to).id, kind};
   const std::string key = table.history().key_text(KeyId{table.node(to).key});
-  explained.steps.push_back({explained.reasons.size(), step, kind == Dependency::kProcess ? "" : key});
+  explained.steps.push_back(
+      {explained.reasons.size(), step, kind == Dependency::kProcess ? "" : key});
   explained.reasons.push_back(std::move(reason));
   explained.operations.insert(explained.operations.end(), {step.from, step.to});
 }
@@ -47,10 +49,12 @@ void report_finding(const SessionTable& table, NodeId from, NodeId to, Dependenc
 void explain_cause(const SessionTable& table, const PathStep& step, Occurrence& explained) {
   const auto [from, to, kind] = step;
   if (kind == EdgeKind::kWr) {
-    report_finding(table, from, to, Dependency::kWr, table.opening(to) + " saw " + table.ending(from), explained);
+    report_finding(table, from, to, Dependency::kWr,
+                   table.opening(to) + " saw " + table.ending(from), explained);
   } else if (table.node(from).id != table.node(to).id) {
     report_finding(table, from, to, Dependency::kProcess,
-         "After " + table.inside(from) + " its process went on with " + table.ending(to), explained);
+                   "After " + table.inside(from) + " its process went on with " + table.ending(to),
+                   explained);
   }
 }
 
@@ -84,24 +88,25 @@ Occurrence explain_causal_cycle(const SessionTable& table, const Digraph& causes
 }
 
 Occurrence explain_overwritten_read(const SessionTable& table, const Digraph& causes,
-                                 const ForcedEdge& edge) {
+                                    const ForcedEdge& edge) {
   const bool is_initial = edge.later == kNoNode;
-  Occurrence explained{is_initial ? kInitialAfterWrite : kOverwrittenRead, {table.node(edge.read).id}};
+  Occurrence explained{is_initial ? kInitialAfterWrite : kOverwrittenRead,
+                       {table.node(edge.read).id}};
   for (const Path& path : {is_initial ? Path() : path_between(causes, edge.later, edge.earlier),
                            path_between(causes, edge.earlier, edge.read)}) {
     for (const PathStep& step : path) explain_cause(table, step, explained);
   }
   report_finding(table, edge.read, edge.earlier, Dependency::kRw,
-       "So " + table.inside(edge.read) + " depends on " + table.inside(edge.earlier) +
-           (is_initial ? " and saw the initial value."
-                       : ", which overwrote what it saw, " + table.ending(edge.later)),
-       explained);
+                 "So " + table.inside(edge.read) + " depends on " + table.inside(edge.earlier) +
+                     (is_initial ? " and saw the initial value."
+                                 : ", which overwrote what it saw, " + table.ending(edge.later)),
+                 explained);
   return explained;
 }
 
 Occurrence explain_forced_cycle(const SessionTable& table, const std::vector<Edge>& edges,
-                             std::span<const ForcedEdge> forced, bool is_nested,
-                             Occurrence opening) {
+                                std::span<const ForcedEdge> forced, bool is_nested,
+                                Occurrence opening) {
   if (is_nested) forced = first_contradiction(table, edges, forced);
   const auto path_to_read = [&](const ForcedEdge* edge) {
     const auto before = std::span(forced.data(), is_nested ? edge : forced.data());
@@ -116,9 +121,10 @@ Occurrence explain_forced_cycle(const SessionTable& table, const std::vector<Edg
     if (std::ranges::find(used, edge) != used.end()) return;
     used.push_back(edge);
     report_finding(table, step.from, step.to, Dependency::kWw,
-         table.opening(step.from) + " had to come before " + table.inside(step.to) + ", because " +
-             table.inside(edge->read) + " came after the former and saw the latter.",
-         explained);
+                   table.opening(step.from) + " had to come before " + table.inside(step.to) +
+                       ", because " + table.inside(edge->read) +
+                       " came after the former and saw the latter.",
+                   explained);
   };
   const ForcedEdge* initial =
       !forced.empty() && forced.back().later == kNoNode ? &forced.back() : nullptr;
@@ -137,10 +143,12 @@ Occurrence explain_forced_cycle(const SessionTable& table, const std::vector<Edg
       if (step.kind == EdgeKind::kWw) explain_forced(step);
     }
   }
-  if (culprit != kNoNode) explained.operations.insert(explained.operations.begin(), table.node(culprit).id);
+  if (culprit != kNoNode)
+    explained.operations.insert(explained.operations.begin(), table.node(culprit).id);
   if (initial) {
     report_finding(table, initial->read, initial->earlier, Dependency::kRw,
-         table.opening(initial->read) + " came after a write of its key all the same.", explained);
+                   table.opening(initial->read) + " came after a write of its key all the same.",
+                   explained);
   } else {
     explained.reasons.emplace_back(
         "With who read from whom, that is a circle: no order of the writes fits.");

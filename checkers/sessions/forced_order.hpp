@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "checkers/occurrence.hpp"
+#include "checkers/history/occurrence.hpp"
 #include "checkers/sessions/session_table.hpp"
 
 namespace ordeal::checkers {
@@ -34,7 +34,7 @@ Occurrence explain_causal_cycle(const SessionTable& table, const Digraph& causes
 // Returns an explanation of a read whose source was overwritten in the read's causal past.
 // REQUIRES: `edge.later` causally precedes `edge.earlier`, or is the initial value.
 Occurrence explain_overwritten_read(const SessionTable& table, const Digraph& causes,
-                                 const ForcedEdge& edge);
+                                    const ForcedEdge& edge);
 
 // Returns `opening`, extended with an explanation of why no order respects both `edges` and
 // `forced`. If `is_nested` is true, the path that justifies a forced edge (from its write to its
@@ -42,7 +42,7 @@ Occurrence explain_overwritten_read(const SessionTable& table, const Digraph& ca
 // REQUIRES: either the last forced edge, and no other, leads to the initial value, or the edges
 // form a cycle.
 Occurrence explain_forced_cycle(const SessionTable& table, const std::vector<Edge>& edges,
-                             std::span<const ForcedEdge> forced, bool is_nested,
-                             Occurrence opening);
+                                std::span<const ForcedEdge> forced, bool is_nested,
+                                Occurrence opening);
 
 }  // namespace ordeal::checkers

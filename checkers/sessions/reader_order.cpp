@@ -4,10 +4,10 @@
 #include <algorithm>
 #include <utility>
 
+#include "checkers/core/stop.hpp"
 #include "checkers/graphs/components.hpp"
 #include "checkers/sessions/deciders.hpp"
 #include "checkers/sessions/forced_order.hpp"
-#include "checkers/stop.hpp"
 
 namespace ordeal::checkers {
 namespace {
@@ -56,7 +56,7 @@ class ReaderOrder {
 
  private:
   struct Key {
-    NodeId read = kNoNode;  // a placed read whose source is not placed yet
+    NodeId read = kNoNode;        // a placed read whose source is not placed yet
     std::vector<NodeId> waiting;  // other writes, blocked until that source is placed
   };
 
@@ -121,7 +121,7 @@ class ReaderOrder {
   bool is_pram_;
   std::vector<std::uint32_t> successors_;  // by node: number of unplaced successors
   std::vector<Key> keys_;
-  std::vector<NodeId> ready_;  // nodes whose successors are all placed
+  std::vector<NodeId> ready_;   // nodes whose successors are all placed
   NodeId next_read_ = kNoNode;  // the reader's read whose successors are all placed, if any
   std::vector<OperationId> placed_;
   std::vector<ForcedEdge> forced_;

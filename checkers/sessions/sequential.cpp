@@ -93,7 +93,7 @@ class AsTransactions {
   const Semantics& semantics_;
   HistoryBuilder builder_;
   std::map<std::pair<KeyId, Value>, std::size_t> writers_;  // number of writes per key and value
-  std::map<Value, Value> initial_values_;  // by key
+  std::map<Value, Value> initial_values_;                   // by key
 };
 
 }  // namespace

@@ -7,13 +7,13 @@
 #include <utility>
 #include <vector>
 
-#include "checkers/codes.hpp"
-#include "checkers/evidence.hpp"
-#include "checkers/exhaustion.hpp"
+#include "checkers/core/codes.hpp"
 #include "checkers/history/describe.hpp"
+#include "checkers/history/evidence.hpp"
 #include "checkers/linearizability/linearizable.hpp"
 #include "checkers/linearizability/proof.hpp"
 #include "checkers/linearizability/shrink_witness.hpp"
+#include "checkers/options/exhaustion.hpp"
 #include "checkers/sessions/sessions.hpp"
 
 namespace ordeal::checkers {
@@ -47,10 +47,10 @@ class SequentialObjects {
  private:
   using Ids = std::vector<OperationId>;
 
-  static constexpr std::uint64_t kStepsEach = 200;  // per operation, for the linearization
+  static constexpr std::uint64_t kStepsEach = 200;        // per operation, for the linearization
   static constexpr std::uint64_t kStepsPerTry = 200'000;  // per small sub-history
-  static constexpr std::uint64_t kFewSteps = 16;  // per operation of a small sub-history
-  static constexpr std::size_t kSmallMax = 1'000;  // operations in a small sub-history
+  static constexpr std::uint64_t kFewSteps = 16;          // per operation of a small sub-history
+  static constexpr std::size_t kSmallMax = 1'000;         // operations in a small sub-history
   // Longer histories skip most of the search for small sub-histories.
   static constexpr std::size_t kUnitsMax = 10'000;
   static constexpr std::size_t kDescribedMax = 12;  // operations listed in one sentence
@@ -88,7 +88,7 @@ class SequentialObjects {
     if (fails(check_linearizable(history_, quick, model_).witness)) return true;
     if (all_.size() > kUnitsMax) return false;
     if (model_.reports_uses && (std::ranges::any_of(by_process_and_key(), fails_soon) ||
-                              std::ranges::any_of(closure.units_of(all_), fails_alone))) {
+                                std::ranges::any_of(closure.units_of(all_), fails_alone))) {
       return true;
     }
     return std::ranges::any_of(history_.by_key(), fails);

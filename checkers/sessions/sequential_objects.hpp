@@ -1,9 +1,9 @@
 #pragma once
 
-#include "checkers/check_options.hpp"
+#include "checkers/core/verdict.hpp"
 #include "checkers/history/history.hpp"
-#include "checkers/linearizability/model_row.hpp"
-#include "checkers/verdict.hpp"
+#include "checkers/linearizability/model_spec.hpp"
+#include "checkers/options/check_options.hpp"
 
 namespace ordeal::checkers {
 

@@ -6,14 +6,14 @@
 
 #include "checkers/graphs/digraph.hpp"
 #include "checkers/history/history.hpp"
-#include "checkers/models/semantics.hpp"
+#include "checkers/options/semantics.hpp"
 
 namespace ordeal::checkers {
 
 // The source of a read is the write that it observed. These sentinels stand for sources that are
 // not operations of the history. `kInitialSource` is the initial value.
 inline constexpr OperationId kInitialSource = kNoNode;
-inline constexpr OperationId kUntoldSource = kNoNode - 1;  // a write, or an uninformative read
+inline constexpr OperationId kUntoldSource = kNoNode - 1;   // a write, or an uninformative read
 inline constexpr OperationId kMissingSource = kNoNode - 2;  // no operation can have written it
 
 // An operation of a history or sub-history, with the write that it is assumed to have read from.
@@ -80,7 +80,7 @@ class SessionSources {
   Semantics semantics_;
   std::string refusal_;
   std::vector<Written> written_;  // sorted; writes that may have taken effect
-  std::vector<Written> failed_;  // sorted
+  std::vector<Written> failed_;   // sorted
   std::vector<SessionMember> whole_;
   std::vector<bool> is_ambiguous_;  // by operation
   bool are_ambiguous_ = false;

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "checkers/history/describe.hpp"
-#include "checkers/occurrence.hpp"
+#include "checkers/history/occurrence.hpp"
 
 namespace ordeal::checkers {
 

@@ -3,21 +3,21 @@
 #include <algorithm>
 #include <memory>
 
-#include "checkers/codes.hpp"
-#include "checkers/evidence.hpp"
+#include "checkers/core/codes.hpp"
+#include "checkers/core/leave_out.hpp"
+#include "checkers/core/stop.hpp"
 #include "checkers/graphs/components.hpp"
-#include "checkers/leave_out.hpp"
+#include "checkers/history/evidence.hpp"
 #include "checkers/linearizability/linearizable.hpp"
-#include "checkers/linearizability/model_row.hpp"
+#include "checkers/linearizability/model_spec.hpp"
 #include "checkers/sessions/forced_order.hpp"
 #include "checkers/sessions/sequential_objects.hpp"
 #include "checkers/sessions/source_search.hpp"
-#include "checkers/stop.hpp"
 
 namespace ordeal::checkers {
 namespace {
 
-constexpr std::uint64_t kSmallerPartsMax = 2000;  // limit on attempts to shrink a witness
+constexpr std::uint64_t kSmallerPartsMax = 2000;    // limit on attempts to shrink a witness
 constexpr std::uint64_t kStepsPerPart = 2'000'000;  // a longer attempt counts as failed
 constexpr std::uint64_t kStepsOfAllParts = 100'000'000;
 constexpr std::uint64_t kMemoryPerPart = std::uint64_t{1} << 26;

@@ -4,17 +4,17 @@
 #include <map>
 #include <numeric>
 
-#include "checkers/codes.hpp"
+#include "checkers/core/codes.hpp"
+#include "checkers/core/leave_out.hpp"
+#include "checkers/core/stop.hpp"
 #include "checkers/graphs/order_solver.hpp"
 #include "checkers/history/describe.hpp"
-#include "checkers/leave_out.hpp"
-#include "checkers/stop.hpp"
 
 namespace ordeal::checkers {
 namespace {
 
 constexpr std::uint64_t kStepsOfLook = 8;  // steps charged per operation visited
-constexpr std::size_t kShrunkMax = 64;  // larger violations become clauses unshrunk
+constexpr std::size_t kShrunkMax = 64;     // larger violations become clauses unshrunk
 constexpr std::size_t kCasesShown = 8;
 
 // Explains a read of a value that no operation can have written, which violates every model.
@@ -211,8 +211,8 @@ class SourceCases {
     for (const SessionMember& member : members_) explained.operations.push_back(member.id);
     explained.reasons.insert(explained.reasons.end(), reasons_.begin(), reasons_.end());
     if (cases_ <= kCasesShown) return explained;
-    explained.reasons.push_back("So it goes in the other " + count_text(cases_ - kCasesShown, "case") +
-                           ", too.");
+    explained.reasons.push_back("So it goes in the other " +
+                                count_text(cases_ - kCasesShown, "case") + ", too.");
     return explained;
   }
 
@@ -271,9 +271,9 @@ class SourceCases {
   const SessionQuestion& question_;
   std::vector<std::uint32_t> ambiguous_;
   std::vector<OperationId> introduced_;  // reads whose candidates have been listed
-  std::vector<std::string> opening_;  // one sentence per read in `introduced_`
-  std::vector<std::string> reasons_;  // explanations of the cases
-  Occurrence first_;  // the violation of the first case
+  std::vector<std::string> opening_;     // one sentence per read in `introduced_`
+  std::vector<std::string> reasons_;     // explanations of the cases
+  Occurrence first_;                     // the violation of the first case
   std::size_t cases_ = 0;
   std::uint64_t steps_ = 0;
 };
@@ -286,8 +286,8 @@ SourceOutcome search_sources(const SessionSources& sources, std::vector<SessionM
 }
 
 std::optional<Occurrence> explain_source_cases(const SessionSources& sources,
-                                            std::vector<SessionMember> members,
-                                            const SessionQuestion& question) {
+                                               std::vector<SessionMember> members,
+                                               const SessionQuestion& question) {
   return SourceCases(sources, std::move(members), question).run();
 }
 

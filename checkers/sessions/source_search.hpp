@@ -3,7 +3,7 @@
 #include <optional>
 #include <vector>
 
-#include "checkers/exhaustion.hpp"
+#include "checkers/options/exhaustion.hpp"
 #include "checkers/sessions/deciders.hpp"
 
 namespace ordeal::checkers {
@@ -31,7 +31,7 @@ SourceOutcome search_sources(const SessionSources& sources, std::vector<SessionM
 // explanation is a case analysis: one case per possible source of a read, each with the resulting
 // violation. Returns nullopt if some case has no violation or the step budget runs out.
 std::optional<Occurrence> explain_source_cases(const SessionSources& sources,
-                                            std::vector<SessionMember> members,
-                                            const SessionQuestion& question);
+                                               std::vector<SessionMember> members,
+                                               const SessionQuestion& question);
 
 }  // namespace ordeal::checkers

@@ -100,8 +100,8 @@ class LateAdds {
   bool has_add_results_ = false;
   std::vector<bool> is_placed_;
   std::vector<std::uint32_t> add_of_count_;  // by count: the add whose result implies it
-  std::vector<std::uint32_t> first_read_;  // by count: head of the list of waiting reads
-  std::vector<std::uint32_t> next_read_;  // by position: next read in that list
+  std::vector<std::uint32_t> first_read_;    // by count: head of the list of waiting reads
+  std::vector<std::uint32_t> next_read_;     // by position: next read in that list
   std::priority_queue<std::uint64_t, std::vector<std::uint64_t>, std::greater<>> untold_adds_;
   std::uint32_t arrived_ = 0;
   std::uint32_t count_ = 0;

@@ -3,7 +3,7 @@
 #include <numeric>
 #include <vector>
 
-#include "checkers/linearizability/model_row.hpp"
+#include "checkers/linearizability/model_spec.hpp"
 #include "checkers/linearizability/text_states.hpp"
 #include "checkers/linearizability/zones.hpp"
 #include "checkers/models/set.hpp"
@@ -19,7 +19,10 @@ namespace {
 class GrowingChain {
  public:
   GrowingChain(const SearchTask& task, bool is_list)
-      : task_(task), is_list_(is_list), places_(task.size()), seen_by_(task.size(), kNoOperationId) {}
+      : task_(task),
+        is_list_(is_list),
+        places_(task.size()),
+        seen_by_(task.size(), kNoOperationId) {}
 
   std::optional<SearchOutcome> decide() {
     std::vector<std::uint64_t> reads;  // (size, position) pairs

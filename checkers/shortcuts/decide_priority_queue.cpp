@@ -86,7 +86,8 @@ class RepeatedValues {
   std::optional<SearchOutcome> decide() {
     const std::span<const Span> in_doubt = traffic_.takes_in_doubt;
     for (const std::span<const Span> eager : {in_doubt.first(0), in_doubt}) {
-      for (const PairingStrategy manner : {PairingStrategy::kPutSooner, PairingStrategy::kTakeLater}) {
+      for (const PairingStrategy manner :
+           {PairingStrategy::kPutSooner, PairingStrategy::kTakeLater}) {
         SearchOutcome outcome = decide_with(eager, manner, traffic_.never);
         if (outcome.verdict == Verdict::kValid || (in_doubt.empty() && !has_guessed_))
           return outcome;
@@ -103,7 +104,8 @@ class RepeatedValues {
     std::vector<Span> takes;
   };
 
-  SearchOutcome decide_with(std::span<const Span> eager, PairingStrategy manner, Moment cleared_from) {
+  SearchOutcome decide_with(std::span<const Span> eager, PairingStrategy manner,
+                            Moment cleared_from) {
     SmallestFirst order(traffic_, cleared_from);
     std::vector<OperationId> so_far;  // one operation per value; the witness adds the rest
     for (const auto& [value, its] : values_) {

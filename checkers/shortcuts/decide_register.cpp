@@ -19,7 +19,8 @@ class RegisterChains {
   std::optional<SearchOutcome> decide() {
     if (!number_values() || !keep_what_was_seen()) return std::nullopt;
     for (std::uint32_t cas = 0; cas < task_.size(); ++cas) {
-      if (!is_kept(cas) || seen_[cas] == kNoOperationId || written_[cas] == kNoOperationId) continue;
+      if (!is_kept(cas) || seen_[cas] == kNoOperationId || written_[cas] == kNoOperationId)
+        continue;
       const std::uint32_t rival = std::exchange(values_[seen_[cas]].replacer, cas);
       if (rival != kNoOperationId) return refuted_at(task_, places_, std::array{rival, cas});
     }
@@ -50,7 +51,8 @@ class RegisterChains {
   };
 
   bool is_kept(std::uint32_t position) const {
-    return task_.participants[position].is_required() || places_[position].shown_by != kNoOperationId;
+    return task_.participants[position].is_required() ||
+           places_[position].shown_by != kNoOperationId;
   }
 
   // Assigns ids to the values and finds their writers. Returns false if a failed cas counts as
@@ -64,7 +66,8 @@ class RegisterChains {
       if (model.is_evidence(operation)) return false;
       const auto seen = model.observed(operation);
       seen_.push_back(seen ? numbers.id_of(*seen) : kNoOperationId);
-      written_.push_back(model.is_read_only(operation) ? kNoOperationId : numbers.id_of(operation.input));
+      written_.push_back(model.is_read_only(operation) ? kNoOperationId
+                                                       : numbers.id_of(operation.input));
     }
     values_.resize(numbers.size());
     for (std::uint32_t position = 0; position < task_.size(); ++position) {

@@ -71,8 +71,8 @@ class Depths {
 // values above it.
 // REQUIRES: every value is certainly on the stack for some interval, and `stays` is sorted by the
 // invocation of the puts.
-SearchOutcome take_apart(const ContainerOperations& traffic, const std::vector<PresenceInterval>& stays,
-                         std::vector<Placed> placed) {
+SearchOutcome take_apart(const ContainerOperations& traffic,
+                         const std::vector<PresenceInterval>& stays, std::vector<Placed> placed) {
   Depths depths(traffic, stays);
   std::vector<const PresenceInterval*> pending;  // remaining stays whose put has been invoked
   std::size_t next = 0;

@@ -81,8 +81,8 @@ class Pairing {
 
 }  // namespace
 
-Pairs pair_takes(const ContainerOperations& traffic, std::span<const Span> puts, std::span<const Span> takes,
-                 Cover& cover, PairingStrategy manner) {
+Pairs pair_takes(const ContainerOperations& traffic, std::span<const Span> puts,
+                 std::span<const Span> takes, Cover& cover, PairingStrategy manner) {
   const auto begin_of = [&](const Span& span) { return cover.open_gap(gap_of(span.first)); };
   const auto end_of = [&](const Span& put) { return cover.open_gap(gap_of(put.last) + 1); };
   std::vector<std::uint32_t> gaps = {kNoOperationId};

@@ -34,7 +34,7 @@ struct Pairs {
 // than in any legal order, so an invalid verdict under that strategy is definitive.
 //
 // REQUIRES: `puts` and `takes` are sorted by invocation.
-Pairs pair_takes(const ContainerOperations& traffic, std::span<const Span> puts, std::span<const Span> takes,
-                 Cover& cover, PairingStrategy manner);
+Pairs pair_takes(const ContainerOperations& traffic, std::span<const Span> puts,
+                 std::span<const Span> takes, Cover& cover, PairingStrategy manner);
 
 }  // namespace ordeal::checkers::shortcuts

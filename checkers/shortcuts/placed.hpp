@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <vector>
 
-#include "checkers/history/operation.hpp"
+#include "checkers/core/operation.hpp"
 
 namespace ordeal::checkers::shortcuts {
 

@@ -45,7 +45,8 @@ class RegisterUses {
 
   // Returns true if an operation other than `but`, invoked before event `before`, can still write
   // `value`.
-  bool may_come_again(std::uint32_t value, EventNumber before, std::uint32_t but = kNoOperationId) const;
+  bool may_come_again(std::uint32_t value, EventNumber before,
+                      std::uint32_t but = kNoOperationId) const;
 
   // Returns true if every operation that can observe `write` can do so now. `seen_by` is the first
   // of these observers to complete. This holds if no other write can be the source of `seen_by`,
@@ -66,8 +67,8 @@ class RegisterUses {
 
   struct OfValue {
     std::vector<Observer> observers;  // required operations only, sorted by rank
-    std::vector<Maker> makers;  // writers of the value, sorted by invocation
-    bool is_replaced = false;  // some cas expects this value
+    std::vector<Maker> makers;        // writers of the value, sorted by invocation
+    bool is_replaced = false;         // some cas expects this value
   };
 
   void list_by_value();

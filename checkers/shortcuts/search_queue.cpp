@@ -15,7 +15,8 @@ class Side : public Frontier {
  public:
   // Value id of a take that found the queue empty.
   static constexpr std::uint32_t kNothing = kNoOperationId - 1;
-  static constexpr std::uint32_t kAnything = kNoOperationId - 2;  // Value id of an indeterminate take.
+  static constexpr std::uint32_t kAnything =
+      kNoOperationId - 2;  // Value id of an indeterminate take.
 
   Side(const SearchTask& task, bool puts, ValueIndex& values)
       : Frontier(only(task, puts)), within_(required_count()) {
@@ -116,7 +117,7 @@ class QueueSearch {
   struct Choice {
     std::uint32_t put = kNoOperationId;
     std::uint32_t take = kNoOperationId;
-    EventNumber put_at = 0;  // linearized right after this event
+    EventNumber put_at = 0;    // linearized right after this event
     EventNumber taken_at = 0;  // never before `put_at`
   };
 
@@ -169,7 +170,8 @@ class QueueSearch {
     if (!is_done()) return void(outcome.stuck_at = deepest_.id);
     std::vector<Placed> placed;
     for (const Choice& made : taken_) {
-      if (made.put != kNoOperationId) placed.push_back({made.put_at, placed.size(), puts_[made.put].id});
+      if (made.put != kNoOperationId)
+        placed.push_back({made.put_at, placed.size(), puts_[made.put].id});
       placed.push_back({made.taken_at, placed.size(), takes_[made.take].id});
     }
     for (std::uint32_t rank = puts_.rank(); rank < puts_.required_count(); ++rank) {

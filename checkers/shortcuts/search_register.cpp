@@ -20,7 +20,7 @@ class RegisterSearch {
   struct Choice {
     std::uint32_t entry = 0;
     std::uint32_t seen_by = 0;  // rank of the first observer
-    bool is_unseen = false;  // an unobserved write, placed right before the latest write
+    bool is_unseen = false;     // an unobserved write, placed right before the latest write
   };
 
   SearchBudget& budget() { return budget_; }
@@ -89,8 +89,8 @@ class RegisterSearch {
     for (std::uint32_t at = 0; at < taken_.size(); ++at) {
       const Choice& choice = taken_[at].choice;
       if (!choice.is_unseen && uses_[choice.entry].writes()) latest_write = at;
-      placed.push_back({choice.is_unseen ? latest_write : at, choice.is_unseen ? at : kNoOperationId,
-                        frontier_[choice.entry].id});
+      placed.push_back({choice.is_unseen ? latest_write : at,
+                        choice.is_unseen ? at : kNoOperationId, frontier_[choice.entry].id});
     }
     outcome.order = in_order(std::move(placed));
   }
@@ -99,7 +99,7 @@ class RegisterSearch {
   struct State {
     std::uint32_t held = 0;
     EventNumber written_at = 0;  // the latest write took effect right before this event
-    bool is_owed = false;  // the value was written for an observer that is still pending
+    bool is_owed = false;        // the value was written for an observer that is still pending
   };
 
   struct Taken {
@@ -130,12 +130,13 @@ class RegisterSearch {
     frontier_.take(choice.entry);
   }
 
-  // Returns a remaining operation that can no longer be linearized, or `kNoOperationId`. Such an operation
-  // observes either a value that can never be written again, or the current value after it must
-  // have been replaced. `missed` is the value that was just replaced or hidden.
+  // Returns a remaining operation that can no longer be linearized, or `kNoOperationId`. Such an
+  // operation observes either a value that can never be written again, or the current value after
+  // it must have been replaced. `missed` is the value that was just replaced or hidden.
   std::uint32_t hopeless_observer(std::uint32_t missed) {
     const auto is_last_chance = [&](std::uint32_t value, std::uint32_t observer) {
-      return observer != kNoOperationId && !uses_.may_come_again(value, frontier_[observer].completed);
+      return observer != kNoOperationId &&
+             !uses_.may_come_again(value, frontier_[observer].completed);
     };
     if (missed != now_.held) {
       const std::uint32_t next = uses_.next_observer(missed, frontier_.rank());
@@ -170,8 +171,8 @@ class RegisterSearch {
     });
     if (has_twin) return;
     budget_.steps += frontier_.slot_count() / 8;
-    bool is_of_use =
-        seen_by != kNoOperationId || (change.writes() ? is_at_rank : frontier_[entry].is_required());
+    bool is_of_use = seen_by != kNoOperationId ||
+                     (change.writes() ? is_at_rank : frontier_[entry].is_required());
     if (!is_of_use) {  // an indeterminate cas may still observe the value
       frontier_.each_optional(
           [&](std::uint32_t cas) { is_of_use |= uses_[cas].sees(change.made); });

@@ -14,8 +14,8 @@ namespace ordeal::checkers::shortcuts {
 // reference.
 //
 // "Needed for" lists the cases that are slower or undecided without the algorithm. Benchmark names
-// belong to the group `linearizability`; the numbers are in docs/design/measured.md. Operations in
-// the examples are sequential unless stated otherwise.
+// belong to the group `linearizability`; the numbers are in docs/design/performance.md. Operations
+// in the examples are sequential unless stated otherwise.
 //
 // A `Decider` takes O(n log n) time unless stated otherwise, and returns nullopt if it does not
 // apply.
@@ -74,7 +74,7 @@ Decider decide_stack;
 // be taken when no smaller value is certainly in the queue. Equal values are paired by
 // pair_takes.hpp.
 //   enqueue 1, enqueue 2, dequeue -> 2: invalid.
-// Needed for: `priority-queue/1M`, and the repeated-values entry in measured.md.
+// Needed for: `priority-queue/1M`, and the repeated-values entry in performance.md.
 Decider decide_priority_queue;
 
 // Searches for a linearization of a register with repeated values, an NP-hard problem (Gibbons and
@@ -87,7 +87,7 @@ Decider decide_priority_queue;
 // invocation. Any other write is linearized at its completion, or right before an observer with no
 // write in between. Only the observed writes, which are often few, have to be ordered.
 //
-// Needed for: the repeated-values entry in measured.md.
+// Needed for: the repeated-values entry in performance.md.
 SearchOutcome search_register(const SearchTask& task);
 
 // Searches for a linearization of a FIFO queue with repeated values or many indeterminate takes, an
@@ -103,7 +103,7 @@ SearchOutcome search_register(const SearchTask& task);
 // its operations contains another operation with the same value. A take that found the queue empty
 // is linearized as early as possible.
 //
-// Needed for: the repeated-values entry in measured.md.
+// Needed for: the repeated-values entry in performance.md.
 SearchOutcome search_queue(const SearchTask& task);
 
 // These return compact model states for strings and for lists, for searches in which substrings or
@@ -113,7 +113,7 @@ SearchOutcome search_queue(const SearchTask& task);
 // "abc", then "b", "ba", "ac", "cab" and so on are the same state. The search thus explores only
 // the orders of concurrent appends that reads observed. These states have no text representation.
 //
-// Needed for: Porcupine's c50-ok, and the key-value logs in measured.md.
+// Needed for: Porcupine's c50-ok, and the key-value logs in performance.md.
 std::unique_ptr<ModelStates> read_prefixes_of_texts(const SearchTask& task);
 std::unique_ptr<ModelStates> read_prefixes_of_lists(const SearchTask& task);
 

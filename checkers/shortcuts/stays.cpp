@@ -11,8 +11,9 @@ namespace {
 // a relaxation that assumes one indeterminate take per value, each as early as the first.
 enum class Doubt : std::uint8_t { kFirstPut, kSmallest, kLastPut, kAll };
 
-std::vector<PresenceInterval> with_takes_in_doubt(const ContainerOperations& traffic, std::vector<PresenceInterval> stays,
-                                      Doubt doubt) {
+std::vector<PresenceInterval> with_takes_in_doubt(const ContainerOperations& traffic,
+                                                  std::vector<PresenceInterval> stays,
+                                                  Doubt doubt) {
   std::vector<PresenceInterval*> left;
   for (PresenceInterval& stay : stays) {
     if (!stay.is_taken()) left.push_back(&stay);
@@ -26,14 +27,16 @@ std::vector<PresenceInterval> with_takes_in_doubt(const ContainerOperations& tra
   });
   if (doubt != Doubt::kAll) left.resize(std::min(left.size(), traffic.takes_in_doubt.size()));
   for (std::size_t at = 0; at < left.size(); ++at) {
-    *left[at] = PresenceInterval(left[at]->put, traffic.takes_in_doubt[doubt == Doubt::kAll ? 0 : at]);
+    *left[at] =
+        PresenceInterval(left[at]->put, traffic.takes_in_doubt[doubt == Doubt::kAll ? 0 : at]);
   }
   return stays;
 }
 
 // Fills `stays` by matching puts and takes by value. Returns a take that is impossible on its own,
 // or an empty vector if there is none. Returns nullopt if the values do not determine the pairs.
-std::optional<std::vector<OperationId>> pair_up(const ContainerOperations& traffic, std::vector<PresenceInterval>& stays) {
+std::optional<std::vector<OperationId>> pair_up(const ContainerOperations& traffic,
+                                                std::vector<PresenceInterval>& stays) {
   std::vector<OperationId> impossible;
   ValueIndex values;
   std::vector<const Span*> take_of;  // by value id; values never taken have larger ids
@@ -108,7 +111,8 @@ SearchOutcome refuted_by_cover(std::span<const PresenceInterval> stays, const Sp
   return refuted_by(std::move(suspects));
 }
 
-std::optional<SearchOutcome> place_empties(const ContainerOperations& traffic, std::span<const PresenceInterval> stays,
+std::optional<SearchOutcome> place_empties(const ContainerOperations& traffic,
+                                           std::span<const PresenceInterval> stays,
                                            std::vector<Placed>& placed) {
   if (traffic.empties.empty()) return std::nullopt;
   Cover cover(traffic);

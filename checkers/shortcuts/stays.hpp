@@ -55,11 +55,11 @@ struct ContainerOperations {
 
   std::span<const Operation> operations;
   std::vector<Span> puts;
-  std::vector<Span> takes;  // takes that returned a value
+  std::vector<Span> takes;    // takes that returned a value
   std::vector<Span> empties;  // takes that found the container empty
   std::vector<Span> takes_in_doubt;
   Moment never = 0;  // after all events; ends the span of an indeterminate operation
-  Span no_take;  // a placeholder take at `never`
+  Span no_take;      // a placeholder take at `never`
 };
 
 // The set of gaps in which the container is certainly non-empty ("covered"); all other gaps are
@@ -100,7 +100,8 @@ SearchOutcome refuted_by_cover(std::span<const PresenceInterval> stays, const Sp
 // Appends the takes that found the container empty to `placed`, each as early as `stays` allows.
 // Returns an invalid outcome if one of them cannot be placed within its span, and nullopt on
 // success.
-std::optional<SearchOutcome> place_empties(const ContainerOperations& traffic, std::span<const PresenceInterval> stays,
+std::optional<SearchOutcome> place_empties(const ContainerOperations& traffic,
+                                           std::span<const PresenceInterval> stays,
                                            std::vector<Placed>& placed);
 
 // Pairs puts with takes and calls `decide`, the container-specific algorithm, with the stays in

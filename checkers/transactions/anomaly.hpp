@@ -11,11 +11,11 @@ namespace ordeal::checkers {
 // graph: five classes, each in three variants (dependencies only, with process order, and with
 // real-time order).
 enum class Anomaly : std::uint8_t {
-  kG0,  // write cycle: ww only
-  kG1c,  // circular information flow: ww and wr
-  kGSingle,  // read skew: exactly one rw
+  kG0,            // write cycle: ww only
+  kG1c,           // circular information flow: ww and wr
+  kGSingle,       // read skew: exactly one rw
   kGNonadjacent,  // several rw, no two of them adjacent (long fork)
-  kG2,  // anti-dependency cycle: any rw (write skew)
+  kG2,            // anti-dependency cycle: any rw (write skew)
   kG0Process,
   kG1cProcess,
   kGSingleProcess,
@@ -26,23 +26,23 @@ enum class Anomaly : std::uint8_t {
   kGSingleRealtime,
   kGNonadjacentRealtime,
   kG2Realtime,
-  kG1a,  // aborted read
-  kG1b,  // intermediate read
-  kDirtyUpdate,  // a committed version is based on an aborted version
-  kLostUpdate,  // two transactions read the same version and both overwrite it
-  kFracturedRead,  // only some of a transaction's writes were observed
-  kNonRepeatableRead,  // two reads of a key in one transaction differ (fuzzy read)
-  kInternal,  // a read contradicts its own transaction's reads or writes
-  kOwnWriteMissed,  // a transaction did not observe its own latest write
-  kFutureRead,  // a transaction read a value before writing it
-  kGarbageRead,  // a read returned a value that no transaction wrote
-  kDuplicateElements,  // a list contains the same element twice
-  kIncompatibleOrder,  // neither of two reads of a list is a prefix of the other
-  kCyclicVersions,  // the version order of a key has a cycle
-  kNonMonotonicRead,  // a later read in a transaction observed an older state
+  kG1a,                 // aborted read
+  kG1b,                 // intermediate read
+  kDirtyUpdate,         // a committed version is based on an aborted version
+  kLostUpdate,          // two transactions read the same version and both overwrite it
+  kFracturedRead,       // only some of a transaction's writes were observed
+  kNonRepeatableRead,   // two reads of a key in one transaction differ (fuzzy read)
+  kInternal,            // a read contradicts its own transaction's reads or writes
+  kOwnWriteMissed,      // a transaction did not observe its own latest write
+  kFutureRead,          // a transaction read a value before writing it
+  kGarbageRead,         // a read returned a value that no transaction wrote
+  kDuplicateElements,   // a list contains the same element twice
+  kIncompatibleOrder,   // neither of two reads of a list is a prefix of the other
+  kCyclicVersions,      // the version order of a key has a cycle
+  kNonMonotonicRead,    // a later read in a transaction observed an older state
   kCausalityViolation,  // a transaction missed a write that it causally depends on
-  kPrefixViolation,  // a write was observed without all earlier commits
-  kNoOrder,  // no order of the transactions explains their reads
+  kPrefixViolation,     // a write was observed without all earlier commits
+  kNoOrder,             // no order of the transactions explains their reads
 };
 inline constexpr std::size_t kAnomalyCount = 32;
 

@@ -2,10 +2,10 @@
 
 #include <algorithm>
 
-#include "checkers/codes.hpp"
-#include "checkers/evidence.hpp"
-#include "checkers/lattice.hpp"
+#include "checkers/core/codes.hpp"
+#include "checkers/history/evidence.hpp"
 #include "checkers/transactions/explain_transactions.hpp"
+#include "checkers/transactions/lattice.hpp"
 #include "checkers/transactions/witness.hpp"
 
 namespace ordeal::checkers {
@@ -145,10 +145,12 @@ class LevelCheck {
   // read is chosen last, because its writer may simply have been cut off.
   const Finding& finding_to_explain() const {
     const AnomalySet violations = violations_of(level_);
-    return *std::ranges::min_element(check_outcome_.log.findings(), {}, [&](const Finding& finding) {
-      const bool may_be_cut = history_.is_partial() && finding.anomaly == Anomaly::kGarbageRead;
-      return std::tuple(!violations.has(finding.anomaly), may_be_cut, finding.transactions.size());
-    });
+    return *std::ranges::min_element(
+        check_outcome_.log.findings(), {}, [&](const Finding& finding) {
+          const bool may_be_cut = history_.is_partial() && finding.anomaly == Anomaly::kGarbageRead;
+          return std::tuple(!violations.has(finding.anomaly), may_be_cut,
+                            finding.transactions.size());
+        });
   }
 
   void report_violation(const Finding& finding, const Explanation& explained) {
@@ -187,11 +189,13 @@ class LevelCheck {
   // determine those sources.
   void prove_order() {
     const TransactionFacts& facts = examination_.facts();
-    const bool hides_sources = check_outcome_.is_commit_order && facts.is_ambiguous &&
-                               !binds_each_reader_alone(check_outcome_.order_found.value_or(level_));
+    const bool hides_sources =
+        check_outcome_.is_commit_order && facts.is_ambiguous &&
+        !binds_each_reader_alone(check_outcome_.order_found.value_or(level_));
     if (check_outcome_.order.empty() || hides_sources) return;
     auto proof = std::make_shared<Certificate>();
-    proof->has_snapshots = std::ssize(check_outcome_.order) > std::ranges::count(facts.happened, true);
+    proof->has_snapshots =
+        std::ssize(check_outcome_.order) > std::ranges::count(facts.happened, true);
     proof->is_commit_order = check_outcome_.is_commit_order;
     proof->orders.push_back(std::move(check_outcome_.order));
     report_.proof = std::move(proof);

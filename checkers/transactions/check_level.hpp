@@ -1,10 +1,10 @@
 #pragma once
 
-#include "checkers/check_options.hpp"
+#include "checkers/core/verdict.hpp"
 #include "checkers/history/history.hpp"
+#include "checkers/options/check_options.hpp"
 #include "checkers/transactions/examination.hpp"
 #include "checkers/transactions/levels.hpp"
-#include "checkers/verdict.hpp"
 
 namespace ordeal::checkers {
 

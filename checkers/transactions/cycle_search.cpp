@@ -26,7 +26,8 @@ class Classification {
     const EdgeKinds order = rule.kinds() & (bit(EdgeKind::kProcess) | bit(EdgeKind::kRealtime));
     const auto seek_through = [&](Anomaly plain, const Subgraph& in, EdgeKinds kinds,
                                   EdgeKind edge) {
-      if (!is_implied(plain)) report_finding(plain, variant, in, short_cycle(in.graph, kinds, bit(edge)));
+      if (!is_implied(plain))
+        report_finding(plain, variant, in, short_cycle(in.graph, kinds, bit(edge)));
     };
     seek_through(Anomaly::kG0, component_, kWrites | order, EdgeKind::kWw);
     seek_through(Anomaly::kG1c, component_, kFlow | order, EdgeKind::kWr);
@@ -39,7 +40,7 @@ class Classification {
     const EdgeKinds flow = kFlow | order;
     const auto skews = find_read_skews(component_, txn_count_, flow, budget);
     report_finding(Anomaly::kGSingle, variant, component_,
-         shortest_cycle(component_.graph, skews, {flow, 0}));
+                   shortest_cycle(component_.graph, skews, {flow, 0}));
     seek_through(Anomaly::kGNonadjacent, split, kAllEdges, EdgeKind::kRw);
   }
 
@@ -49,7 +50,7 @@ class Classification {
   }
 
   void report_finding(Anomaly plain, CycleVariant variant, const Subgraph& in,
-            const std::vector<PathStep>& cycle) {
+                      const std::vector<PathStep>& cycle) {
     if (cycle.empty()) return;
     const auto steps = steps_between_operations(cycle, in.original, txn_count_);
     const bool uses_order = std::ranges::any_of(
@@ -64,7 +65,7 @@ class Classification {
   std::uint32_t txn_count_;
   FindingLog& log_;
   Anomaly strongest_ = Anomaly::kG0Process;  // strongest class found; initially a sentinel
-  std::size_t steps_reported_ = 0;  // length of the shortest cycle of that class
+  std::size_t steps_reported_ = 0;           // length of the shortest cycle of that class
 };
 
 }  // namespace

@@ -113,7 +113,7 @@ class DependencyEdges {
   std::vector<Edge> edges_;
   NodeId node_count_ = 0;
   std::vector<NodeId> first_gate_;  // by key
-  FlatRows<TxnId> successors_;  // by register version: known writers of later versions
+  FlatRows<TxnId> successors_;      // by register version: known writers of later versions
 };
 
 // Adds a chain of auxiliary nodes for each list, with one node after each transaction's last
@@ -122,7 +122,7 @@ class DependencyEdges {
 NodeId add_chains_of_lists(const TransactionFacts& facts, const Subgraph& part, NodeId first,
                            std::vector<Edge>& edges) {
   using Place = std::pair<std::uint32_t, std::uint32_t>;  // (key, index in version order)
-  std::vector<std::pair<Place, NodeId>> appends;  // unobserved appends sort last
+  std::vector<std::pair<Place, NodeId>> appends;          // unobserved appends sort last
   std::vector<std::pair<const ExternalRead*, NodeId>> reads;
   for (NodeId node = 0; node < part.graph.size() && part.original[node] < facts.table.size();
        ++node) {

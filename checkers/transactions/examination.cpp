@@ -169,7 +169,7 @@ LevelOutcome TransactionExamination::checked_by(Level level, const CheckOptions&
 }
 
 LevelOutcome TransactionExamination::checked_in(View& view, Level level,
-                                                 const CheckOptions& options) {
+                                                const CheckOptions& options) {
   const bool is_settled = settled_ && (!needs_search(level) || implies(*settled_, level, false));
   const auto found = is_settled            ? settled_
                      : needs_search(level) ? level_with_order(view, level, options)
@@ -186,7 +186,8 @@ LevelOutcome TransactionExamination::checked_in(View& view, Level level,
     if (needs_search(level)) explain_failed_search(view, level, check_outcome);
     if (!needs_search(level) && options.keep_order) sort_for(view, level, check_outcome);
   }
-  if (view.log.has_any(forbidden_by(level, view.sessions))) check_outcome.verdict = Verdict::kInvalid;
+  if (view.log.has_any(forbidden_by(level, view.sessions)))
+    check_outcome.verdict = Verdict::kInvalid;
   return check_outcome;
 }
 
@@ -278,7 +279,8 @@ void TransactionExamination::sort_for(const View& view, Level level,
     if (!view.log.has_any(forbidden_by(Level::kSerializable, false))) {
       check_outcome.order = sorted(serial, rule.kinds());
     }
-    if (check_outcome.order.empty() && has_snapshots) check_outcome.order = sorted(rule, rule.kinds());
+    if (check_outcome.order.empty() && has_snapshots)
+      check_outcome.order = sorted(rule, rule.kinds());
     if (!check_outcome.order.empty()) return;
   }
   check_outcome.is_commit_order = true;
@@ -287,8 +289,8 @@ void TransactionExamination::sort_for(const View& view, Level level,
       bit(EdgeKind::kWw) | (follows_reads ? bit(EdgeKind::kWr) : 0U) | bit(EdgeKind::kProcess);
   const OrderRule commits{rule.separates_writers() ? Moments::kParallel : Moments::kOne};
   check_outcome.order = view.commit_order && follows_reads
-                        ? *view.commit_order
-                        : sorted(commits, static_cast<EdgeKinds>(kinds & rule.kinds()));
+                            ? *view.commit_order
+                            : sorted(commits, static_cast<EdgeKinds>(kinds & rule.kinds()));
 }
 
 // Returns the committed transactions in topological order of the edges of `kinds`, or an empty

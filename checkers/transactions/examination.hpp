@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "checkers/check_options.hpp"
+#include "checkers/options/check_options.hpp"
 #include "checkers/transactions/facts.hpp"
 #include "checkers/transactions/value_order.hpp"
 

@@ -8,7 +8,7 @@ namespace ordeal::checkers {
 namespace {
 
 constexpr std::size_t kIntroducedMax = 12;  // most transactions listed for a no-order anomaly
-constexpr std::size_t kCasesMax = 8;  // longest no-order proof that is printed
+constexpr std::size_t kCasesMax = 8;        // longest no-order proof that is printed
 
 class AnomalyExplainer : TransactionFormatter {
  public:
@@ -158,9 +158,9 @@ class AnomalyExplainer : TransactionFormatter {
     const std::uint32_t common = key_of_both(one.first, one.second);
     supposed_.push_back({{one.first, one.second}, common, explained_.reasons.size()});
     explained_.reasons.push_back(name(one.first) + " and " + name(one.second) +
-                            (facts_.has_lists() ? " both appended to " : " both wrote ") +
-                            key(common) + ", and no read shows which was first. Suppose " +
-                            order_text(supposed_.back().step) + '.');
+                                 (facts_.has_lists() ? " both appended to " : " both wrote ") +
+                                 key(common) + ", and no read shows which was first. Suppose " +
+                                 order_text(supposed_.back().step) + '.');
     explain_case(cases);
     supposed_.back() = {{one.second, one.first}, common, explained_.reasons.size()};
     explained_.reasons.push_back("So " + order_text(supposed_.back().step) + '.');
@@ -193,11 +193,11 @@ class AnomalyExplainer : TransactionFormatter {
       const Reason why = is_supposed ? Reason{"", supposed->key} : reason(step);
       const bool is_said = is_supposed && !is_last;
       explained_.steps.push_back({is_said ? supposed->sentence : explained_.reasons.size(), step,
-                             why.key == kNone ? "" : key_text(table_, why.key)});
+                                  why.key == kNone ? "" : key_text(table_, why.key)});
       if (is_said) continue;
       explained_.reasons.push_back((is_last ? "However, " : "") + order_text(step) +
-                              (is_supposed ? ", as supposed" : ", because " + why.words) +
-                              (is_last ? ": a contradiction." : "."));
+                                   (is_supposed ? ", as supposed" : ", because " + why.words) +
+                                   (is_last ? ": a contradiction." : "."));
     }
   }
 

@@ -10,11 +10,10 @@ namespace ordeal::checkers {
 // A human-readable explanation of an anomaly. This module is the only place that generates
 // sentences about transactions.
 struct Explanation {
-  std::vector<TxnId> named;  // the transactions introduced as T1, T2, ... in `reasons`
-  std::vector<std::string>
-      reasons;  // for a cycle, one per step; the last states the contradiction
-  std::vector<ReasonStep> steps;  // the steps of all cycles
-  std::vector<TxnId> evidence;  // other transactions on which the reasons depend
+  std::vector<TxnId> named;          // the transactions introduced as T1, T2, ... in `reasons`
+  std::vector<std::string> reasons;  // for a cycle, one per step; the last states the contradiction
+  std::vector<ReasonStep> steps;     // the steps of all cycles
+  std::vector<TxnId> evidence;       // other transactions on which the reasons depend
 };
 
 // Returns the explanation of `finding`.

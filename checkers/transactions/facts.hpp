@@ -46,8 +46,8 @@ struct TransactionFacts {
   // history also holds without it.
   std::vector<bool> happened = {};
   FlatRows<ExternalRead> reads = {};  // by transaction
-  FlatRows<FinalWrite> writes = {};  // by transaction, sorted by key; see `gather_writes()`
-  FlatRows<TxnId> writers = {};  // by key, sorted
+  FlatRows<FinalWrite> writes = {};   // by transaction, sorted by key; see `gather_writes()`
+  FlatRows<TxnId> writers = {};       // by key, sorted
 
   // For lists: the version order of each key, oldest first, taken from its longest read.
   FlatRows<WriteId> versions = {};
@@ -59,8 +59,8 @@ struct TransactionFacts {
 
   // For registers:
   std::vector<AssumedOrder> assumed = {};  // sorted by (from, to, key)
-  bool is_ambiguous = false;  // a read may have several sources
-  FlatRows<TxnId> writers_of_value = {};  // by `WriteId`; set only if there are duplicate writes
+  bool is_ambiguous = false;               // a read may have several sources
+  FlatRows<TxnId> writers_of_value = {};   // by `WriteId`; set only if there are duplicate writes
   // If true, a read of an initial value that was also written counts as observing that write.
   bool takes_initial_as_written = false;
 

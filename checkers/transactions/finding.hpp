@@ -43,10 +43,10 @@ struct Finding {
   WriteId write = kNone;
   WriteId other_write = kNone;
   std::vector<DependencyStep> cycle = {};
-  std::vector<ForcedOrder> forced = {};  // ww steps of `cycle` that no single read shows
+  std::vector<ForcedOrder> forced = {};    // ww steps of `cycle` that no single read shows
   std::vector<AssumedOrder> assumed = {};  // the key's assumed orders, for a version cycle
-  std::vector<CertifiedCase> cases = {};  // or: a cycle for each order of some writes
-  std::vector<TxnId> evidence = {};  // other transactions needed to show the anomaly
+  std::vector<CertifiedCase> cases = {};   // or: a cycle for each order of some writes
+  std::vector<TxnId> evidence = {};        // other transactions needed to show the anomaly
 };
 
 // Collects the anomalies found by an analysis. Counts every occurrence but stores only the first of

@@ -15,9 +15,9 @@ constexpr std::size_t kMissesMax = 16;  // candidates compared to find a short e
 // A dependency of a reader on a transaction that writes the key being read.
 struct KnownWrite {
   TxnId writer = kNone;
-  std::uint32_t read = 0;  // index among all reads
+  std::uint32_t read = 0;          // index among all reads
   std::uint32_t known_by = kNone;  // another read that observed the writer, if any
-  WriteId observed = kNone;  // the write that `known_by` observed
+  WriteId observed = kNone;        // the write that `known_by` observed
 };
 
 // Finds known writes in the graph of wr dependencies and process order. Collects the writes that
@@ -307,7 +307,7 @@ class KnownWrites {
   const TransactionTable& table_;
   bool sessions_;
   std::span<const NodeId> original_;  // by node of the part
-  std::span<const TxnId> members_;  // the prefix of `original_` that holds transactions
+  std::span<const TxnId> members_;    // the prefix of `original_` that holds transactions
   Digraph known_;
   std::vector<NodeId> order_;
   std::vector<KnownWrite> missed_;
@@ -315,8 +315,8 @@ class KnownWrites {
   // Scratch space, reused so that small parts are cheap.
   std::uint32_t round_ = 0;
   std::vector<std::pair<std::uint32_t, TxnId>> met_by_;  // by writer: latest (round, reader)
-  std::vector<const ExternalRead*> by_key_;  // the reads of one transaction
-  std::vector<std::uint32_t> chain_of_;  // by process
+  std::vector<const ExternalRead*> by_key_;              // the reads of one transaction
+  std::vector<std::uint32_t> chain_of_;                  // by process
 };
 
 }  // namespace

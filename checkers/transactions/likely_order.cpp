@@ -3,13 +3,13 @@
 #include <functional>
 #include <utility>
 
-#include "checkers/history/intern_index.hpp"
+#include "checkers/core/intern_index.hpp"
 #include "checkers/transactions/value_order.hpp"
 
 namespace ordeal::checkers {
 namespace {
 
-constexpr std::size_t kLooksMax = 64;  // processes whose next transaction is considered
+constexpr std::size_t kLooksMax = 64;   // processes whose next transaction is considered
 constexpr std::size_t kChoicesMax = 8;  // candidates kept per choice point
 // The backtracking budget: the steps earned per newly ordered transaction, and the cap.
 constexpr std::size_t kStepsEach = 2;
@@ -241,18 +241,18 @@ class SideBySide {
 
   const TransactionFacts& facts_;
   const TransactionTable& table_;
-  std::vector<Readers> readers_;  // by `WriteId`
-  std::vector<std::uint32_t> writers_;  // by `WriteId`: remaining writes
+  std::vector<Readers> readers_;             // by `WriteId`
+  std::vector<std::uint32_t> writers_;       // by `WriteId`: remaining writes
   std::vector<Readers> readers_of_initial_;  // by key
-  std::vector<WriteId> latest_;  // by key
-  std::vector<std::vector<TxnId>> queues_;  // by process
-  std::vector<std::size_t> done_;  // by process
-  std::vector<ExternalRead> awaited_;  // by process: the read that last blocked it
-  std::vector<Due> next_;  // sorted, earliest last
+  std::vector<WriteId> latest_;              // by key
+  std::vector<std::vector<TxnId>> queues_;   // by process
+  std::vector<std::size_t> done_;            // by process
+  std::vector<ExternalRead> awaited_;        // by process: the read that last blocked it
+  std::vector<Due> next_;                    // sorted, earliest last
   std::vector<TxnId> order_;
   std::vector<WriteId> lost_;  // undo log: the version that each write replaced
   std::vector<Choice> choices_;
-  std::uint64_t print_ = 0;  // hash of the set of ordered transactions
+  std::uint64_t print_ = 0;          // hash of the set of ordered transactions
   std::vector<std::uint64_t> dead_;  // direct-mapped cache of dead-end hashes
   std::size_t furthest_ = 0;
   std::size_t steps_left_ = 0;

@@ -33,9 +33,9 @@ class ListReads {
  private:
   // The current transaction's accesses to a key so far.
   struct Touch {
-    TxnId txn = kNone;  // the entry is stale if this is another transaction
+    TxnId txn = kNone;             // the entry is stale if this is another transaction
     std::uint32_t latest = kNone;  // latest micro-operation on the key
-    WriteId own = kNone;  // latest append to the key
+    WriteId own = kNone;           // latest append to the key
     // Index in the open row of the latest external read that fits the version order.
     std::uint32_t read = kNone;
   };
@@ -247,8 +247,8 @@ class ListReads {
   TransactionTable& table_;
   FindingLog& log_;
   TransactionFacts facts_;
-  std::vector<Elements> longest_;  // by key
-  std::vector<Touch> touches_;  // by key
+  std::vector<Elements> longest_;        // by key
+  std::vector<Touch> touches_;           // by key
   std::vector<std::uint32_t> previous_;  // by micro-operation: the previous one on its key
 };
 

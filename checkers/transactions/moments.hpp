@@ -25,9 +25,9 @@ enum class Moments : std::uint8_t {
 // determines them.
 enum class VisibilityRule : std::uint8_t {
   kByMoments,
-  kNothing,  // read committed
+  kNothing,       // read committed
   kEarlierReads,  // monotonic atomic view: the sources of its earlier reads
-  kAllReads,  // read atomic: all its sources, and earlier transactions of its process
+  kAllReads,      // read atomic: all its sources, and earlier transactions of its process
 };
 
 // The constraints that an order of the transactions must satisfy.

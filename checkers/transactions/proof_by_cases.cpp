@@ -4,9 +4,9 @@
 #include <optional>
 #include <set>
 
+#include "checkers/core/stop.hpp"
 #include "checkers/graphs/components.hpp"
 #include "checkers/graphs/growing_closure.hpp"
-#include "checkers/stop.hpp"
 
 namespace ordeal::checkers {
 namespace {
@@ -185,9 +185,9 @@ class CaseSearch {
   const TransactionFacts& facts_;
   const Subgraph& split_;
   Moments moments_;
-  GrowingClosure closure_;  // dependencies plus the edges of ordered pairs
+  GrowingClosure closure_;          // dependencies plus the edges of ordered pairs
   FlatRows<ExternalRead> readers_;  // by register writer: the reads that observed it
-  std::set<Pair> open_;  // unordered pairs, smaller id first
+  std::set<Pair> open_;             // unordered pairs, smaller id first
   std::vector<Taken> taken_;
   std::uint64_t steps_left_;
   StopPoll stop_;

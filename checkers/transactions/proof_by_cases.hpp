@@ -2,7 +2,7 @@
 
 #include <vector>
 
-#include "checkers/check_options.hpp"
+#include "checkers/options/check_options.hpp"
 #include "checkers/transactions/facts.hpp"
 #include "checkers/transactions/moments.hpp"
 

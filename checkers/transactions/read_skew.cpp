@@ -1,8 +1,8 @@
 #include <algorithm>
 #include <tuple>
 
+#include "checkers/core/stop.hpp"
 #include "checkers/graphs/components.hpp"
-#include "checkers/stop.hpp"
 #include "checkers/transactions/cycle_search.hpp"
 
 namespace ordeal::checkers {

@@ -41,9 +41,9 @@ class RegisterReads {
     Value initial;
     WriteId write_of_nil = kNone;
     // The current transaction's accesses to the key so far.
-    TxnId txn = kNone;  // the entry is stale if this is another transaction
-    WriteId version = kNone;  // the version that a read must return now
-    bool is_own = false;  // the transaction wrote that version itself
+    TxnId txn = kNone;           // the entry is stale if this is another transaction
+    WriteId version = kNone;     // the version that a read must return now
+    bool is_own = false;         // the transaction wrote that version itself
     std::uint32_t read = kNone;  // index of its latest external read in the open row
   };
 

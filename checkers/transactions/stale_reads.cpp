@@ -73,7 +73,8 @@ std::vector<StaleReads::Miss> StaleReads::misses(TxnId reader, std::span<const T
   const auto key_of = [&](std::uint32_t at) { return reads[at].key; };
   std::vector<Miss> all;
   const auto compare = [&](TxnId writer, std::uint32_t at, std::uint32_t known_by) {
-    if (knowledge_ == VisibilityRule::kEarlierReads && reads[at].last_at <= reads[known_by].first_at)
+    if (knowledge_ == VisibilityRule::kEarlierReads &&
+        reads[at].last_at <= reads[known_by].first_at)
       return;
     if (sources[at] == kNone || solver_.place(sources[at]) < solver_.place(writer)) {
       all.push_back({writer, at, known_by});

@@ -35,7 +35,7 @@ class StaleReads {
   // A known writer that committed after the source of one of the reader's reads of its keys.
   struct Miss {
     TxnId writer = kNone;
-    std::uint32_t read = 0;  // index among the transaction's reads
+    std::uint32_t read = 0;          // index among the transaction's reads
     std::uint32_t known_by = kNone;  // the read that observed the writer; `kNone` for process order
   };
   // Returns all misses of `reader` if its reads have the given `sources`, where `kNone` stands for
@@ -57,9 +57,9 @@ class StaleReads {
   const TransactionFacts& facts_;
   const OrderSolver& solver_;
   VisibilityRule knowledge_;
-  std::vector<TxnId> own_writer_;  // by read: the latest writer of its key in its process
+  std::vector<TxnId> own_writer_;      // by read: the latest writer of its key in its process
   std::vector<std::uint32_t> by_key_;  // the reads of each transaction, sorted by key
-  std::vector<Committed> committed_;  // in commit order
+  std::vector<Committed> committed_;   // in commit order
   std::vector<std::uint32_t> latest_;  // by `WriteId`: index into `committed_`
   std::uint64_t steps_ = 0;
 };

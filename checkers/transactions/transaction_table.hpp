@@ -10,7 +10,7 @@
 
 #include "checkers/graphs/digraph.hpp"
 #include "checkers/history/history.hpp"
-#include "checkers/models/semantics.hpp"
+#include "checkers/options/semantics.hpp"
 
 namespace ordeal::checkers {
 
@@ -25,9 +25,9 @@ using ListId = std::uint32_t;
 enum class TxnModel : std::uint8_t { kListAppend, kRegister };
 
 enum class MicroKind : std::uint8_t {
-  kRead,  // the result is known
+  kRead,         // the result is known
   kUnknownRead,  // the transaction is not ok, or no result was recorded
-  kWrite,  // a write or an append
+  kWrite,        // a write or an append
 };
 
 // One read, write or append within a transaction. For a write, `what` is its `WriteId`. For a read,

@@ -5,8 +5,8 @@
 #include <unordered_map>
 #include <utility>
 
+#include "checkers/core/stop.hpp"
 #include "checkers/graphs/order_solver.hpp"
-#include "checkers/stop.hpp"
 #include "checkers/transactions/replayed_keys.hpp"
 #include "checkers/transactions/stale_reads.hpp"
 
@@ -385,10 +385,10 @@ class LazySearch final : public ValueOrderSearch {
   std::unordered_map<std::uint32_t, std::vector<Statement>> choices_;
   // Results of the latest replay.
   ReplayedKeys keys_;
-  std::vector<TxnId> next_writer_;  // by write index: next writer of its key
-  std::vector<const ExternalRead*> wrong_;  // reads that the order does not explain
+  std::vector<TxnId> next_writer_;                    // by write index: next writer of its key
+  std::vector<const ExternalRead*> wrong_;            // reads that the order does not explain
   std::vector<std::pair<TxnId, TxnId>> overlapping_;  // concurrent writers of a key
-  bool is_right_ = false;  // no repair was needed in this round
+  bool is_right_ = false;                             // no repair was needed in this round
   std::uint32_t next_place_ = 0;                      // the replay has covered the line up to here
   std::uint32_t first_violation_ = kNone;             // its place
   std::uint64_t rounds_ = 0;

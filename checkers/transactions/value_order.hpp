@@ -5,8 +5,8 @@
 #include <span>
 #include <vector>
 
-#include "checkers/check_options.hpp"
-#include "checkers/exhaustion.hpp"
+#include "checkers/options/check_options.hpp"
+#include "checkers/options/exhaustion.hpp"
 #include "checkers/transactions/facts.hpp"
 #include "checkers/transactions/moments.hpp"
 

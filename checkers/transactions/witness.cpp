@@ -3,17 +3,17 @@
 #include <algorithm>
 #include <numeric>
 
-#include "checkers/leave_out.hpp"
-#include "checkers/stop.hpp"
+#include "checkers/core/leave_out.hpp"
+#include "checkers/core/stop.hpp"
 #include "checkers/transactions/proof_by_cases.hpp"
 
 namespace ordeal::checkers {
 namespace {
 
-constexpr std::size_t kSuspectsMax = 1000;  // larger witnesses of a cycle are not shrunk
-constexpr int kTriesMax = 2000;  // limit on attempts to shrink a witness
+constexpr std::size_t kSuspectsMax = 1000;         // larger witnesses of a cycle are not shrunk
+constexpr int kTriesMax = 2000;                    // limit on attempts to shrink a witness
 constexpr std::uint64_t kStepsPerTry = 2'000'000;  // a longer attempt counts as failed
-constexpr std::size_t kFewTransactions = 64;  // up to this size, a proof by cases is sought
+constexpr std::size_t kFewTransactions = 64;       // up to this size, a proof by cases is sought
 
 // A subset of a history's transactions, analyzed as a history of its own.
 struct Selection {
@@ -87,7 +87,8 @@ TransactionWitness shrink_to_witness(const TransactionExamination& whole, Level 
   int tries = 0;
   const auto shows_it = [&](const std::vector<TxnId>& ids) {
     ++tries;
-    const LevelOutcome evaluated = Selection(whole, ids, brief).examination.checked_by(level, brief);
+    const LevelOutcome evaluated =
+        Selection(whole, ids, brief).examination.checked_by(level, brief);
     return has_no_order ? !evaluated.core.empty() : evaluated.log.found().has(anomaly);
   };
   if (!shows_it(suspects)) {  // the anomaly needs further transactions

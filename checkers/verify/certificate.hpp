@@ -5,8 +5,8 @@
 #include <utility>
 #include <vector>
 
-#include "checkers/history/operation.hpp"
-#include "checkers/verdict.hpp"
+#include "checkers/core/operation.hpp"
+#include "checkers/core/verdict.hpp"
 
 namespace ordeal::checkers {
 
@@ -56,7 +56,7 @@ struct Certificate {
   // For an invalid transactional verdict: a dependency cycle, in which each transaction precedes
   // the next.
   std::vector<DependencyStep> cycle;
-  std::vector<CertifiedCase> cases;  // or a proof by cases, made of such cycles
+  std::vector<CertifiedCase> cases;   // or a proof by cases, made of such cycles
   std::vector<OperationId> evidence;  // other transactions whose list reads show the version order
   // Alternatively, the name of a non-cycle anomaly and its transactions, reader first. For a dirty
   // update they are the aborted transaction, the transaction that built on it, and the reader.

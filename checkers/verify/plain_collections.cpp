@@ -15,7 +15,7 @@ bool is_drain(const History& history, const Operation& operation) {
 struct Member {
   bool was_added = false;
   EventNumber first_try = kNever;  // invocation of the first add
-  EventNumber known = kNever;  // event after which it is certainly in the set
+  EventNumber known = kNever;      // event after which it is certainly in the set
   EventNumber first_seen = kNever;
   std::vector<EventNumber> seen_by;  // invocations of the reads that returned it
 };
@@ -57,9 +57,9 @@ bool is_broken(const Set& set, const Member& member, bool forbids_staleness) {
 
 // The history of one element of one queue.
 struct Item {
-  std::vector<EventNumber> in;  // invocations of the enqueues that may have taken effect
+  std::vector<EventNumber> in;   // invocations of the enqueues that may have taken effect
   std::vector<EventNumber> out;  // completions of the dequeues
-  std::uint64_t certain = 0;  // number of ok enqueues
+  std::uint64_t certain = 0;     // number of ok enqueues
 };
 
 struct Queue {
@@ -154,7 +154,8 @@ CheckOutcome reference_check_queue(const History& history, const Claim& claim) {
   for (auto& [key, queue] : queues) {
     std::uint64_t missing = 0;
     for (auto& [value, item] : queue.items) {
-      if (came_too_soon(item, history.has_real_time(), may_come_twice)) return CheckOutcome::kBroken;
+      if (came_too_soon(item, history.has_real_time(), may_come_twice))
+        return CheckOutcome::kBroken;
       missing += item.certain > item.out.size() ? item.certain - item.out.size() : 0;
     }
     if (claim.checker == "queue" || missing == 0) continue;

@@ -9,9 +9,9 @@ namespace {
 
 // A summary of the updates to one key.
 struct Replicas {
-  EventNumber settled = 0;  // latest update completion (invocation, if pending)
-  std::set<Value> in_doubt;  // inputs of the indeterminate updates
-  bool has_numbers = false;  // reads return sums, which any add changes
+  EventNumber settled = 0;    // latest update completion (invocation, if pending)
+  std::set<Value> in_doubt;   // inputs of the indeterminate updates
+  bool has_numbers = false;   // reads return sums, which any add changes
   bool has_doubtful = false;  // an indeterminate update may change more than its own input
 };
 

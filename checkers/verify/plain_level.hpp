@@ -13,18 +13,18 @@ struct PlainLevel {
   enum class Order { kFree, kProcess, kRealtime };
   // The points at which a transaction appears in an order.
   enum class Moments {
-    kOne,  // one point for its reads and writes
-    kTwo,  // a snapshot and a later commit
+    kOne,          // one point for its reads and writes
+    kTwo,          // a snapshot and a later commit
     kOverlapping,  // like `kTwo`, but others may write its keys in between
-    kCommit,  // only its commit; reads may be stale
-    kVersions,  // only its writes; reads are unconstrained
+    kCommit,       // only its commit; reads may be stale
+    kVersions,     // only its writes; reads are unconstrained
   };
   // Families of non-cycle anomalies; verify_anomaly.cpp lists their members.
   enum Family : unsigned {
-    kShape = 1,  // inconsistent version order, or a missed own write
-    kDirty = 2,  // a read of uncommitted data
+    kShape = 1,         // inconsistent version order, or a missed own write
+    kDirty = 2,         // a read of uncommitted data
     kNonMonotonic = 4,  // a later read observes an older state
-    kFractured = 8,  // two reads disagree about another transaction
+    kFractured = 8,     // two reads disagree about another transaction
     kInternal = 16,
     kLostUpdate = 32,
     kCausal = 64,  // a read misses a write that precedes it by wr and process order

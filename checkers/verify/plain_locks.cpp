@@ -33,8 +33,8 @@ class PlainLocks {
   using Token = std::optional<std::int64_t>;
   struct Lock {
     std::vector<OperationId> holders;  // acquires of the certain holders
-    Token granted, written;  // highest tokens of members so far
-    std::set<std::int64_t> tokens;  // tokens granted to members
+    Token granted, written;            // highest tokens of members so far
+    std::set<std::int64_t> tokens;     // tokens granted to members
   };
 
   const Operation& operation(OperationId id) const { return history_.operation(id); }

@@ -27,8 +27,8 @@ struct PlainEntry {
 struct PlainEntries {
   PlainEntries(const History& history, const Claim& claim, const Members& members);
 
-  std::vector<PlainEntry> all;  // in operation order
-  std::set<PlainEntry::Name> sent;  // by an operation that may have taken effect
+  std::vector<PlainEntry> all;        // in operation order
+  std::set<PlainEntry::Name> sent;    // by an operation that may have taken effect
   std::set<PlainEntry::Name> polled;  // by an ok operation
   // The members whose sends took effect: the member is ok, or an ok member polled one of its sends.
   std::set<OperationId> committed;

@@ -50,7 +50,7 @@ class PlainNeeds {
   // For locks: the group of each operation (see `find_wholes()`). `held_` has the members' groups.
   std::vector<Whole> whole_of_;
   std::set<Whole> held_;
-  std::set<Value> values_;  // values of the members, including list elements read
+  std::set<Value> values_;    // values of the members, including list elements read
   EventNumber last_end_ = 0;  // operations invoked later cannot explain a member
 };
 

@@ -12,7 +12,7 @@
 #include <string_view>
 
 #include "checkers/history/history.hpp"
-#include "checkers/models/semantics.hpp"
+#include "checkers/options/semantics.hpp"
 
 namespace ordeal::checkers {
 
@@ -114,9 +114,9 @@ class PlainObject {
   bool perform_on_lock(const Operation& operation);
   bool perform_on_registers(const PlainRules& rules, const Operation& operation);
 
-  std::deque<Value> line_;  // a register's value, or a queue, stack or list
+  std::deque<Value> line_;     // a register's value, or a queue, stack or list
   std::multiset<Value> heap_;  // a set or priority queue
-  std::string text_;  // the string of the `kv` model
+  std::string text_;           // the string of the `kv` model
   std::map<Value, Value> registers_;
   ExactSum number_ = 0;  // a counter's value, or the lock holder plus 1 (0 if free)
   std::int64_t token_ = std::numeric_limits<std::int64_t>::min();  // latest fencing token

@@ -91,9 +91,10 @@ std::optional<OperationId> PlainSteps::source(OperationId reader, const PlainSte
     return all.size() == 1 ? std::optional(all.front()) : std::nullopt;
   }
   const OperationId writer = supposed->second;
-  const bool is_specified = writer == kNoOne ? read.value == initial_of(read.key)
-                                        : std::ranges::binary_search(
-                                              written(), Written{read.key, read.value, writer});
+  const bool is_specified =
+      writer == kNoOne
+          ? read.value == initial_of(read.key)
+          : std::ranges::binary_search(written(), Written{read.key, read.value, writer});
   if (!is_specified) return std::nullopt;
   const bool is_plain =
       writer == kNoOne || writer < reader || process_of(writer) != process_of(reader);

@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "checkers/history/history.hpp"
-#include "checkers/models/semantics.hpp"
+#include "checkers/options/semantics.hpp"
 #include "checkers/verify/plain_order.hpp"
 
 namespace ordeal::checkers {
@@ -133,13 +133,13 @@ class PlainSteps {
   Semantics switches_;
   Kind kind_;
   bool is_part_ = false;
-  std::vector<PlainStep> all_;  // the steps of all operations, concatenated
+  std::vector<PlainStep> all_;            // the steps of all operations, concatenated
   std::vector<std::size_t> first_ = {0};  // by operation: offset into `all_`, then the end
   // In a sub-history: the (key, value) pairs whose reads are ignored.
   std::set<std::pair<Value, Value>> untold_;
   mutable std::optional<std::vector<Written>> written_;
   std::map<OperationId, OperationId> sources_;  // assumed sources of register reads
-  bool has_all_sources_ = false;  // reads missing from `sources_` are ignored
+  bool has_all_sources_ = false;                // reads missing from `sources_` are ignored
 };
 
 }  // namespace ordeal::checkers

@@ -45,7 +45,7 @@ CheckOutcome reference_check_atomic_commit(const History& history, const Claim&)
   struct Transaction {
     bool aborts = false;
     EventNumber committed = kNever;  // completion of the first commit decision
-    EventNumber voted = 0;  // invocation of the last vote
+    EventNumber voted = 0;           // invocation of the last vote
     bool has_no = false;
   };
   std::map<KeyId, Transaction> transactions;

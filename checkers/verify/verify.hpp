@@ -6,9 +6,9 @@
 #include <string_view>
 #include <vector>
 
+#include "checkers/core/verdict.hpp"
 #include "checkers/history/history.hpp"
-#include "checkers/models/semantics.hpp"
-#include "checkers/verdict.hpp"
+#include "checkers/options/semantics.hpp"
 #include "checkers/verify/certificate.hpp"
 
 namespace ordeal::checkers {
@@ -16,9 +16,9 @@ namespace ordeal::checkers {
 // The statement about a history that a certificate must prove.
 struct Claim {
   std::string_view checker;  // e.g. "linearizable", "snapshot-isolation"
-  std::string_view model;  // e.g. "register", "queue"
+  std::string_view model;    // e.g. "register", "queue"
   Semantics switches;
-  Verdict verdict = Verdict::kValid;  // never `kUnknown`
+  Verdict verdict = Verdict::kValid;       // never `kUnknown`
   std::optional<std::int64_t> total = {};  // the bank's total balance, if configured
 };
 
@@ -48,7 +48,7 @@ struct CustomModel {
   std::function<bool(std::span<const OperationId>)> can_do;
   std::function<bool(OperationId)> must_happen;
   std::function<bool(OperationId)> may_happen;  // also true if `must_happen` is
-  std::function<bool(OperationId)> changes;  // true if it may modify the object
+  std::function<bool(OperationId)> changes;     // true if it may modify the object
 };
 
 // Like `verify_linearizability()`, but for a user-defined model, which replays the orders itself.

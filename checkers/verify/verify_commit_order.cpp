@@ -166,7 +166,7 @@ class CommitOrder {
   std::vector<std::size_t> place_;  // by transaction: index in the commit order
   // By key and process: the writers, in commit order.
   std::map<std::pair<Value, std::size_t>, std::vector<OperationId>> writes_;
-  std::map<std::size_t, OperationId> latest_;  // by process
+  std::map<std::size_t, OperationId> latest_;     // by process
   std::vector<std::vector<OperationId>> clocks_;  // by transaction: its vector clock
   std::map<std::pair<Value, OperationId>, OperationId> replacers_;  // by key and version
 };

@@ -54,7 +54,7 @@ class PlainGuarantee {
     std::vector<OperationId> known_end;  // by series: id of the newest known write, plus 1
     std::vector<bool> knows_key;
     std::vector<OperationId> last_seen;  // by key
-    std::vector<std::size_t> followed;  // by process: number of its operations known
+    std::vector<std::size_t> followed;   // by process: number of its operations known
   };
 
   // Marks the ok operations, and transitively their sources, as having taken effect. Returns false
@@ -113,7 +113,7 @@ class PlainGuarantee {
 
   const PlainSteps& steps_;
   PlainModel model_;
-  std::vector<Done> done_;  // by operation
+  std::vector<Done> done_;                          // by operation
   std::vector<std::vector<OperationId>> sessions_;  // by process: operations that took effect
 };
 

@@ -9,13 +9,15 @@ namespace ordeal::checkers {
 namespace {
 
 // Returns true if `order`, restricted to each key, is legal.
-bool can_do(const History& history, const CustomModel& model, const std::vector<OperationId>& order) {
+bool can_do(const History& history, const CustomModel& model,
+            const std::vector<OperationId>& order) {
   std::map<KeyId, std::vector<OperationId>> by_key;
   for (const OperationId id : order) by_key[history.operation(id).key].push_back(id);
   return std::ranges::all_of(by_key, [&](const auto& one) { return model.can_do(one.second); });
 }
 
-Problem problem_with_own_orders(const History& history, const CustomModel& model, bool is_sequential,
+Problem problem_with_own_orders(const History& history, const CustomModel& model,
+                                bool is_sequential,
                                 const std::vector<std::vector<OperationId>>& orders) {
   std::vector<OccurrenceCount> turns;
   for (OperationId id = 0; id < history.operations().size(); ++id) {
@@ -33,7 +35,8 @@ Problem problem_with_own_orders(const History& history, const CustomModel& model
 // whole sequence.
 class OwnObjects {
  public:
-  OwnObjects(const History& history, const CustomModel& model) : history_(&history), model_(&model) {}
+  OwnObjects(const History& history, const CustomModel& model)
+      : history_(&history), model_(&model) {}
   bool perform(OperationId id) {
     order_.push_back(id);
     return can_do(*history_, *model_, order_);

@@ -84,11 +84,11 @@ class ParallelOrder {
 
   const PlainSteps& txns_;
   bool is_bound_;
-  std::vector<std::size_t> place_;  // index in the commit order
+  std::vector<std::size_t> place_;                         // index in the commit order
   std::map<OperationId, std::vector<OperationId>> known_;  // direct dependencies
-  std::map<Value, std::vector<OperationId>> writers_;  // by key, in commit order
-  std::map<std::size_t, OperationId> latest_;  // by process
-  std::size_t steps_ = 0;  // dependencies followed
+  std::map<Value, std::vector<OperationId>> writers_;      // by key, in commit order
+  std::map<std::size_t, OperationId> latest_;              // by process
+  std::size_t steps_ = 0;                                  // dependencies followed
 };
 
 }  // namespace

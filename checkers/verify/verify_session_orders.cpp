@@ -113,7 +113,7 @@ class CausalOrderOfAll {
   const PlainSteps& steps_;
   bool converges_;
   std::vector<std::size_t> place_;  // index in the order
-  std::vector<Known> of_write_;  // by operation; empty until it has written
+  std::vector<Known> of_write_;     // by operation; empty until it has written
   std::vector<Known> of_process_;
   std::vector<std::map<std::size_t, std::vector<OperationId>>> writes_;  // by key and process
 };

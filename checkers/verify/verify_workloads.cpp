@@ -5,8 +5,8 @@
 namespace ordeal::checkers {
 namespace {
 
-// A workload's reference implementation. Exactly one function is set: `evaluate` checks any history,
-// and `is_broken` checks a sub-history in the context of the full history.
+// A workload's reference implementation. Exactly one function is set: `evaluate` checks any
+// history, and `is_broken` checks a sub-history in the context of the full history.
 struct PlainWorkload {
   std::string_view checker;
   CheckOutcome (*evaluate)(const History& history, const Claim& claim) = nullptr;
@@ -34,8 +34,8 @@ const PlainWorkload* plain_workload(std::string_view checker) {
   return row == std::end(kWorkloads) ? nullptr : row;
 }
 
-CheckOutcome check_outcome_of(const PlainWorkload& workload, const History& history, const Claim& claim,
-                       const std::vector<OperationId>* part) {
+CheckOutcome check_outcome_of(const PlainWorkload& workload, const History& history,
+                              const Claim& claim, const std::vector<OperationId>* part) {
   if (workload.evaluate != nullptr) {
     return workload.evaluate(part == nullptr ? history : history.select(*part), claim);
   }

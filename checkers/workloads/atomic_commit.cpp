@@ -62,7 +62,8 @@ Report check_atomic_commit(const History& history, const CheckOptions& options) 
        "atomic commit has \"vote\" yes or no, and \"decide\", which returns commit or abort",
        {kSplitDecision, kCommitDespiteNo, kCommitBeforeVote}});
   bool is_decided = false;
-  check.check_each_key([&](const auto& ids) { is_decided |= check_decisions(history, ids, check); });
+  check.check_each_key(
+      [&](const auto& ids) { is_decided |= check_decisions(history, ids, check); });
   return check.finish(is_decided ? "" : "nobody decided anything");
 }
 

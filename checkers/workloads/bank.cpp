@@ -131,7 +131,7 @@ class BankCheck : WorkloadCheck {
   }
 
   std::vector<Read> reads_;  // reads that returned balances
-  Ids right_reads_;  // reads with the correct total
+  Ids right_reads_;          // reads with the correct total
   WideInteger total_ = 0;
   std::set<Value> accounts_;
 };
@@ -152,8 +152,8 @@ bool fits_bank(const History& history) {
       transfers = true;
     } else if (operation.is_ok()) {
       const bool has_some = !list_items(history, operation.output).empty();
-      (has_some && is_balances(history, operation.output, false) ? returns_balances : returns_other) =
-          true;
+      (has_some && is_balances(history, operation.output, false) ? returns_balances
+                                                                 : returns_other) = true;
     }
   }
   return transfers || (returns_balances && !returns_other);

@@ -37,7 +37,7 @@ class ConvergenceCheck : WorkloadCheck {
 
  private:
   struct Updates {
-    EventNumber end = 0;  // latest completion (invocation, if pending)
+    EventNumber end = 0;          // latest completion (invocation, if pending)
     std::vector<Value> in_doubt;  // inputs of the indeterminate updates
     bool may_do_anything = false;
   };

@@ -89,7 +89,7 @@ class CounterCheck : WorkloadCheck {
   bool may_miss_adds(OperationId id) const { return !is_final_.empty() && !is_final_[id]; }
 
   void follow(const Ids& ids) {
-    Sums certain;  // adds that have completed
+    Sums certain;   // adds that have completed
     Sums possible;  // adds that have begun and may have taken effect
     each_event(ids, [&](OperationId id, bool begins) {
       const Operation& one = operation(id);
@@ -197,7 +197,7 @@ class CounterCheck : WorkloadCheck {
   }
 
   std::vector<Sums> certain_at_;  // by operation: the certain sums at its invocation
-  std::vector<bool> is_final_;  // by operation; empty if no read may miss an add
+  std::vector<bool> is_final_;    // by operation; empty if no read may miss an add
   bool has_final_result_ = false;
 };
 

@@ -36,7 +36,8 @@ Report check_echo(const History& history, const CheckOptions& options) {
     const Value payload = payload_of_response(history, echo.output);
     if (values.is_same(echo.input, echo.output) || values.is_same(echo.input, payload)) continue;
     check.found(kWrongEcho, {id},
-                {"The request of " + check.process_label(id) + " was " + history.value_text(echo.input) + '.',
+                {"The request of " + check.process_label(id) + " was " +
+                     history.value_text(echo.input) + '.',
                  "The response was " + history.value_text(payload) + '.'});
   }
   return check.finish(has_response ? "" : "no echo succeeded");

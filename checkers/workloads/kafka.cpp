@@ -176,11 +176,12 @@ class KafkaCheck : WorkloadCheck {
       if (place && last != furthest.end() && place->last < *last->second.offset) {
         const LogEntry* sighting = table_.sighting_of(send, place->last);
         const LogEntry* beyond = table_.sighting_of(last->second, *last->second.offset);
-        report({kKafkaLostWrite,
-                {last->second.id, send.id, sighting->id, beyond->id},
-                {what, process_label(last->second.id) + " polled " + at(last->second) + ", beyond it.",
-                 "Nobody ever polled it."}},
-               send.key);
+        report(
+            {kKafkaLostWrite,
+             {last->second.id, send.id, sighting->id, beyond->id},
+             {what, process_label(last->second.id) + " polled " + at(last->second) + ", beyond it.",
+              "Nobody ever polled it."}},
+            send.key);
       } else if (operation(send.id).is_ok()) {
         unseen.emplace_back(send, what);
       }
@@ -200,8 +201,9 @@ class KafkaCheck : WorkloadCheck {
       Occurrence shown{kKafkaUnseen, {send.id}, {sent, "Nobody ever polled it."}};
       if (const auto poll = polls.find(send.key); poll != polls.end()) {
         shown.operations.push_back(poll->second);
-        shown.reasons.push_back(process_label(poll->second) + " polled after the last send, and got no " +
-                                "message of " + log_of(send) + '.');
+        shown.reasons.push_back(process_label(poll->second) +
+                                " polled after the last send, and got no " + "message of " +
+                                log_of(send) + '.');
       } else if (!polls.empty()) {
         continue;
       }
@@ -282,20 +284,21 @@ class KafkaCheck : WorkloadCheck {
       report({code,
               shown,
               {process_label(then.id) + verb + at(then) + '.',
-               (within ? "After that it" : "After that " + process_label(now.id)) + verb + at(now) + '.'}},
+               (within ? "After that it" : "After that " + process_label(now.id)) + verb + at(now) +
+                   '.'}},
              now.key);
     } else if (is_poll && *now.offset > *then.offset + 1) {
       const LogEntry* skipped = table_.known_between(then.key, *then.offset, *now.offset);
       if (skipped == nullptr) return;
       shown.push_back(skipped->id);
-      report(
-          {within ? kKafkaInternalPollSkip : kKafkaPollSkip,
-           shown,
-           {process_label(then.id) + " polled " + at(then) + '.',
-            (within ? "The next it polled was " : "The next that " + process_label(now.id) + " polled was ") +
-                at(now) + '.',
-            process_label(skipped->id) + " knows that there is " + at(*skipped) + '.'}},
-          now.key);
+      report({within ? kKafkaInternalPollSkip : kKafkaPollSkip,
+              shown,
+              {process_label(then.id) + " polled " + at(then) + '.',
+               (within ? "The next it polled was "
+                       : "The next that " + process_label(now.id) + " polled was ") +
+                   at(now) + '.',
+               process_label(skipped->id) + " knows that there is " + at(*skipped) + '.'}},
+             now.key);
     }
   }
 
@@ -330,14 +333,16 @@ class KafkaCheck : WorkloadCheck {
 
   void report_finding(const DependencyStep& step, Occurrence& shown) const {
     std::string key;
-    std::string reason = step.kind == Dependency::kProcess
-                             ? " came before " + process_label(step.to) + ", in the order of its process."
-                             : " was over before " + process_label(step.to) + " began.";
+    std::string reason =
+        step.kind == Dependency::kProcess
+            ? " came before " + process_label(step.to) + ", in the order of its process."
+            : " was over before " + process_label(step.to) + " began.";
     for (const LogEntry& poll : table_.of(step.to).polls) {
       const LogTable::Sender* sender = table_.sender_of(poll);
       if (step.kind != Dependency::kWr || sender == nullptr || sender->id != step.from) continue;
       key = log_of(poll);
-      reason = " sent " + message(poll) + " to " + key + ", and " + process_label(step.to) + " polled it.";
+      reason = " sent " + message(poll) + " to " + key + ", and " + process_label(step.to) +
+               " polled it.";
       break;
     }
     shown.operations.push_back(step.from);

@@ -8,7 +8,7 @@
 #include <utility>
 #include <vector>
 
-#include "checkers/models/semantics.hpp"
+#include "checkers/options/semantics.hpp"
 
 namespace ordeal::checkers {
 

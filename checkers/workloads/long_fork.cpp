@@ -44,7 +44,7 @@ std::string fault_of(const History& history, const Operation& txn, std::set<Valu
 struct ForkRead {
   OperationId id = 0;
   std::vector<bool> saw = {};  // for each key, in sorted order: its write was observed
-  std::size_t count = 0;  // number of writes observed
+  std::size_t count = 0;       // number of writes observed
 };
 
 // Checks that `reads` is totally ordered by inclusion. After sorting by the number of writes

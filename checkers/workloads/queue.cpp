@@ -48,7 +48,7 @@ class QueueCheck : WorkloadCheck {
     Value value;
     Ids enqueues;  // enqueues that may have taken effect
     Ids failed;
-    Ids dequeues;  // one entry each time the value was returned
+    Ids dequeues;               // one entry each time the value was returned
     std::uint64_t certain = 0;  // number of ok enqueues
   };
 

@@ -54,8 +54,8 @@ class SetCheck : WorkloadCheck {
     OperationId known_add = kNoOperationId;  // earliest ok add to complete
     OperationId failed_add = kNoOperationId;
     OperationId first_seen = kNoOperationId;  // earliest read to complete that returned it
-    OperationId last_seen = kNoOperationId;  // last read to begin that returned it
-    OperationId missed_by = kNoOperationId;  // last read before `last_seen` that missed it
+    OperationId last_seen = kNoOperationId;   // last read to begin that returned it
+    OperationId missed_by = kNoOperationId;   // last read before `last_seen` that missed it
   };
 
   EventNumber end_of(OperationId id) const {

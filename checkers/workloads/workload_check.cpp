@@ -4,7 +4,7 @@
 #include <numeric>
 #include <utility>
 
-#include "checkers/evidence.hpp"
+#include "checkers/history/evidence.hpp"
 #include "checkers/verify/certificate.hpp"
 
 namespace ordeal::checkers {

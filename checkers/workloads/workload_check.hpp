@@ -8,9 +8,9 @@
 #include <string_view>
 #include <vector>
 
-#include "checkers/codes.hpp"
+#include "checkers/core/codes.hpp"
 #include "checkers/history/describe.hpp"
-#include "checkers/occurrence.hpp"
+#include "checkers/history/occurrence.hpp"
 #include "checkers/workloads/workloads.hpp"
 
 namespace ordeal::checkers {

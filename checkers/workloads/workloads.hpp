@@ -1,8 +1,8 @@
 #pragma once
 
-#include "checkers/check_options.hpp"
+#include "checkers/core/verdict.hpp"
 #include "checkers/history/history.hpp"
-#include "checkers/verdict.hpp"
+#include "checkers/options/check_options.hpp"
 
 namespace ordeal::checkers {
 

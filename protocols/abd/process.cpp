@@ -4,7 +4,7 @@
 #include <memory>
 
 #include "protocols/abd/facts.hpp"
-#include "protocols/common/round.hpp"
+#include "protocols/lib/round.hpp"
 
 namespace ordeal::protocols::abd {
 namespace {
@@ -81,7 +81,8 @@ std::shared_ptr<Round<Question>> Process::ask_majority(const Question& question)
   while (true) {
     const sim::Duration left = deadline_ - machine_.clock().monotonic();
     if (left <= sim::Duration::zero()) return nullptr;
-    const sim::Duration response_timeout = client_.retries ? std::min(left, options_.round_timeout) : left;
+    const sim::Duration response_timeout =
+        client_.retries ? std::min(left, options_.round_timeout) : left;
     const auto round = ask_all(machine_, options_.replicas, question, response_timeout);
     if (round->wait_for(quorum_)) return round;
   }

@@ -15,9 +15,9 @@
 
 #include "protocols/abd/messages.hpp"
 #include "protocols/abd/replica.hpp"
-#include "protocols/common/client.hpp"
-#include "protocols/common/room.hpp"
-#include "protocols/common/round.hpp"
+#include "protocols/api/client.hpp"
+#include "protocols/api/protocol_spec.hpp"
+#include "protocols/lib/round.hpp"
 #include "sim/node.hpp"
 
 namespace ordeal::protocols::abd {

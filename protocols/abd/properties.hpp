@@ -10,8 +10,8 @@
 #include <utility>
 
 #include "protocols/abd/facts.hpp"
-#include "protocols/common/room.hpp"
-#include "protocols/common/watching.hpp"
+#include "protocols/api/protocol_spec.hpp"
+#include "protocols/api/watching.hpp"
 
 namespace ordeal::protocols::abd {
 
@@ -24,9 +24,9 @@ class AbdProperties final : public WatchingProperties {
   /// The observed state of one register, which no crash can affect.
   struct Register {
     std::map<sim::NodeId, Tag> acknowledged;  // greatest tag per replica
-    Tag finished;  // greatest tag of any completed operation
-    std::map<Tag, std::int64_t> chosen;  // every write that reached phase 2
-    std::map<sim::NodeId, Tag> floor;  // `finished` when each process's operation began
+    Tag finished;                             // greatest tag of any completed operation
+    std::map<Tag, std::int64_t> chosen;       // every write that reached phase 2
+    std::map<sim::NodeId, Tag> floor;         // `finished` when each process's operation began
   };
 
   void on_answered(const Answered& fact, sim::Node& replica);

@@ -15,17 +15,17 @@
 #include <string>
 
 #include "protocols/abd/messages.hpp"
-#include "protocols/common/record_file.hpp"
+#include "protocols/lib/record_file.hpp"
 #include "sim/node.hpp"
 
 namespace ordeal::protocols::abd {
 
 /// Each broken variant sets one rule to false. With all true, the protocol is correct ABD.
 struct Rules {
-  bool read_writes_back = true;  ///< A read writes its value back to a majority before it returns.
+  bool read_writes_back = true;   ///< A read writes its value back to a majority before it returns.
   bool write_reads_first = true;  ///< A write picks a tag above all that a majority reports.
   bool quorum_is_majority = true;
-  bool newer_is_kept = true;  ///< A replica never replaces its tag with a smaller one.
+  bool newer_is_kept = true;     ///< A replica never replaces its tag with a smaller one.
   bool update_is_synced = true;  ///< An update is durable before it is acknowledged.
 };
 

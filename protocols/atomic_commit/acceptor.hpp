@@ -9,7 +9,7 @@
 
 #include "protocols/atomic_commit/messages.hpp"
 #include "protocols/atomic_commit/options.hpp"
-#include "protocols/common/record_file.hpp"
+#include "protocols/lib/record_file.hpp"
 #include "sim/node.hpp"
 
 namespace ordeal::protocols::atomic_commit {

@@ -46,7 +46,8 @@ Outcome Coordinator::perform(const Operation& operation) {
                         [&](sim::Duration deadline) { return attempt(operation.parts, deadline); });
 }
 
-AttemptResult Coordinator::attempt(const std::vector<MicroOperation>& parts, sim::Duration deadline) {
+AttemptResult Coordinator::attempt(const std::vector<MicroOperation>& parts,
+                                   sim::Duration deadline) {
   Prepare request{{machine_.id(), process_, ++begun_}, {}, {}};
   std::map<sim::NodeId, std::vector<MicroOperation>> by_owner;
   for (const MicroOperation& part : parts) by_owner[options_.owner_of(part.key)].push_back(part);
@@ -109,7 +110,7 @@ Decision Coordinator::commit_by_acceptors(const Prepare& asked, sim::Inbox<Phase
 }
 
 AttemptResult Coordinator::committed(const std::vector<MicroOperation>& parts,
-                                 const Round<Prepare>& votes) const {
+                                     const Round<Prepare>& votes) const {
   if (!votes.silent().empty()) return {Outcome::in_doubt("committed, and what it read is lost")};
   std::map<sim::NodeId, std::vector<Value>> seen;
   for (const auto& vote : votes.answers()) seen[vote.from] = vote.reply.seen;

@@ -5,11 +5,11 @@
 #include <cstdint>
 #include <vector>
 
+#include "protocols/api/client.hpp"
+#include "protocols/api/protocol_spec.hpp"
 #include "protocols/atomic_commit/leader.hpp"
 #include "protocols/atomic_commit/options.hpp"
-#include "protocols/common/attempts.hpp"
-#include "protocols/common/client.hpp"
-#include "protocols/common/room.hpp"
+#include "protocols/lib/attempts.hpp"
 #include "sim/inbox.hpp"
 #include "sim/node.hpp"
 
@@ -31,7 +31,8 @@ class Coordinator final : public Client {
   Decision decide(Leader& leader, const Round<Prepare>& votes, const Prepare& asked,
                   sim::Inbox<Phase2b>& accepted);
   Decision commit_by_acceptors(const Prepare& asked, sim::Inbox<Phase2b>& accepted);
-  AttemptResult committed(const std::vector<MicroOperation>& parts, const Round<Prepare>& votes) const;
+  AttemptResult committed(const std::vector<MicroOperation>& parts,
+                          const Round<Prepare>& votes) const;
 
   sim::Node& machine_;
   const ClientOptions client_;

@@ -77,7 +77,8 @@ Decision Leader::end_by_survivors(const Round<Inquire>& answers) {
   const bool is_all_participants = answers.answers().size() == participants_.size();
   std::vector<State> states;
   for (const auto& answer : answers.answers()) {
-    const bool counts = is_all_participants || !answer.reply.was_down || !options_.rules.survivors_decide;
+    const bool counts =
+        is_all_participants || !answer.reply.was_down || !options_.rules.survivors_decide;
     if (counts) states.push_back(answer.reply.state);
   }
   if (states.empty()) return std::nullopt;

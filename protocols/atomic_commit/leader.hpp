@@ -9,7 +9,7 @@
 
 #include "protocols/atomic_commit/messages.hpp"
 #include "protocols/atomic_commit/options.hpp"
-#include "protocols/common/round.hpp"
+#include "protocols/lib/round.hpp"
 #include "sim/node.hpp"
 
 namespace ordeal::protocols::atomic_commit {
@@ -51,8 +51,8 @@ class Leader {
   const TransactionId transaction_;
   std::vector<sim::NodeId> participants_;
   bool takes_over_ = false;
-  bool is_outbid_ = false;  // an acceptor rejected `ballot_`
-  std::uint64_t ballot_ = 0;  // our current ballot
+  bool is_outbid_ = false;            // an acceptor rejected `ballot_`
+  std::uint64_t ballot_ = 0;          // our current ballot
   std::uint64_t highest_ballot_ = 0;  // highest reported by any acceptor
 };
 

@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "protocols/common/operation.hpp"
+#include "protocols/api/operation.hpp"
 #include "sim/core/described.hpp"
 #include "sim/core/node_id.hpp"
 
@@ -20,9 +20,9 @@ namespace ordeal::protocols::atomic_commit {
 using Value = std::vector<std::int64_t>;
 
 struct TransactionId {
-  sim::NodeId coordinator;  ///< the client's node
+  sim::NodeId coordinator;    ///< the client's node
   std::uint64_t process = 0;  ///< the client's id, unique within the run
-  std::uint64_t number = 0;  ///< the client's transaction counter
+  std::uint64_t number = 0;   ///< the client's transaction counter
   auto operator<=>(const TransactionId&) const = default;
 };
 BOOST_DESCRIBE_STRUCT(TransactionId, (), (coordinator, process, number))
@@ -37,8 +37,8 @@ using ByTransaction = boost::unordered_flat_map<TransactionId, Known>;
 // Voting
 
 enum class Answer : std::uint8_t {
-  yes,  ///< can commit or abort, and will follow the decision
-  no,  ///< another transaction holds a conflicting lock
+  yes,        ///< can commit or abort, and will follow the decision
+  no,         ///< another transaction holds a conflicting lock
   overdrawn,  ///< an account would go below zero
 };
 BOOST_DESCRIBE_ENUM(Answer, yes, no, overdrawn)
@@ -63,9 +63,9 @@ BOOST_DESCRIBE_STRUCT(Prepare, (), (transaction, participants, parts))
 /// The participant states in Skeen's protocols. From `waiting`, one path leads to commit and one to
 /// abort.
 enum class State : std::uint8_t {
-  waiting,  ///< has voted yes
+  waiting,             ///< has voted yes
   prepared_to_commit,  ///< knows that all participants voted yes
-  prepared_to_abort,  ///< quorum commit only: will not join a commit quorum
+  prepared_to_abort,   ///< quorum commit only: will not join a commit quorum
   committed,
   aborted,
 };

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "protocols/common/owner.hpp"
+#include "protocols/lib/owner.hpp"
 #include "sim/core/node_id.hpp"
 #include "sim/core/time.hpp"
 
@@ -15,34 +15,34 @@ namespace ordeal::protocols::atomic_commit {
 /// Each broken variant sets one rule to false. With all true, the protocols are as published.
 struct Rules {
   // Voting
-  bool silence_is_no = true;  ///< A missing vote does not count as yes.
-  bool no_is_kept = true;  ///< A participant that has reported an abort never votes yes later.
+  bool silence_is_no = true;    ///< A missing vote does not count as yes.
+  bool no_is_kept = true;       ///< A participant that has reported an abort never votes yes later.
   bool state_is_synced = true;  ///< A participant's state is durable before it is reported.
   // Three-phase commit
   bool all_prepare_first = true;  ///< The prepare-to-commit phase precedes any commit.
-  bool survivors_decide = true;  ///< A restarted participant's state counts only if all reply.
+  bool survivors_decide = true;   ///< A restarted participant's state counts only if all reply.
   // Quorum commit
-  bool quorums_meet = true;  ///< Commit quorums intersect abort quorums.
-  bool side_is_kept = true;  ///< A participant prepares for only one of the two outcomes.
+  bool quorums_meet = true;       ///< Commit quorums intersect abort quorums.
+  bool side_is_kept = true;       ///< A participant prepares for only one of the two outcomes.
   bool abort_is_prepared = true;  ///< An abort needs a quorum that is prepared to abort.
   // Paxos
-  bool promise_is_kept = true;  ///< An acceptor accepts no ballot below its promise.
-  bool ballot_is_unique = true;  ///< An acceptor promises each ballot only once.
-  bool accepted_is_taken = true;  ///< A new leader adopts the votes reported in phase 1.
-  bool free_vote_is_no = true;  ///< A new leader proposes no for a vote that was not reported.
+  bool promise_is_kept = true;     ///< An acceptor accepts no ballot below its promise.
+  bool ballot_is_unique = true;    ///< An acceptor promises each ballot only once.
+  bool accepted_is_taken = true;   ///< A new leader adopts the votes reported in phase 1.
+  bool free_vote_is_no = true;     ///< A new leader proposes no for a vote that was not reported.
   bool acceptor_is_synced = true;  ///< An acceptor's state is durable before it replies.
 };
 
 /// The commit protocol to run. See site.hpp for details and sources.
 enum class Protocol : std::uint8_t {
-  three_phase,  ///< participants exchange states and treat a timeout as a crash
-  quorum,  ///< like three_phase, but each outcome needs a quorum
-  consensus,  ///< Paxos chooses the coordinator's decision
+  three_phase,   ///< participants exchange states and treat a timeout as a crash
+  quorum,        ///< like three_phase, but each outcome needs a quorum
+  consensus,     ///< Paxos chooses the coordinator's decision
   paxos_commit,  ///< Paxos chooses each participant's vote
 };
 
 struct Options {
-  std::vector<sim::NodeId> nodes;  ///< every node stores keys
+  std::vector<sim::NodeId> nodes;      ///< every node stores keys
   std::vector<sim::NodeId> acceptors;  ///< a suffix of `nodes`
   Protocol protocol = Protocol::paxos_commit;
   /// The size of a commit quorum: "majority", "one" or "all" of the participants.

@@ -4,7 +4,7 @@
 
 #include "protocols/atomic_commit/facts.hpp"
 #include "protocols/atomic_commit/leader.hpp"
-#include "protocols/common/apply_part.hpp"
+#include "protocols/lib/apply_part.hpp"
 
 namespace ordeal::protocols::atomic_commit {
 namespace {
@@ -204,7 +204,8 @@ void Participant::watch_for_ever() {
     for (auto& [transaction, branch] : branches_) {
       if (branch.is_taken_over) continue;
       const auto place = std::ranges::find(branch.participants, node_.id());
-      const auto response_timeout = options_.response_timeout * (1 + (place - branch.participants.begin()));
+      const auto response_timeout =
+          options_.response_timeout * (1 + (place - branch.participants.begin()));
       const sim::Duration left = branch.heard + response_timeout - node_.clock().monotonic();
       if (left > sim::Duration::zero()) {
         pause = std::min(pause, left);

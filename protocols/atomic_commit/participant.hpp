@@ -10,8 +10,8 @@
 
 #include "protocols/atomic_commit/messages.hpp"
 #include "protocols/atomic_commit/options.hpp"
-#include "protocols/common/lock_table.hpp"
-#include "protocols/common/record_file.hpp"
+#include "protocols/lib/lock_table.hpp"
+#include "protocols/lib/record_file.hpp"
 #include "sim/node.hpp"
 
 namespace ordeal::protocols::atomic_commit {
@@ -57,8 +57,8 @@ class Participant {
     std::map<std::string, Value> writes;
     std::vector<Value> seen;
     bool was_down = false;
-    bool is_taken_over = false;  // this node is running the termination protocol
-    sim::Duration heard{};  // time of the last message about it
+    bool is_taken_over = false;       // this node is running the termination protocol
+    sim::Duration heard{};            // time of the last message about it
     std::set<sim::NodeId> acceptors;  // acceptors that have every yes vote
   };
 

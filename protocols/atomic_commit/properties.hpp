@@ -13,9 +13,9 @@
 #include <string>
 #include <vector>
 
+#include "protocols/api/protocol_spec.hpp"
+#include "protocols/api/watching.hpp"
 #include "protocols/atomic_commit/facts.hpp"
-#include "protocols/common/room.hpp"
-#include "protocols/common/watching.hpp"
 
 namespace ordeal::protocols::atomic_commit {
 
@@ -71,7 +71,7 @@ class CommitProperties final : public WatchingProperties {
   std::size_t abort_was_found_;
   std::size_t several_took_over_;
   std::size_t some_node_blocked_;
-  std::deque<Shadow> shadows_;  // in order of transaction start
+  std::deque<Shadow> shadows_;         // in order of transaction start
   ByTransaction<std::size_t> places_;  // index into `shadows_`
   sim::Time healed_at_{};
 };

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <set>
 
-#include "protocols/common/ask_until.hpp"
+#include "protocols/lib/ask_until.hpp"
 
 namespace ordeal::protocols::calvin {
 

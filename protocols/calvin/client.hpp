@@ -6,10 +6,10 @@
 #include <cstdint>
 #include <vector>
 
+#include "protocols/api/client.hpp"
+#include "protocols/api/protocol_spec.hpp"
 #include "protocols/calvin/messages.hpp"
 #include "protocols/calvin/options.hpp"
-#include "protocols/common/client.hpp"
-#include "protocols/common/room.hpp"
 #include "sim/node.hpp"
 
 namespace ordeal::protocols::calvin {
@@ -34,7 +34,7 @@ class CalvinClient final : public Client {
   const Options options_;
   const std::uint64_t session_;
   std::uint64_t serial_ = 0;
-  Index position_ = 0;  // highest log position this client has observed
+  Index position_ = 0;        // highest log position this client has observed
   sim::Duration deadline_{};  // deadline of the current operation
 };
 

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "protocols/common/operation.hpp"
+#include "protocols/api/operation.hpp"
 #include "sim/core/described.hpp"
 
 namespace ordeal::protocols::calvin {
@@ -21,7 +21,7 @@ using Value = std::vector<std::int64_t>;
 /// A transaction in the log. `session` and `serial` together identify it.
 struct Entry {
   std::uint64_t session = 0;  ///< identifies the client
-  std::uint64_t serial = 0;  ///< transaction number within the session
+  std::uint64_t serial = 0;   ///< transaction number within the session
   std::vector<MicroOperation> parts;
 };
 BOOST_DESCRIBE_STRUCT(Entry, (), (session, serial, parts))

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "protocols/common/owner.hpp"
+#include "protocols/lib/owner.hpp"
 #include "sim/core/node_id.hpp"
 #include "sim/core/time.hpp"
 
@@ -12,11 +12,11 @@ namespace ordeal::protocols::calvin {
 
 /// The correct protocol has every rule enabled. Each broken variant disables one.
 struct Rules {
-  bool order_is_synced = true;  ///< an entry is durable before other nodes see it
-  bool entry_has_one_place = true;  ///< duplicate submissions are sequenced only once
+  bool order_is_synced = true;       ///< an entry is durable before other nodes see it
+  bool entry_has_one_place = true;   ///< duplicate submissions are sequenced only once
   bool locks_follow_the_log = true;  ///< locks are granted in log order
-  bool all_consent = true;  ///< if one participant aborts, all abort
-  bool position_is_kept = true;  ///< a client's snapshot position never decreases
+  bool all_consent = true;           ///< if one participant aborts, all abort
+  bool position_is_kept = true;      ///< a client's snapshot position never decreases
 };
 
 struct Options {

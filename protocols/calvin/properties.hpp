@@ -7,9 +7,9 @@
 #include <string>
 #include <utility>
 
+#include "protocols/api/watching.hpp"
 #include "protocols/calvin/facts.hpp"
 #include "protocols/calvin/options.hpp"
-#include "protocols/common/watching.hpp"
 
 namespace ordeal::protocols::calvin {
 
@@ -38,7 +38,7 @@ class CalvinProperties final : public WatchingProperties {
 
   const Options options_;
   std::map<Index, Done> done_;
-  std::map<std::pair<std::uint64_t, std::uint64_t>, Index> places_;  // by (session, serial)
+  std::map<std::pair<std::uint64_t, std::uint64_t>, Index> places_;    // by (session, serial)
   std::map<std::pair<sim::NodeId, std::string>, Index> last_changes_;  // by (node, key)
   std::map<sim::NodeId, Index> last_finished_;
   sim::Time healed_at_{};

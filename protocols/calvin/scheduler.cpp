@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "protocols/calvin/facts.hpp"
-#include "protocols/common/apply_part.hpp"
+#include "protocols/lib/apply_part.hpp"
 
 namespace ordeal::protocols::calvin {
 

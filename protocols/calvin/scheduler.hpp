@@ -50,9 +50,9 @@ class Scheduler {
   struct Execution {
     Entry entry;
     std::map<std::string, bool> keys;  // local keys; true if written
-    std::size_t ahead = 0;  // number of transactions it still waits for
-    std::vector<Index> behind;  // transactions waiting for its locks
-    bool is_evaluated = false;  // if true, `can_be_done` is valid for the local part
+    std::size_t ahead = 0;             // number of transactions it still waits for
+    std::vector<Index> behind;         // transactions waiting for its locks
+    bool is_evaluated = false;         // if true, `can_be_done` is valid for the local part
     bool can_be_done = true;
     bool is_finished = false;
     Executed result;

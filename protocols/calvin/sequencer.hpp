@@ -12,7 +12,7 @@
 
 #include "protocols/calvin/messages.hpp"
 #include "protocols/calvin/options.hpp"
-#include "protocols/common/record_file.hpp"
+#include "protocols/lib/record_file.hpp"
 #include "sim/node.hpp"
 #include "sim/sync.hpp"
 
@@ -45,7 +45,7 @@ class Sequencer {
   sim::Node& node_;
   const Options options_;
   RecordFile<Entry> log_;
-  std::vector<Entry> entries_;  // log index i is at `entries_[i - 1]`
+  std::vector<Entry> entries_;             // log index i is at `entries_[i - 1]`
   std::map<std::uint64_t, Place> places_;  // latest transaction of each session
   Index durable_ = 0;
   sim::Condition more_;  // signaled when more entries are durable

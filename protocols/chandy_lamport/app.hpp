@@ -95,8 +95,8 @@ struct AppTable {
   std::function<Effects(Spot, const sim::Payload& state, const Input&)> perform;
   std::function<std::int64_t(const GlobalState&)> amount;
   std::function<std::string(const GlobalState&)> stable;  ///< null if `App::stable` is absent
-  std::function<std::string(const GlobalState&)> wrong;  ///< null if `App::wrong` is absent
-  std::function<bool(const sim::Payload&)> is_served;  ///< null if `App::is_served` is absent
+  std::function<std::string(const GlobalState&)> wrong;   ///< null if `App::wrong` is absent
+  std::function<bool(const sim::Payload&)> is_served;     ///< null if `App::is_served` is absent
 
   /// Returns true if there is a channel from `from` to `to`.
   bool has_channel(Spot from, Place to) const {

@@ -22,7 +22,7 @@ struct Options {
   std::optional<sim::Distribution> pace;
   /// The delay between an initiator's snapshots. Empty disables periodic snapshots.
   std::optional<sim::Distribution> every;
-  std::size_t initiators = 1;  ///< processes 1 to `initiators` start snapshots
+  std::size_t initiators = 1;        ///< processes 1 to `initiators` start snapshots
   sim::Duration snapshot_timeout{};  ///< a snapshot that takes longer counts as failed
   Rules rules;
 

@@ -21,12 +21,12 @@ namespace ordeal::protocols::chandy_lamport {
 /// The oracle's verdict on one snapshot. Each string describes a violation, or is empty if there is
 /// none.
 struct Judgement {
-  std::string inconsistent;  ///< the cut contains a receive without its send
+  std::string inconsistent;         ///< the cut contains a receive without its send
   std::string inconsistent_clocks;  ///< the same check, using vector clocks
-  std::string wrong_channel;  ///< a recorded channel state is wrong
-  std::string not_reachable;  ///< the recorded state is unreachable from the starting state
-  std::string end_not_reachable;  ///< the final state is unreachable from the recorded state
-  bool held_messages = false;  ///< some recorded channel was not empty
+  std::string wrong_channel;        ///< a recorded channel state is wrong
+  std::string not_reachable;        ///< the recorded state is unreachable from the starting state
+  std::string end_not_reachable;    ///< the final state is unreachable from the recorded state
+  bool held_messages = false;       ///< some recorded channel was not empty
   /// a pre-recording step came after a post-recording step, so the cut matches no single instant
   bool was_no_instant = false;
 };
@@ -72,7 +72,7 @@ class Oracle {
     Ends ends;
     sim::Payload message;
     std::uint32_t sent_as = 0;  ///< the sender's step number
-    Clock clock;  ///< vector clock of that step
+    Clock clock;                ///< vector clock of that step
   };
   struct Step {
     enum class Kind : std::uint8_t { act, receive, restart };
@@ -93,7 +93,7 @@ class Oracle {
     Instant begin;
     std::string stable_at_begin;
     std::vector<std::optional<std::uint32_t>> cut;  ///< steps of each process before it recorded
-    std::vector<Clock> clocks;  ///< vector clocks at the cut
+    std::vector<Clock> clocks;                      ///< vector clocks at the cut
     std::vector<sim::Payload> states;
     std::map<Ends, std::vector<sim::Payload>> channels;
     std::set<Place> finished;

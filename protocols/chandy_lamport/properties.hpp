@@ -6,9 +6,9 @@
 #include <set>
 #include <string>
 
+#include "protocols/api/protocol_spec.hpp"
+#include "protocols/api/watching.hpp"
 #include "protocols/chandy_lamport/oracle.hpp"
-#include "protocols/common/room.hpp"
-#include "protocols/common/watching.hpp"
 
 namespace ordeal::protocols::chandy_lamport {
 

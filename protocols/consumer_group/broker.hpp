@@ -43,7 +43,7 @@ class Broker {
   std::vector<Partition> input_;
   std::map<std::string, std::vector<std::int64_t>> output_;
   std::map<std::uint64_t, std::uint64_t> produced_;  // last sequence number per producer
-  std::map<Member, std::uint64_t> stored_;  // last sequence number per member
+  std::map<Member, std::uint64_t> stored_;           // last sequence number per member
 };
 
 }  // namespace ordeal::protocols::consumer_group

@@ -2,10 +2,10 @@
 // The workload client produces records to the group's input and reads the group's output, so a read
 // returns the records that have been processed.
 
-#include "protocols/common/ask_until.hpp"
-#include "protocols/common/room.hpp"
+#include "protocols/api/protocol_spec.hpp"
 #include "protocols/consumer_group/messages.hpp"
 #include "protocols/consumer_group/options.hpp"
+#include "protocols/lib/ask_until.hpp"
 
 namespace ordeal::protocols::consumer_group {
 
@@ -28,7 +28,8 @@ class Producer final : public Client {
       const auto produced = ask_until(machine_, broker_, request, deadline, response_timeout_);
       return produced ? Outcome::ok() : Outcome::in_doubt("timeout");
     }
-    const auto output = ask_until(machine_, broker_, Read{operation.key}, deadline, response_timeout_);
+    const auto output =
+        ask_until(machine_, broker_, Read{operation.key}, deadline, response_timeout_);
     if (!output) return Outcome::failed("timeout");
     Outcome outcome = Outcome::ok();
     outcome.values = output->values;

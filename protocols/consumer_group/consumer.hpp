@@ -42,7 +42,7 @@ class Consumer {
   sim::Node& node_;
   const Options options_;
   Member self_;
-  Assignment assignment_;  // positions advance; committed offset <= position
+  Assignment assignment_;       // positions advance; committed offset <= position
   std::uint64_t sequence_ = 0;  // sequence number of the last `Store`
 };
 

@@ -38,7 +38,7 @@ class Group {
  private:
   struct Seat {
     Generation generation = 0;  // equals `generation_`, or 0 for a new member
-    bool has_joined = false;  // has joined the next generation; implies `is_rebalancing_`
+    bool has_joined = false;    // has joined the next generation; implies `is_rebalancing_`
     sim::Duration heard_at{};
     std::vector<std::uint64_t> partitions;
   };

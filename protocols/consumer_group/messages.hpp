@@ -89,7 +89,7 @@ BOOST_DESCRIBE_STRUCT(JoinGroup, (), (member, generation))
 
 struct Fetched {
   bool must_join = false;  ///< a rebalance is in progress, or completed without this member
-  Batch batch = {};  ///< from the partition with the largest lag; may be empty
+  Batch batch = {};        ///< from the partition with the largest lag; may be empty
 };
 BOOST_DESCRIBE_STRUCT(Fetched, (), (must_join, batch))
 

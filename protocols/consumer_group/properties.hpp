@@ -16,7 +16,7 @@
 #include <utility>
 #include <vector>
 
-#include "protocols/common/watching.hpp"
+#include "protocols/api/watching.hpp"
 #include "protocols/consumer_group/broker.hpp"
 #include "protocols/consumer_group/facts.hpp"
 

@@ -8,8 +8,8 @@
 #include <memory>
 #include <string>
 
-#include "protocols/common/client.hpp"
-#include "protocols/common/room.hpp"
+#include "protocols/api/client.hpp"
+#include "protocols/api/protocol_spec.hpp"
 #include "protocols/coordination/server.hpp"
 #include "sim/node.hpp"
 
@@ -55,13 +55,13 @@ class CoordinationClient final : public Client {
   sim::Node& machine_;
   const Options settings_;
   const ClientOptions options_;
-  std::size_t target_;  // index of the server to contact
+  std::size_t target_;   // index of the server to contact
   sim::NodeId through_;  // server named by a script; overrides `target_`
-  sim::NodeId server_;  // server contacted last
+  sim::NodeId server_;   // server contacted last
   std::uint64_t session_;
   std::uint64_t xid_ = 0;
   Zxid seen_;
-  std::shared_ptr<bool> is_kept_;  // the ping fiber runs while true; null if not pinging
+  std::shared_ptr<bool> is_kept_;             // the ping fiber runs while true; null if not pinging
   std::map<std::string, std::int64_t> held_;  // our sequence number per lock or group
   std::map<std::string, std::uint64_t> changes_seen_;  // last change count read, per znode
 };

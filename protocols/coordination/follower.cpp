@@ -3,9 +3,9 @@
 // response does not come from the leader of the expected epoch.
 #include <algorithm>
 
-#include "protocols/common/ask_until.hpp"
 #include "protocols/coordination/facts.hpp"
 #include "protocols/coordination/server.hpp"
+#include "protocols/lib/ask_until.hpp"
 
 namespace ordeal::protocols::coordination {
 

@@ -5,9 +5,9 @@
 #include <cstdint>
 #include <vector>
 
-#include "protocols/common/record_file.hpp"
 #include "protocols/coordination/messages.hpp"
 #include "protocols/coordination/rules.hpp"
+#include "protocols/lib/record_file.hpp"
 #include "sim/node.hpp"
 
 namespace ordeal::protocols::coordination {
@@ -61,7 +61,7 @@ class History {
   RecordFile<Change> file_;
   Epoch promised_ = 0;
   Epoch current_ = 0;
-  std::vector<Transaction> transactions_;  // in zxid order; [0] is a sentinel
+  std::vector<Transaction> transactions_;    // in zxid order; [0] is a sentinel
   std::vector<std::uint64_t> fingerprints_;  // parallel to `transactions_`
 };
 

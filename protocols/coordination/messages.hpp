@@ -35,7 +35,7 @@ enum class Action : std::uint8_t {
   get,
   set,
   remove,
-  queue,  ///< create a sequential ephemeral child; `value` 1 marks a reader
+  queue,        ///< create a sequential ephemeral child; `value` 1 marks a reader
   end_session,  ///< close a session and delete its ephemeral znodes; issued by the leader
 };
 BOOST_DESCRIBE_ENUM(Action, get, set, remove, queue, end_session)
@@ -43,9 +43,9 @@ BOOST_DESCRIBE_ENUM(Action, get, set, remove, queue, end_session)
 enum class Status : std::uint8_t {
   ok,
   session_ended,  ///< the session has expired
-  no_node,  ///< the znode to delete does not exist
-  bad_version,  ///< the znode's version differs from the expected version
-  not_served,  ///< no leader, or a timeout; retry, possibly at another server
+  no_node,        ///< the znode to delete does not exist
+  bad_version,    ///< the znode's version differs from the expected version
+  not_served,     ///< no leader, or a timeout; retry, possibly at another server
 };
 BOOST_DESCRIBE_ENUM(Status, ok, session_ended, no_node, bad_version, not_served)
 
@@ -55,10 +55,10 @@ struct Answer {
   /// The value read, or the sequence number of a created znode. Empty if the znode does not exist.
   std::optional<std::int64_t> value = {};
   std::uint64_t version = 0;
-  std::vector<std::int64_t> queue = {};  ///< sequence numbers of the children, ascending
+  std::vector<std::int64_t> queue = {};   ///< sequence numbers of the children, ascending
   std::vector<std::int64_t> shared = {};  ///< subset of `queue` created by readers
   std::uint64_t changes = 0;  ///< count of creates, sets and deletes of the znode and its children
-  Zxid seen = {};  ///< last zxid that the server had delivered
+  Zxid seen = {};             ///< last zxid that the server had delivered
 };
 BOOST_DESCRIBE_STRUCT(Answer, (), (status, value, version, queue, shared, changes, seen))
 
@@ -66,7 +66,7 @@ BOOST_DESCRIBE_STRUCT(Answer, (), (status, value, version, queue, shared, change
 struct Request {
   using Reply = Answer;
   std::uint64_t session = 0;  ///< unique per client
-  std::uint64_t xid = 0;  ///< request number within the session
+  std::uint64_t xid = 0;      ///< request number within the session
   Action action = Action::get;
   std::string path = {};
   std::int64_t value = 0;
@@ -75,7 +75,7 @@ struct Request {
   /// For `get`: wait until the znode's change count exceeds this value, or until a timeout.
   std::optional<std::uint64_t> watches = {};
   bool syncs = false;  ///< for `get`: sync first, to avoid a stale read
-  Zxid seen = {};  ///< last zxid that the client has seen
+  Zxid seen = {};      ///< last zxid that the client has seen
 };
 BOOST_DESCRIBE_STRUCT(Request, (),
                       (session, xid, action, path, value, version, watches, syncs, seen))
@@ -94,7 +94,7 @@ BOOST_DESCRIBE_STRUCT(Standing, (), (epoch, last))
 /// A server's current vote in leader election. This is a one-way message.
 struct Vote {
   std::uint64_t round = 0;  ///< election round; votes from earlier rounds do not count
-  Standing standing;  ///< the candidate's epoch and last zxid
+  Standing standing;        ///< the candidate's epoch and last zxid
   sim::NodeId candidate;
   bool leads = false;  ///< the sender is the candidate and is already leading
 };

@@ -8,7 +8,7 @@
 #include <map>
 #include <vector>
 
-#include "protocols/common/watching.hpp"
+#include "protocols/api/watching.hpp"
 #include "protocols/coordination/facts.hpp"
 #include "protocols/coordination/server.hpp"
 
@@ -63,9 +63,9 @@ class ZabProperties final : public WatchingProperties {
   std::map<sim::NodeId, Word> words_;
   // The global delivery order, set by the first server to deliver each position. [0] is a sentinel.
   std::vector<Delivery> order_{Delivery{}};
-  Tree tree_;  // result of applying all of `order_`
+  Tree tree_;                                         // result of applying all of `order_`
   std::map<std::string, std::int64_t> most_at_once_;  // peak number of children per znode
-  std::map<std::string, Zxid> opened_;  // zxid at which each barrier opened
+  std::map<std::string, Zxid> opened_;                // zxid at which each barrier opened
   sim::Time healed_at_;
   std::uint64_t delivered_when_healed_ = 0;
 };

@@ -113,13 +113,13 @@ class Server {
   const Options options_;
   std::vector<sim::NodeId> others_;
 
-  History history_;  // all persistent state
-  Tree tree_;  // result of the first `delivered_` transactions
+  History history_;              // all persistent state
+  Tree tree_;                    // result of the first `delivered_` transactions
   std::uint64_t delivered_ = 0;  // <= history_.size()
 
   Role role_ = Role::looking;
-  Epoch epoch_ = 0;  // epoch being led or followed; 0 if none yet
-  sim::NodeId leader_;  // the leader, which may be this server
+  Epoch epoch_ = 0;          // epoch being led or followed; 0 if none yet
+  sim::NodeId leader_;       // the leader, which may be this server
   bool is_serving_ = false;  // true while client requests are accepted
 
   // Election state
@@ -129,12 +129,12 @@ class Server {
   // Leader state. `joined_`, `promised_` and `acked_` include the leader itself.
   bool gives_up_ = false;  // must step down: a follower has a later promise or a newer history
   std::map<sim::NodeId, Epoch> joined_;  // each server's previously promised epoch
-  std::set<sim::NodeId> promised_;  // servers that promised our epoch to us first
-  std::map<sim::NodeId, Zxid> acked_;  // last zxid acknowledged by each server
+  std::set<sim::NodeId> promised_;       // servers that promised our epoch to us first
+  std::map<sim::NodeId, Zxid> acked_;    // last zxid acknowledged by each server
   std::map<sim::NodeId, sim::Duration> heard_at_;
   std::map<std::uint64_t, sim::Duration> session_heard_at_;
 
-  sim::Condition changed_;  // signaled when the state above changes
+  sim::Condition changed_;   // signaled when the state above changes
   sim::Condition progress_;  // signaled when a transaction is delivered
 };
 

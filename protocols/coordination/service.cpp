@@ -22,7 +22,8 @@ Answer Server::on(const Request& request, sim::NodeId) {
   const sim::Duration response_timeout = options_.answer_timeout;
   if (!progress_.wait(response_timeout, [&] { return decided() >= needed; })) return {};
   if (request.watches) {
-    progress_.wait(response_timeout, [&] { return tree_.changes(request.path) > *request.watches; });
+    progress_.wait(response_timeout,
+                   [&] { return tree_.changes(request.path) > *request.watches; });
   }
   const bool is_read = request.action == Action::get;
   Answer answer = is_read ? tree_.get(request.path) : tree_.answer_to(request);

@@ -40,10 +40,10 @@ class Tree {
 
  private:
   struct Znode {
-    std::int64_t value = 0;  // for a sequential znode, its sequence number
+    std::int64_t value = 0;     // for a sequential znode, its sequence number
     std::uint64_t version = 0;  // number of updates since creation
-    std::uint64_t owner = 0;  // owning session if ephemeral; 0 if persistent
-    bool is_shared = false;  // created by a reader of a read/write lock
+    std::uint64_t owner = 0;    // owning session if ephemeral; 0 if persistent
+    bool is_shared = false;     // created by a reader of a read/write lock
   };
   struct Session {
     std::uint64_t xid = 0;  // xid of the last request applied

@@ -1,6 +1,6 @@
 #include "protocols/gossip/client.hpp"
 
-#include "protocols/common/ask_until.hpp"
+#include "protocols/lib/ask_until.hpp"
 #include "sim/world.hpp"
 
 namespace ordeal::protocols::gossip {
@@ -55,7 +55,8 @@ template <class Question>
 std::optional<typename Question::Reply> GossipClient::ask(sim::NodeId node,
                                                           const Question& question) {
   const sim::Duration deadline = machine_.clock().monotonic() + client_.timeout;
-  const sim::Duration response_timeout = client_.retries ? 4 * options_.answer_timeout : client_.timeout;
+  const sim::Duration response_timeout =
+      client_.retries ? 4 * options_.answer_timeout : client_.timeout;
   return ask_until(machine_, node, question, deadline, response_timeout);
 }
 

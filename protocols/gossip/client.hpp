@@ -4,8 +4,8 @@
 
 #include <string>
 
-#include "protocols/common/client.hpp"
-#include "protocols/common/room.hpp"
+#include "protocols/api/client.hpp"
+#include "protocols/api/protocol_spec.hpp"
 #include "protocols/gossip/messages.hpp"
 #include "sim/node.hpp"
 

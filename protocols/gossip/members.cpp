@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <bit>
 
-#include "protocols/common/round.hpp"
 #include "protocols/gossip/facts.hpp"
+#include "protocols/lib/round.hpp"
 
 namespace ordeal::protocols::gossip {
 

@@ -22,7 +22,7 @@ class Members {
   /// An entry in the local membership list.
   struct Member {
     Belief belief;
-    sim::Duration since{};  ///< time of the last change, on the local clock
+    sim::Duration since{};   ///< time of the last change, on the local clock
     std::uint64_t told = 0;  ///< times this update has been piggybacked
   };
 
@@ -56,8 +56,8 @@ class Members {
 
   sim::Node& node_;
   const Options options_;
-  std::map<sim::NodeId, Member> members_;  // includes this node
-  std::size_t turn_ = 0;  // index in `options_.nodes` of the last ping target
+  std::map<sim::NodeId, Member> members_;     // includes this node
+  std::size_t turn_ = 0;                      // index in `options_.nodes` of the last ping target
   std::map<sim::NodeId, Arrivals> arrivals_;  // per peer; empty under SWIM
 };
 

@@ -19,10 +19,10 @@ struct Updated {};
 BOOST_DESCRIBE_STRUCT(Updated, (), ())
 
 enum class Action : std::uint8_t {
-  add,  ///< add a number to a counter, or an element to a set or sequence
+  add,     ///< add a number to a counter, or an element to a set or sequence
   remove,  ///< remove the occurrences of an element that the node has observed
-  write,  ///< replace the key's observed contents with one value
-  clear,  ///< remove the key's observed contents
+  write,   ///< replace the key's observed contents with one value
+  clear,   ///< remove the key's observed contents
 };
 BOOST_DESCRIBE_ENUM(Action, add, remove, write, clear)
 

@@ -12,18 +12,18 @@ namespace ordeal::protocols::gossip {
 /// The correct protocols have every rule enabled. Each broken variant disables one.
 struct Rules {
   // CRDTs and replication
-  bool greater_tally_wins = true;  ///< counters merge by per-node maximum
-  bool removal_names_changes = true;  ///< a remove affects only the tags it observed
-  bool removed_is_remembered = true;  ///< a removed element leaves a tombstone
-  bool stamp_follows_seen = true;  ///< a write's timestamp exceeds the one it replaces
-  bool change_is_synced = true;  ///< an update is durable before it is exposed
-  bool request_counts_once = true;  ///< duplicate client requests are ignored
+  bool greater_tally_wins = true;      ///< counters merge by per-node maximum
+  bool removal_names_changes = true;   ///< a remove affects only the tags it observed
+  bool removed_is_remembered = true;   ///< a removed element leaves a tombstone
+  bool stamp_follows_seen = true;      ///< a write's timestamp exceeds the one it replaces
+  bool change_is_synced = true;        ///< an update is durable before it is exposed
+  bool request_counts_once = true;     ///< duplicate client requests are ignored
   bool newer_insert_is_nearer = true;  ///< inserts after the same element go newest first
   // Membership
-  bool accused_refutes = true;  ///< a suspected node refutes the suspicion
+  bool accused_refutes = true;         ///< a suspected node refutes the suspicion
   bool later_incarnation_wins = true;  ///< a higher incarnation number overrides dead status
-  bool dead_are_asked = true;  ///< dead members are still pinged, so they can refute
-  bool suspicion_ends = true;  ///< an unrefuted suspect is declared dead after a timeout
+  bool dead_are_asked = true;          ///< dead members are still pinged, so they can refute
+  bool suspicion_ends = true;          ///< an unrefuted suspect is declared dead after a timeout
   bool outage_is_no_interval =
       true;  ///< phi accrual does not sample outages as heartbeat intervals
 };

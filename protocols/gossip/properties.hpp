@@ -11,8 +11,8 @@
 #include <utility>
 #include <vector>
 
-#include "protocols/common/room.hpp"
-#include "protocols/common/watching.hpp"
+#include "protocols/api/protocol_spec.hpp"
+#include "protocols/api/watching.hpp"
 #include "protocols/gossip/peer.hpp"
 
 namespace ordeal::protocols::gossip {
@@ -66,17 +66,17 @@ class GossipProperties final : public WatchingProperties {
   std::size_t some_node_declared_dead_;
   std::size_t suspicion_was_refuted_;
 
-  Store kept_;  // merge of all acknowledged updates
-  Store done_;  // merge of all attempted updates
-  std::map<sim::NodeId, std::uint64_t> names_;  // last acknowledged dot per node
+  Store kept_;                                                  // merge of all acknowledged updates
+  Store done_;                                                  // merge of all attempted updates
+  std::map<sim::NodeId, std::uint64_t> names_;                  // last acknowledged dot per node
   std::set<std::pair<std::uint64_t, std::uint64_t>> requests_;  // acknowledged (process, serial)
   sim::Time last_change_{};
 
   // time of each node's last start, crash, pause or resume
   std::map<sim::NodeId, sim::Time> moved_;
   std::map<Pair, std::pair<Belief, sim::Time>> beliefs_;  // latest status and its time
-  Spans found_;  // times from a crash to its detection
-  Spans mistaken_;  // periods in which a live node was considered dead
+  Spans found_;                                           // times from a crash to its detection
+  Spans mistaken_;               // periods in which a live node was considered dead
   std::uint64_t suspected_ = 0;  // false suspicions of live nodes
   sim::Time healed_at_{};
 };

@@ -8,10 +8,10 @@
 #include <string>
 #include <vector>
 
-#include "protocols/common/record_file.hpp"
 #include "protocols/gossip/facts.hpp"
 #include "protocols/gossip/members.hpp"
 #include "protocols/gossip/messages.hpp"
+#include "protocols/lib/record_file.hpp"
 
 namespace ordeal::protocols::gossip {
 
@@ -57,7 +57,7 @@ class Replica {
 
   // State recovered from disk after a crash
   Store store_;
-  std::uint64_t changes_ = 0;  // number of updates made at this node
+  std::uint64_t changes_ = 0;                        // number of updates made at this node
   std::map<std::uint64_t, std::uint64_t> requests_;  // last serial applied per process
 
   // Volatile state

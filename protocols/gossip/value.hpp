@@ -46,7 +46,7 @@ BOOST_DESCRIBE_STRUCT(Element, (), (value, is_removed))
 
 /// The immutable insertion point of an RGA element.
 struct Anchor {
-  Dot behind;  ///< left neighbor; count 0 means the head of the list
+  Dot behind;             ///< left neighbor; count 0 means the head of the list
   std::int64_t rank = 0;  ///< Lamport timestamp: exceeds every rank its node had seen
 };
 BOOST_DESCRIBE_STRUCT(Anchor, (), (behind, rank))
@@ -54,7 +54,7 @@ BOOST_DESCRIBE_STRUCT(Anchor, (), (behind, rank))
 /// The state of an LWW-Register: the latest write, or a deletion if `value` is empty.
 struct Written {
   std::int64_t stamp = 0;  ///< writer's wall clock in nanoseconds; 0 if never written
-  sim::NodeId writer;  ///< breaks timestamp ties
+  sim::NodeId writer;      ///< breaks timestamp ties
   std::optional<std::int64_t> value;
   auto operator<=>(const Written&) const = default;
 };

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "protocols/common/ask_until.hpp"
+#include "protocols/lib/ask_until.hpp"
 #include "sim/world.hpp"
 
 namespace ordeal::protocols::isolation {
@@ -32,7 +32,10 @@ AttemptResult refused(Status status) {
 
 TransactionClient::TransactionClient(const Cluster& cluster, sim::Node& machine,
                                      const ClientOptions& options, sim::Duration response_timeout)
-    : machine_(machine), store_(cluster.nodes.front()), options_(options), response_timeout_(response_timeout) {}
+    : machine_(machine),
+      store_(cluster.nodes.front()),
+      options_(options),
+      response_timeout_(response_timeout) {}
 
 Outcome TransactionClient::perform(const Operation& operation) {
   sim::require(operation.function == Function::transaction, "the store executes transactions");

@@ -6,10 +6,10 @@
 #include <optional>
 #include <vector>
 
-#include "protocols/common/attempts.hpp"
-#include "protocols/common/client.hpp"
-#include "protocols/common/room.hpp"
+#include "protocols/api/client.hpp"
+#include "protocols/api/protocol_spec.hpp"
 #include "protocols/isolation/messages.hpp"
+#include "protocols/lib/attempts.hpp"
 #include "sim/node.hpp"
 
 namespace ordeal::protocols::isolation {
@@ -40,7 +40,7 @@ class TransactionClient final : public Client {
   const ClientOptions options_;
   const sim::Duration response_timeout_;
   sim::Duration deadline_{};  // deadline of the current operation
-  Stamp seen_ = 0;  // latest commit timestamp known to this client
+  Stamp seen_ = 0;            // latest commit timestamp known to this client
 };
 
 }  // namespace ordeal::protocols::isolation

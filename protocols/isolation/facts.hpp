@@ -17,7 +17,7 @@ struct Committed {
   Stamp began = 0;
   Stamp ended = 0;
   std::map<std::string, Stamp> reads;  ///< version read, per key
-  std::vector<std::string> writes;  ///< keys written
+  std::vector<std::string> writes;     ///< keys written
 };
 BOOST_DESCRIBE_STRUCT(Committed, (), (transaction, began, ended, reads, writes))
 

@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "protocols/common/operation.hpp"
+#include "protocols/api/operation.hpp"
 #include "sim/core/described.hpp"
 
 namespace ordeal::protocols::isolation {
@@ -24,7 +24,7 @@ using Value = std::vector<std::int64_t>;
 /// Identifies a transaction. Ids are ordered by start time, so a greater id means a younger
 /// transaction.
 struct TransactionId {
-  std::uint64_t life = 0;  ///< the store's incarnation, counted on disk
+  std::uint64_t life = 0;    ///< the store's incarnation, counted on disk
   std::uint64_t number = 0;  ///< from 1 within that incarnation
   auto operator<=>(const TransactionId&) const = default;
 };
@@ -34,18 +34,18 @@ BOOST_DESCRIBE_STRUCT(TransactionId, (), (life, number))
 /// transaction was aborted.
 enum class Status : std::uint8_t {
   done,
-  waiting,  ///< blocked on a lock; retry the request
+  waiting,    ///< blocked on a lock; retry the request
   overdrawn,  ///< an account would have fallen below zero
-  deadlock,  ///< chosen as the victim: the youngest in a waits-for cycle
-  conflict,  ///< a concurrent commit wrote a key that this transaction read or wrote
-  pivot,  ///< committing would create a pivot (serializable snapshot isolation)
-  unknown,  ///< rolled back, timed out, or lost in a crash
+  deadlock,   ///< chosen as the victim: the youngest in a waits-for cycle
+  conflict,   ///< a concurrent commit wrote a key that this transaction read or wrote
+  pivot,      ///< committing would create a pivot (serializable snapshot isolation)
+  unknown,    ///< rolled back, timed out, or lost in a crash
 };
 BOOST_DESCRIBE_ENUM(Status, done, waiting, overdrawn, deadlock, conflict, pivot, unknown)
 
 struct Answer {
   Status status = Status::unknown;
-  Value seen;  ///< the value read, for a read
+  Value seen;        ///< the value read, for a read
   Stamp latest = 0;  ///< the store's latest commit timestamp
 };
 BOOST_DESCRIBE_STRUCT(Answer, (), (status, seen, latest))

@@ -20,8 +20,7 @@ IsolationProperties::IsolationProperties(sim::World& world, const Options& optio
       options_(options),
       one_moment_is_seen_(declare("one-moment-is-seen", PropertyKind::always)),
       no_update_is_lost_(declare("no-update-is-lost", PropertyKind::always)),
-      no_dirty_writes_(
-          declare("nobody-writes-over-the-uncommitted", PropertyKind::always)),
+      no_dirty_writes_(declare("nobody-writes-over-the-uncommitted", PropertyKind::always)),
       reported_outcome_is_stable_(declare("what-was-told-stays", PropertyKind::always)),
       commit_is_reported_(declare("who-committed-hears-so", PropertyKind::always)),
       no_deadlock_(declare("nobody-waits-in-a-circle", PropertyKind::always)),

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "protocols/common/watching.hpp"
+#include "protocols/api/watching.hpp"
 #include "protocols/isolation/facts.hpp"
 #include "protocols/isolation/options.hpp"
 

@@ -3,8 +3,8 @@
 
 #include <utility>
 
-#include "protocols/common/apply_part.hpp"
 #include "protocols/isolation/facts.hpp"
+#include "protocols/lib/apply_part.hpp"
 
 namespace ordeal::protocols::isolation {
 

@@ -28,11 +28,11 @@
 #include <string>
 #include <vector>
 
-#include "protocols/common/lock_table.hpp"
-#include "protocols/common/record_file.hpp"
 #include "protocols/isolation/messages.hpp"
 #include "protocols/isolation/options.hpp"
 #include "protocols/isolation/versions.hpp"
+#include "protocols/lib/lock_table.hpp"
+#include "protocols/lib/record_file.hpp"
 #include "sim/node.hpp"
 #include "sim/sync.hpp"
 
@@ -60,8 +60,8 @@ struct Lockable {
 
 /// The store's state for one transaction.
 struct Transaction {
-  Stamp began = 0;  ///< start timestamp: the last commit before it began
-  Stamp ended = 0;  ///< commit timestamp; 0 until it commits
+  Stamp began = 0;                     ///< start timestamp: the last commit before it began
+  Stamp ended = 0;                     ///< commit timestamp; 0 until it commits
   std::map<std::string, Stamp> reads;  ///< read set: first version read per key
   Writes writes;
   // Read-write anti-dependencies with committed concurrent transactions. `is_missed` is Cahill's

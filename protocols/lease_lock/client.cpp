@@ -35,7 +35,8 @@ Outcome LockClient::acquire(const std::string& lock) {
   bool is_in_doubt = false;
   while (true) {
     const sim::Duration now = machine_.clock().monotonic();
-    const auto grant = machine_.call(servers_.front(), acquire_request, std::min(kAnswer, deadline - now));
+    const auto grant =
+        machine_.call(servers_.front(), acquire_request, std::min(kAnswer, deadline - now));
     if (grant && grant->token != 0) {
       held_[lock] = {grant->token, now + options_.lease};
       return Outcome::ok(grant->token);

@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
-#include "protocols/common/client.hpp"
-#include "protocols/common/room.hpp"
+#include "protocols/api/client.hpp"
+#include "protocols/api/protocol_spec.hpp"
 #include "protocols/lease_lock/lock_server.hpp"
 #include "sim/node.hpp"
 

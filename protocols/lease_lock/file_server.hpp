@@ -5,9 +5,9 @@
 #include <map>
 #include <string>
 
-#include "protocols/common/record_file.hpp"
 #include "protocols/lease_lock/lock_server.hpp"
 #include "protocols/lease_lock/messages.hpp"
+#include "protocols/lib/record_file.hpp"
 #include "sim/node.hpp"
 
 namespace ordeal::protocols::lease_lock {

@@ -20,7 +20,8 @@ Grant LockServer::on(const Acquire& asked, sim::NodeId /*from*/) {
   Lease& lease = leases_[asked.lock];
   if (now < lease.until) {
     const bool is_holder = lease.acquire_request.holder == asked.holder;
-    if (is_holder && lease.acquire_request.serial == asked.serial) return make_grant(asked.lock, lease.token);
+    if (is_holder && lease.acquire_request.serial == asked.serial)
+      return make_grant(asked.lock, lease.token);
     // The holder may have abandoned a lease that is still valid here, so its next request gets a
     // new token.
     if (!is_holder || asked.serial < lease.acquire_request.serial) return {};
@@ -43,7 +44,8 @@ Grant LockServer::make_grant(const std::string& lock, Token token) {
   // The sync for a duplicate request can finish before that for the original. The first reply is
   // the grant: the client may release the lock before the other handler resumes.
   if (!std::exchange(lease.is_granted, true)) {
-    node_.note(Granted{lock, lease.acquire_request.holder, token, lease.from.count(), lease.until.count()});
+    node_.note(Granted{lock, lease.acquire_request.holder, token, lease.from.count(),
+                       lease.until.count()});
   }
   return {token};
 }

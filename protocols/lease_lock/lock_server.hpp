@@ -16,15 +16,15 @@
 #include <map>
 #include <string>
 
-#include "protocols/common/record_file.hpp"
 #include "protocols/lease_lock/messages.hpp"
+#include "protocols/lib/record_file.hpp"
 #include "sim/node.hpp"
 
 namespace ordeal::protocols::lease_lock {
 
 /// Each broken variant sets one rule to false. With all true, the protocol is correct.
 struct Rules {
-  bool restart_waits = true;  ///< A restarted lock server grants nothing for one lease duration.
+  bool restart_waits = true;    ///< A restarted lock server grants nothing for one lease duration.
   bool token_is_synced = true;  ///< A token is durable before it is sent.
   bool writes_are_fenced = true;  ///< A file server rejects a token below the greatest it has seen.
   /// A file's greatest token is durable before the write is acknowledged.
@@ -64,7 +64,7 @@ class LockServer {
   const Options options_;
   RecordFile<Grant> file_;
   std::map<std::string, Lease> leases_;  // in memory only
-  Token last_token_ = 0;  // recovered from disk
+  Token last_token_ = 0;                 // recovered from disk
   sim::Duration silent_until_{};
 };
 

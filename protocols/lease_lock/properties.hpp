@@ -6,8 +6,8 @@
 #include <map>
 #include <string>
 
-#include "protocols/common/room.hpp"
-#include "protocols/common/watching.hpp"
+#include "protocols/api/protocol_spec.hpp"
+#include "protocols/api/watching.hpp"
 #include "protocols/lease_lock/messages.hpp"
 
 namespace ordeal::protocols::lease_lock {

@@ -10,8 +10,8 @@
 #include <string>
 #include <vector>
 
-#include "protocols/common/client.hpp"
-#include "protocols/common/room.hpp"
+#include "protocols/api/client.hpp"
+#include "protocols/api/protocol_spec.hpp"
 #include "protocols/lww_quorum/peer.hpp"
 #include "sim/node.hpp"
 
@@ -40,7 +40,7 @@ class StoreClient final : public Client {
   struct VisibilityRule {
     VersionVector context;
     std::uint64_t stamp = 0;
-    Siblings written;  // the siblings returned by its last write
+    Siblings written;          // the siblings returned by its last write
     std::set<WriteId> writes;  // for properties: its last write, and writes seen since
   };
 

@@ -13,7 +13,7 @@ namespace ordeal::protocols::lww_quorum {
 class MerkleTree {
  public:
   static constexpr std::uint64_t kChildren = 4;
-  static constexpr std::size_t kDepth = 3;  ///< depth of the leaves; the root is at 0
+  static constexpr std::size_t kDepth = 3;      ///< depth of the leaves; the root is at 0
   static constexpr std::uint64_t kRanges = 64;  ///< number of leaves: kChildren^kDepth
 
   /// Returns the range (leaf) that contains `key`.

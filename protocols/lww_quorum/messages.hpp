@@ -22,7 +22,7 @@ BOOST_DESCRIBE_ENUM(Status, ok, too_few)
 struct PutReply {
   Status status = Status::ok;
   std::uint64_t replicas = 0;  ///< replicas known to store the write
-  Siblings siblings;  ///< the coordinator's siblings, for the writer's context
+  Siblings siblings;           ///< the coordinator's siblings, for the writer's context
 };
 BOOST_DESCRIBE_STRUCT(PutReply, (), (status, replicas, siblings))
 
@@ -32,8 +32,8 @@ struct Put {
   std::string key;
   std::vector<std::int64_t> elements;
   bool deleted = false;
-  VersionVector context;  ///< the versions that the client has read or written
-  std::uint64_t seen_stamp = 0;  ///< the greatest timestamp that the client has seen
+  VersionVector context;           ///< the versions that the client has read or written
+  std::uint64_t seen_stamp = 0;    ///< the greatest timestamp that the client has seen
   std::uint64_t write_quorum = 1;  ///< W: acknowledgments required
 };
 BOOST_DESCRIBE_STRUCT(Put, (), (id, key, elements, deleted, context, seen_stamp, write_quorum))

@@ -34,7 +34,7 @@
 #include <utility>
 #include <vector>
 
-#include "protocols/common/round.hpp"
+#include "protocols/lib/round.hpp"
 #include "protocols/lww_quorum/merkle_tree.hpp"
 #include "protocols/lww_quorum/messages.hpp"
 #include "protocols/lww_quorum/ring.hpp"
@@ -45,15 +45,15 @@ namespace ordeal::protocols::lww_quorum {
 
 /// Each broken variant sets one rule to false. With all true, the store is correct.
 struct Rules {
-  bool dot_is_apart = true;  ///< A version's dot is kept separate from its causal context.
-  bool repair_merges = true;  ///< Read repair merges, and never overwrites a newer version.
+  bool dot_is_apart = true;      ///< A version's dot is kept separate from its causal context.
+  bool repair_merges = true;     ///< Read repair merges, and never overwrites a newer version.
   bool acks_are_awaited = true;  ///< A write succeeds only after W acknowledgments.
-  bool keep_is_synced = true;  ///< A replica syncs before it acknowledges.
-  bool dot_is_synced = true;  ///< A version is durable locally before it is sent to other nodes.
-  bool burial_asks_all = true;  ///< Tombstones are purged only once every replica has them.
+  bool keep_is_synced = true;    ///< A replica syncs before it acknowledges.
+  bool dot_is_synced = true;     ///< A version is durable locally before it is sent to other nodes.
+  bool burial_asks_all = true;   ///< Tombstones are purged only once every replica has them.
   bool hints_are_delivered = true;  ///< Hints are delivered to replicas that missed a write.
   bool all_children_differ = true;  ///< Anti-entropy visits every child of a differing tree node.
-  bool stamp_follows_read = true;  ///< A Lamport timestamp exceeds all that the client has seen.
+  bool stamp_follows_read = true;   ///< A Lamport timestamp exceeds all that the client has seen.
   bool too_few_is_doubt = true;  ///< A write that misses its quorum is reported as indeterminate.
 };
 
@@ -63,16 +63,16 @@ enum class ReadRepair : std::uint8_t { none, after, before };
 struct Options {
   std::vector<sim::NodeId> nodes;
   Order order = Order::wall;
-  std::uint64_t replicas = 3;  ///< N
-  std::uint64_t read_quorum = 2;  ///< R
+  std::uint64_t replicas = 3;      ///< N
+  std::uint64_t read_quorum = 2;   ///< R
   std::uint64_t write_quorum = 2;  ///< W
-  std::uint64_t tokens = 8;  ///< virtual nodes per node on the ring
+  std::uint64_t tokens = 8;        ///< virtual nodes per node on the ring
   ReadRepair read_repair = ReadRepair::after;
   /// The timeout for a replica's reply. Must exceed one round trip plus one sync.
   sim::Duration answer_timeout = std::chrono::milliseconds(50);
-  sim::Duration handoff = std::chrono::milliseconds(200);  ///< interval; zero disables hints
+  sim::Duration handoff = std::chrono::milliseconds(200);       ///< interval; zero disables hints
   sim::Duration anti_entropy = std::chrono::milliseconds(500);  ///< interval; zero disables it
-  sim::Duration grace = std::chrono::seconds(10);  ///< minimum lifetime of a tombstone
+  sim::Duration grace = std::chrono::seconds(10);               ///< minimum lifetime of a tombstone
   Rules rules;
 };
 
@@ -135,8 +135,8 @@ class Peer {
 
   // Rebuilt by remember() while the store recovers.
   std::map<std::uint64_t, std::uint64_t> heard_;  // latest serial number per writer
-  std::uint64_t greatest_stamp_ = 0;  // maximum over all versions seen here
-  std::uint64_t dots_ = 0;  // counter of this node's last dot
+  std::uint64_t greatest_stamp_ = 0;              // maximum over all versions seen here
+  std::uint64_t dots_ = 0;                        // counter of this node's last dot
   Store store_;
 
   // Volatile state
@@ -151,7 +151,7 @@ class Peer {
     MerkleTree tree;
   };
   std::map<sim::NodeId, KnownTree> trees_;  // per peer, over the keys shared with it
-  std::map<std::string, Grave> graves_;  // keys that hold only tombstones
+  std::map<std::string, Grave> graves_;     // keys that hold only tombstones
 };
 
 }  // namespace ordeal::protocols::lww_quorum

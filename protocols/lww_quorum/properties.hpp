@@ -10,8 +10,8 @@
 #include <utility>
 #include <vector>
 
-#include "protocols/common/room.hpp"
-#include "protocols/common/watching.hpp"
+#include "protocols/api/protocol_spec.hpp"
+#include "protocols/api/watching.hpp"
 #include "protocols/lww_quorum/facts.hpp"
 #include "protocols/lww_quorum/peer.hpp"
 
@@ -33,7 +33,7 @@ class StoreProperties final : public WatchingProperties {
     WriteId id;
     Past past;  // all causally preceding writes
     bool is_numbered = false;
-    Version version;  // valid if `is_numbered`
+    Version version;                // valid if `is_numbered`
     std::uint64_t numbered_as = 0;  // order of creation among all versions
   };
   struct Key {

@@ -26,7 +26,7 @@ class Ring {
 
  private:
   std::vector<std::pair<std::uint64_t, sim::NodeId>> places_;  // sorted by hash
-  std::vector<std::vector<sim::NodeId>> replicas_;  // preference list for each position
+  std::vector<std::vector<sim::NodeId>> replicas_;             // preference list for each position
 };
 
 }  // namespace ordeal::protocols::lww_quorum

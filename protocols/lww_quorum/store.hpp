@@ -7,7 +7,7 @@
 #include <map>
 #include <string>
 
-#include "protocols/common/record_file.hpp"
+#include "protocols/lib/record_file.hpp"
 #include "protocols/lww_quorum/messages.hpp"
 #include "protocols/lww_quorum/version.hpp"
 #include "sim/node.hpp"

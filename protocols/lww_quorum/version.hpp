@@ -57,10 +57,10 @@ BOOST_DESCRIBE_STRUCT(WriteId, (), (writer, serial))
 struct Version {
   WriteId id;
   std::vector<std::int64_t> elements;  ///< the client's value; opaque to the store
-  bool deleted = false;  ///< true for a tombstone
-  std::uint64_t stamp = 0;  ///< timestamp assigned by the coordinator
-  Dot dot;  ///< identifies this write; not covered by `context`
-  VersionVector context;  ///< the writes that the writer had seen
+  bool deleted = false;                ///< true for a tombstone
+  std::uint64_t stamp = 0;             ///< timestamp assigned by the coordinator
+  Dot dot;                             ///< identifies this write; not covered by `context`
+  VersionVector context;               ///< the writes that the writer had seen
 };
 BOOST_DESCRIBE_STRUCT(Version, (), (id, elements, deleted, stamp, dot, context))
 

@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
-#include "protocols/common/client.hpp"
-#include "protocols/common/room.hpp"
+#include "protocols/api/client.hpp"
+#include "protocols/api/protocol_spec.hpp"
 #include "protocols/partitioned_log/messages.hpp"
 #include "protocols/partitioned_log/options.hpp"
 #include "sim/node.hpp"
@@ -30,7 +30,7 @@ class LogClient final : public Client {
   /// The client's state for one partition.
   struct Partition {
     std::uint64_t number = 0;
-    std::size_t broker = 0;  ///< index in `Options::brokers` of the presumed leader
+    std::size_t broker = 0;      ///< index in `Options::brokers` of the presumed leader
     std::uint64_t sequence = 0;  ///< sequence number of the last record sent
   };
 

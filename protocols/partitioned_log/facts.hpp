@@ -7,8 +7,8 @@ namespace ordeal::protocols::partitioned_log {
 
 /// The kinds of change to a partition's leader or in-sync replicas (ISR).
 enum class Change : std::uint8_t {
-  elected,  ///< the new leader is in the ISR
-  elected_eligible,  ///< the ISR was empty; the new leader is an eligible leader replica
+  elected,            ///< the new leader is in the ISR
+  elected_eligible,   ///< the ISR was empty; the new leader is an eligible leader replica
   elected_uncleanly,  ///< the new leader may lack committed records
   shrunk,
   grown,

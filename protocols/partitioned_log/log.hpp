@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "protocols/common/record_file.hpp"
+#include "protocols/lib/record_file.hpp"
 #include "protocols/partitioned_log/messages.hpp"
 #include "sim/node.hpp"
 
@@ -62,7 +62,7 @@ class Log {
   RecordFile<LogChange> file_;
   std::vector<Record> records_;
   std::map<std::uint64_t, Sent> sent_;  // by producer id
-  Offset flushed_end_ = 0;  // <= end()
+  Offset flushed_end_ = 0;              // <= end()
   std::uint64_t truncations_ = 0;
 };
 

@@ -36,9 +36,9 @@ BOOST_DESCRIBE_STRUCT(EpochEnd, (), (epoch, offset))
 
 enum class Error : std::uint8_t {
   none,
-  not_leader,  ///< retry at `leader`
-  fenced_epoch,  ///< the leader epochs differ, or the broker epoch is stale
-  not_enough_replicas,  ///< the ISR is too small; the record may have been appended
+  not_leader,             ///< retry at `leader`
+  fenced_epoch,           ///< the leader epochs differ, or the broker epoch is stale
+  not_enough_replicas,    ///< the ISR is too small; the record may have been appended
   out_of_order_sequence,  ///< the producer's previous record is missing
 };
 BOOST_DESCRIBE_ENUM(Error, none, not_leader, fenced_epoch, not_enough_replicas,
@@ -63,8 +63,8 @@ BOOST_DESCRIBE_STRUCT(Produce, (), (partition, record))
 
 struct Fetched {
   Error error = Error::none;
-  std::vector<Record> records;  ///< starting at the requested offset
-  Offset high_watermark = 0;  ///< all in-sync replicas have the records below it
+  std::vector<Record> records;        ///< starting at the requested offset
+  Offset high_watermark = 0;          ///< all in-sync replicas have the records below it
   std::optional<EpochEnd> diverging;  ///< set if the follower's log diverges and must be truncated
   std::optional<sim::NodeId> leader;
 };
@@ -94,7 +94,7 @@ BOOST_DESCRIBE_STRUCT(Fetch, (), (partition, offset, follower))
 /// The controller's metadata for one partition. `in_sync` is the set of in-sync replicas (ISR).
 struct PartitionState {
   Epoch partition_epoch = 0;  ///< incremented by every change to this state
-  Epoch leader_epoch = 0;  ///< incremented by every leader election
+  Epoch leader_epoch = 0;     ///< incremented by every leader election
   std::optional<sim::NodeId> leader;
   std::vector<sim::NodeId> in_sync;
   /// Eligible leader replicas (ELR): replicas that left an ISR that was below its minimum size, and

@@ -20,7 +20,7 @@ struct Options {
   std::vector<sim::NodeId> brokers;
   sim::NodeId controller;
   std::uint64_t partitions = 3;
-  std::uint64_t replicas = 3;  ///< replication factor
+  std::uint64_t replicas = 3;       ///< replication factor
   std::uint64_t in_sync_least = 1;  ///< min.insync.replicas
   Acks acks = Acks::all;
   bool is_flushed = false;  ///< brokers sync records before acknowledging them

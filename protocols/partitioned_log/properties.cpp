@@ -47,7 +47,8 @@ LogProperties::LogProperties(sim::World& world, const Options& options)
 void LogProperties::on_recorded(const Recorded& fact) {
   Partition& partition = partitions_[fact.partition];
   partition.in_sync = fact.state.in_sync.size();
-  if (partition.in_sync == replicas_of(options_, fact.partition).size()) partition.was_healthy = true;
+  if (partition.in_sync == replicas_of(options_, fact.partition).size())
+    partition.was_healthy = true;
   if (fact.change == Change::shrunk) return held(in_sync_shrank_);
   if (fact.change == Change::grown) return held(in_sync_grew_);
   if (fact.change == Change::elected_eligible) held(eligible_elected_);

@@ -16,7 +16,7 @@
 #include <utility>
 #include <vector>
 
-#include "protocols/common/watching.hpp"
+#include "protocols/api/watching.hpp"
 #include "protocols/partitioned_log/broker.hpp"
 #include "protocols/partitioned_log/facts.hpp"
 
@@ -33,9 +33,9 @@ class LogProperties final : public WatchingProperties {
   /// The observed state of a partition. Records are represented by their hashes.
   struct Partition {
     std::vector<std::uint64_t> committed;  ///< indexed by offset
-    Offset acknowledged_end = 0;  ///< offset just past the last acknowledged record
-    std::uint64_t acknowledged = 0;  ///< hash of that record
-    Epoch acknowledged_in = 0;  ///< latest leader epoch with an acknowledgment
+    Offset acknowledged_end = 0;           ///< offset just past the last acknowledged record
+    std::uint64_t acknowledged = 0;        ///< hash of that record
+    Epoch acknowledged_in = 0;             ///< latest leader epoch with an acknowledgment
     std::size_t in_sync = 0;
     bool was_healthy = true;  ///< all replicas were in sync at some point after the faults
   };

@@ -43,9 +43,9 @@ class Replica {
   /// The leader's view of one follower's progress.
   struct Follower {
     Epoch broker_epoch = 0;
-    Offset end = 0;  ///< the follower's log end offset
-    Offset leader_end = 0;  ///< the leader's log end offset at the last fetch
-    sim::Duration asked_at{};  ///< time of the last fetch
+    Offset end = 0;                ///< the follower's log end offset
+    Offset leader_end = 0;         ///< the leader's log end offset at the last fetch
+    sim::Duration asked_at{};      ///< time of the last fetch
     sim::Duration caught_up_at{};  ///< last time it had the leader's entire log
   };
 
@@ -82,7 +82,7 @@ class Replica {
   std::map<sim::NodeId, Follower> followers_;
   Offset epoch_start_ = 0;
   std::optional<sim::NodeId> joiner_;  // replica whose addition to the ISR is pending
-  bool is_altering_ = false;  // an `AlterPartition` request is pending
+  bool is_altering_ = false;           // an `AlterPartition` request is pending
 
   sim::Condition changed_;  // signaled when the log, high watermark or partition state changes
 };

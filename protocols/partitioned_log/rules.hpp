@@ -27,9 +27,9 @@ struct Rules {
   bool eligible_leads = true;
 
   // Log
-  bool epoch_truncates = true;  ///< followers truncate by leader epoch (KIP-101)
+  bool epoch_truncates = true;         ///< followers truncate by leader epoch (KIP-101)
   bool poll_ends_at_watermark = true;  ///< consumers read only below the high watermark
-  bool sequence_is_checked = true;  ///< producer retries are not appended twice
+  bool sequence_is_checked = true;     ///< producer retries are not appended twice
 };
 
 }  // namespace ordeal::protocols::partitioned_log

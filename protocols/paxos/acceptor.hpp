@@ -6,7 +6,7 @@
 
 #include <vector>
 
-#include "protocols/common/record_file.hpp"
+#include "protocols/lib/record_file.hpp"
 #include "protocols/paxos/messages.hpp"
 #include "protocols/paxos/rules.hpp"
 #include "sim/node.hpp"

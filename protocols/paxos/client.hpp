@@ -5,8 +5,8 @@
 #include <cstdint>
 #include <vector>
 
-#include "protocols/common/client.hpp"
-#include "protocols/common/room.hpp"
+#include "protocols/api/client.hpp"
+#include "protocols/api/protocol_spec.hpp"
 #include "protocols/paxos/messages.hpp"
 #include "sim/node.hpp"
 
@@ -14,8 +14,8 @@ namespace ordeal::protocols::paxos {
 
 class PaxosClient final : public Client {
  public:
-  /// `process` identifies the client's session and must be unique within the run. `response_timeout` is the
-  /// timeout for one request to one server.
+  /// `process` identifies the client's session and must be unique within the run.
+  /// `response_timeout` is the timeout for one request to one server.
   PaxosClient(const Cluster& cluster, sim::Node& machine, int process, const ClientOptions& options,
               sim::Duration response_timeout);
 

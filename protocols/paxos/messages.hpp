@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "protocols/common/operation.hpp"
+#include "protocols/api/operation.hpp"
 #include "sim/core/described.hpp"
 
 namespace ordeal::protocols::paxos {
@@ -31,16 +31,16 @@ using Instance = std::uint64_t;
 /// The result of a client request.
 enum class Status : std::uint8_t {
   ok,
-  mismatch,  ///< a cas found a different value; it has not taken effect and never will
+  mismatch,    ///< a cas found a different value; it has not taken effect and never will
   not_leader,  ///< the server is not the leader; retry at `leader`
-  outranked,  ///< preempted by a higher ballot; the command may still be chosen
+  outranked,   ///< preempted by a higher ballot; the command may still be chosen
 };
 BOOST_DESCRIBE_ENUM(Status, ok, mismatch, not_leader, outranked)
 
 struct ClientReply {
   Status status = Status::ok;
   std::optional<std::int64_t> value;  ///< the value read, if any
-  Ballot ballot;  ///< the ballot in which the request was served
+  Ballot ballot;                      ///< the ballot in which the request was served
   std::optional<sim::NodeId> leader;  ///< the distinguished proposer, if known
 };
 BOOST_DESCRIBE_STRUCT(ClientReply, (), (status, value, ballot, leader))
@@ -49,8 +49,8 @@ BOOST_DESCRIBE_STRUCT(ClientReply, (), (status, value, ballot, leader))
 /// carries the same session and serial number.
 struct Command {
   using Reply = ClientReply;
-  std::uint64_t session = 0;  ///< unique per client
-  std::uint64_t serial = 0;  ///< increases with each command of the session
+  std::uint64_t session = 0;           ///< unique per client
+  std::uint64_t serial = 0;            ///< increases with each command of the session
   Function function = Function::read;  ///< read, write, cas or remove
   std::string key;
   std::int64_t value = 0;
@@ -76,7 +76,7 @@ BOOST_DESCRIBE_STRUCT(Proposal, (), (ballot, decree))
 
 /// Phase 1b: the reply to Prepare. It is a promise only if `promised` equals the request's ballot.
 struct Promise {
-  Ballot promised;  ///< the acceptor will accept no lower ballot
+  Ballot promised;                 ///< the acceptor will accept no lower ballot
   std::vector<Proposal> accepted;  ///< last accepted proposal of each requested instance
 };
 BOOST_DESCRIBE_STRUCT(Promise, (), (promised, accepted))
@@ -108,7 +108,7 @@ BOOST_DESCRIBE_STRUCT(Accept, (), (ballot, decrees))
 
 /// The reply to Learn.
 struct Learned {
-  Ballot promised;  ///< if above the sender's ballot, the sender has been preempted
+  Ballot promised;       ///< if above the sender's ballot, the sender has been preempted
   Instance through = 0;  ///< the last instance that the server has applied
 };
 BOOST_DESCRIBE_STRUCT(Learned, (), (promised, through))

@@ -28,7 +28,7 @@
 #include <optional>
 #include <vector>
 
-#include "protocols/common/round.hpp"
+#include "protocols/lib/round.hpp"
 #include "protocols/paxos/acceptor.hpp"
 #include "protocols/paxos/learner.hpp"
 #include "protocols/paxos/lease.hpp"
@@ -51,7 +51,7 @@ struct Options {
   /// `heartbeat` plus one round trip.
   sim::Distribution leader_timeout =
       sim::Distribution::uniform(std::chrono::milliseconds(250), std::chrono::milliseconds(500));
-  sim::Duration heartbeat = std::chrono::milliseconds(100);  ///< heartbeat interval
+  sim::Duration heartbeat = std::chrono::milliseconds(100);     ///< heartbeat interval
   sim::Duration round_timeout = std::chrono::milliseconds(50);  ///< retry a request after this
   sim::Duration response_timeout{};  ///< client's timeout for one server, before it tries another
   /// The random backoff of a preempted proposer before it retries.
@@ -124,14 +124,14 @@ class Paxos {
   Lease lease_;
 
   Role role_ = Role::acceptor;
-  Ballot ballot_;  // our ballot, as proposer or leader
-  std::uint64_t highest_number_ = 0;  // highest ballot number seen
+  Ballot ballot_;                      // our ballot, as proposer or leader
+  std::uint64_t highest_number_ = 0;   // highest ballot number seen
   std::optional<sim::NodeId> leader_;  // the presumed leader
-  sim::Duration heard_at_{};  // last message from a leader or proposer
+  sim::Duration heard_at_{};           // last message from a leader or proposer
   sim::Duration leader_timeout_{};
 
   // Leader state
-  Instance next_instance_ = 1;  // first instance not yet proposed
+  Instance next_instance_ = 1;                // first instance not yet proposed
   std::map<std::uint64_t, Pending> pending_;  // by session
   // Earlier leaders cannot have had a value chosen beyond this instance.
   Instance unfinished_through_ = 0;

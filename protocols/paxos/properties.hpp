@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-#include "protocols/common/watching.hpp"
+#include "protocols/api/watching.hpp"
 #include "protocols/paxos/facts.hpp"
 #include "protocols/paxos/paxos.hpp"
 
@@ -35,7 +35,7 @@ class PaxosProperties final : public WatchingProperties {
   struct Decision {
     std::vector<Bid> bids;
     std::optional<Proposal> chosen;  // the first proposal that a quorum accepted
-    std::uint64_t fingerprint = 0;  // from the first server to apply this instance
+    std::uint64_t fingerprint = 0;   // from the first server to apply this instance
   };
   /// The promises and acceptances that an acceptor has reported.
   struct Word {

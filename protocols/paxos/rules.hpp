@@ -6,9 +6,9 @@ namespace ordeal::protocols::paxos {
 
 struct Rules {
   // Acceptor (section 2.2)
-  bool promise_is_kept = true;  ///< An acceptor accepts no ballot below its promise.
+  bool promise_is_kept = true;    ///< An acceptor accepts no ballot below its promise.
   bool promise_is_synced = true;  ///< A promise is durable before it is sent.
-  bool vote_is_synced = true;  ///< An accepted proposal is durable before it is acknowledged.
+  bool vote_is_synced = true;     ///< An accepted proposal is durable before it is acknowledged.
 
   // Proposer (section 2.2)
   bool ballot_is_own = true;  ///< No two proposers use the same ballot.
@@ -20,12 +20,12 @@ struct Rules {
   bool loser_pauses = true;  ///< A preempted proposer backs off for a random time.
 
   // Multiple instances (section 3)
-  bool gap_is_filled = true;  ///< A new leader fills gaps with no-ops.
+  bool gap_is_filled = true;       ///< A new leader fills gaps with no-ops.
   bool retry_applies_once = true;  ///< A command that is chosen twice is applied once.
 
   // Reads and the master lease
   bool read_needs_quorum = true;  ///< A leader without a lease confirms its ballot before a read.
-  bool lease_is_kept = true;  ///< A server makes no promise to another proposer during a lease.
+  bool lease_is_kept = true;      ///< A server makes no promise to another proposer during a lease.
   /// A restarted server waits out any lease that it may have granted.
   bool lease_is_feared = true;
 };

@@ -53,7 +53,8 @@ std::optional<ClientReply> RaftClient::ask(const Message& message) {
   while (true) {
     const sim::Duration left = deadline - machine_.clock().monotonic();
     if (left <= sim::Duration::zero()) return std::nullopt;
-    const auto reply = machine_.call(servers_[target_], message, std::min(left, retry_policy_.answer));
+    const auto reply =
+        machine_.call(servers_[target_], message, std::min(left, retry_policy_.answer));
     if (!reply || reply->status == Status::deposed) {
       // The request may have taken effect, so sending it again counts as a retry.
       if (!options_.retries) return std::nullopt;

@@ -8,8 +8,8 @@
 #include <string>
 #include <vector>
 
-#include "protocols/common/client.hpp"
-#include "protocols/common/room.hpp"
+#include "protocols/api/client.hpp"
+#include "protocols/api/protocol_spec.hpp"
 #include "protocols/raft/messages.hpp"
 #include "sim/node.hpp"
 
@@ -19,8 +19,8 @@ class RaftClient final : public Client {
  public:
   /// Timeouts and read routing.
   struct RetryPolicy {
-    sim::Duration answer;  ///< timeout for one request to one server
-    sim::Duration retreat;  ///< backoff before a retry while no leader is known
+    sim::Duration answer;         ///< timeout for one request to one server
+    sim::Duration retreat;        ///< backoff before a retry while no leader is known
     bool reads_anywhere = false;  ///< send reads to the client's home server, leader or not
   };
 
@@ -52,9 +52,9 @@ class RaftClient final : public Client {
   const RetryPolicy retry_policy_;
   std::vector<sim::NodeId> servers_;
   std::vector<std::string> names_;  // parallel to `servers_`
-  std::size_t target_;  // index of the server to contact next
-  std::size_t home_;  // index of the home server, for follower reads
-  bool is_bound_ = false;  // the current operation is pinned to `target_`
+  std::size_t target_;              // index of the server to contact next
+  std::size_t home_;                // index of the home server, for follower reads
+  bool is_bound_ = false;           // the current operation is pinned to `target_`
   std::uint64_t session_;
   std::uint64_t serial_ = 0;
 };

@@ -12,7 +12,7 @@
 #include <string>
 #include <vector>
 
-#include "protocols/common/stable_file.hpp"
+#include "protocols/lib/stable_file.hpp"
 #include "protocols/raft/by_index.hpp"
 #include "protocols/raft/messages.hpp"
 
@@ -60,7 +60,7 @@ class Log {
   /// The changes that store() made.
   struct Stored {
     LogIndex truncated_from = 0;  ///< first index removed, or 0 if none
-    LogIndex appended_from = 0;  ///< first index appended, or 0 if none
+    LogIndex appended_from = 0;   ///< first index appended, or 0 if none
   };
   /// Stores `entries` after index `previous`, as the AppendEntries receiver does. Skips entries
   /// that are already present, deletes the first conflicting entry and all that follow it, and
@@ -88,7 +88,7 @@ class Log {
   struct Record {
     Entry entry;
     std::uint64_t checksum = 0;
-    std::uint64_t end = 0;  // end offset in its file
+    std::uint64_t end = 0;         // end offset in its file
     std::uint64_t written_by = 0;  // the file's change number; 0 if recovered from disk
   };
 
@@ -107,9 +107,9 @@ class Log {
     return files_[index > begins_after_[newer_] ? newer_ : 1 - newer_];
   }
 
-  std::array<StableFile, 2> files_;  // each holds a Prefix, then records
+  std::array<StableFile, 2> files_;         // each holds a Prefix, then records
   std::array<LogIndex, 2> begins_after_{};  // last index of each file's Prefix
-  std::size_t newer_ = 0;  // the file that receives appends
+  std::size_t newer_ = 0;                   // the file that receives appends
   ByIndex<Record> records_;
   std::string written_;  // scratch buffer for encoded records
 };

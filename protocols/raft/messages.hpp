@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "protocols/common/operation.hpp"
+#include "protocols/api/operation.hpp"
 #include "sim/core/described.hpp"
 
 namespace ordeal::protocols::raft {
@@ -39,16 +39,16 @@ BOOST_DESCRIBE_STRUCT(Prefix, (), (last, checksum))
 /// The result of a client request.
 enum class Status : std::uint8_t {
   ok,
-  mismatch,  ///< a cas found a different value; it has not taken effect and never will
+  mismatch,    ///< a cas found a different value; it has not taken effect and never will
   not_leader,  ///< the server did not process the request; retry at `leader`
-  deposed,  ///< leadership was lost mid-request; the request may still take effect
+  deposed,     ///< leadership was lost mid-request; the request may still take effect
 };
 BOOST_DESCRIBE_ENUM(Status, ok, mismatch, not_leader, deposed)
 
 struct ClientReply {
   Status status = Status::ok;
   std::optional<std::int64_t> value;  ///< the value read, if any
-  Term term = 0;  ///< the replying server's current term
+  Term term = 0;                      ///< the replying server's current term
   std::optional<sim::NodeId> leader;  ///< the leader of that term, if known
 };
 BOOST_DESCRIBE_STRUCT(ClientReply, (), (status, value, term, leader))
@@ -57,8 +57,8 @@ BOOST_DESCRIBE_STRUCT(ClientReply, (), (status, value, term, leader))
 /// session and serial number, and is applied only once (section 8).
 struct Command {
   using Reply = ClientReply;
-  std::uint64_t session = 0;  ///< unique per client
-  std::uint64_t serial = 0;  ///< increases with each command of the session
+  std::uint64_t session = 0;            ///< unique per client
+  std::uint64_t serial = 0;             ///< increases with each command of the session
   Function function = Function::write;  ///< write, cas or remove
   std::string key;
   std::int64_t value = 0;
@@ -185,7 +185,7 @@ BOOST_DESCRIBE_STRUCT(AppendEntries, (), (term, leader, previous, entries, leade
 
 struct InstallSnapshotReply {
   Term term = 0;
-  bool is_installed = false;  ///< the follower has every entry that the snapshot covers
+  bool is_installed = false;   ///< the follower has every entry that the snapshot covers
   std::uint64_t received = 0;  ///< otherwise, the number of bytes received so far
 };
 BOOST_DESCRIBE_STRUCT(InstallSnapshotReply, (), (term, is_installed, received))
@@ -196,7 +196,7 @@ struct InstallSnapshot {
   using Reply = InstallSnapshotReply;
   Term term = 0;
   sim::NodeId leader;
-  Position last;  ///< lastIncludedTerm and lastIncludedIndex
+  Position last;             ///< lastIncludedTerm and lastIncludedIndex
   std::uint64_t offset = 0;  ///< byte offset of `piece` in the snapshot
   std::vector<std::uint8_t> piece;
   bool is_last = false;

@@ -10,7 +10,7 @@
 #include <utility>
 #include <vector>
 
-#include "protocols/common/watching.hpp"
+#include "protocols/api/watching.hpp"
 #include "protocols/raft/by_index.hpp"
 #include "protocols/raft/facts.hpp"
 #include "protocols/raft/raft.hpp"
@@ -31,9 +31,9 @@ class RaftProperties final : public WatchingProperties {
 
   /// One committed entry in the shadow log.
   struct Shadow {
-    std::uint64_t checksum = 0;  // log checksum up to this entry
-    Term term = 0;  // the entry's term
-    Term committed_in = 0;  // term of the first server to report the commit
+    std::uint64_t checksum = 0;     // log checksum up to this entry
+    Term term = 0;                  // the entry's term
+    Term committed_in = 0;          // term of the first server to report the commit
     sim::NodeId committed_by = {};  // the first server to report the commit
     std::uint64_t fingerprint = 0;  // state machine fingerprint after this entry
   };
@@ -73,8 +73,8 @@ class RaftProperties final : public WatchingProperties {
   std::size_t state_machine_safety_;
   std::size_t committed_is_on_majority_;
   std::optional<std::size_t> no_election_without_need_;  // only with pre-vote
-  std::optional<std::size_t> leader_has_majority_;  // only with check quorum
-  std::optional<std::size_t> lease_excludes_others_;  // only with leases
+  std::optional<std::size_t> leader_has_majority_;       // only with check quorum
+  std::optional<std::size_t> lease_excludes_others_;     // only with leases
   std::size_t all_catch_up_;
   std::size_t leader_elected_;
   std::size_t entry_committed_;
@@ -94,7 +94,7 @@ class RaftProperties final : public WatchingProperties {
   std::map<std::pair<LogIndex, Term>, std::uint64_t> seen_later_;
   ByIndex<Shadow> shadow_;  // committed entries that some log may still hold
   StateMachine shadow_machine_;
-  std::vector<sim::NodeId> members_;  // a majority must store all committed entries
+  std::vector<sim::NodeId> members_;   // a majority must store all committed entries
   std::vector<sim::NodeId> outgoing_;  // likewise for C_old during joint consensus
   sim::Time healed_at_;
   LogIndex committed_when_healed_ = 0;

@@ -57,7 +57,7 @@ struct Rules {
   bool commit_needs_own_term = true;
   /// A server denies its vote to a candidate whose log is less up-to-date.
   bool vote_needs_log_check = true;
-  bool retry_applies_once = true;  ///< The session table deduplicates retried commands.
+  bool retry_applies_once = true;       ///< The session table deduplicates retried commands.
   bool snapshot_holds_sessions = true;  ///< A snapshot includes the session table.
   /// Installing a snapshot that matches the log retains the entries after it.
   bool snapshot_keeps_newer_entries = true;
@@ -75,8 +75,8 @@ struct Rules {
   bool change_needs_own_commit = true;
   bool replacement_is_joint = true;  ///< Replacing a member goes through a joint configuration.
   bool joint_change_is_committed = true;  ///< C_old,new is committed before C_new is appended.
-  bool lease_ends_with_transfer = true;  ///< A leader gives up its lease when it sends TimeoutNow.
-  bool entry_is_synced = true;  ///< A follower syncs entries before it acknowledges them.
+  bool lease_ends_with_transfer = true;   ///< A leader gives up its lease when it sends TimeoutNow.
+  bool entry_is_synced = true;            ///< A follower syncs entries before it acknowledges them.
   /// A position in the compacted prefix passes the AppendEntries consistency check.
   bool forgotten_is_no_conflict = true;
   bool write_error_is_fatal = true;  ///< A leader does not continue after a disk write error.
@@ -91,16 +91,16 @@ struct Options {
   /// `heartbeat` plus one round trip.
   sim::Distribution election_timeout =
       sim::Distribution::uniform(std::chrono::milliseconds(150), std::chrono::milliseconds(300));
-  sim::Duration heartbeat = std::chrono::milliseconds(50);  ///< heartbeat interval
+  sim::Duration heartbeat = std::chrono::milliseconds(50);    ///< heartbeat interval
   sim::Duration rpc_timeout = std::chrono::milliseconds(50);  ///< retry an RPC after this
-  std::uint64_t batch_max = 64;  ///< max entries per AppendEntries
+  std::uint64_t batch_max = 64;                               ///< max entries per AppendEntries
   std::uint64_t pipeline = 1;  ///< max AppendEntries in flight to a follower that keeps up
   std::uint64_t snapshot_every = 1'000'000'000;  ///< applied entries between snapshots
-  std::uint64_t piece_max = 65'536;  ///< max bytes per InstallSnapshot
-  bool pre_vote = false;  ///< run a pre-vote before each election
-  bool check_quorum = false;  ///< a leader steps down if no majority responds
-  bool follower_reads = false;  ///< followers also serve reads
-  bool leases = false;  ///< a leader that holds a lease serves reads without heartbeats
+  std::uint64_t piece_max = 65'536;              ///< max bytes per InstallSnapshot
+  bool pre_vote = false;                         ///< run a pre-vote before each election
+  bool check_quorum = false;                     ///< a leader steps down if no majority responds
+  bool follower_reads = false;                   ///< followers also serve reads
+  bool leases = false;             ///< a leader that holds a lease serves reads without heartbeats
   std::uint64_t drift_max = 1000;  ///< assumed bound on clock drift for leases, in ppm
   Rules rules;
 };
@@ -170,11 +170,11 @@ class Raft {
   /// The leader's state for one other server.
   struct Follower {
     sim::NodeId id;
-    LogIndex next_index = 1;  // the next entry to send
-    LogIndex match_index = 0;  // last index known durable there; < next_index
+    LogIndex next_index = 1;      // the next entry to send
+    LogIndex match_index = 0;     // last index known durable there; < next_index
     std::uint64_t confirmed = 0;  // latest read round that it acknowledged
-    std::uint64_t asked_at = 0;  // send time of the latest request that it acknowledged
-    bool keeps_up = false;  // the latest AppendEntries to complete succeeded
+    std::uint64_t asked_at = 0;   // send time of the latest request that it acknowledged
+    bool keeps_up = false;        // the latest AppendEntries to complete succeeded
     Seat seat = {};
     void send_from(LogIndex index) {
       next_index = index;
@@ -269,7 +269,7 @@ class Raft {
   SnapshotFile snapshot_file_;
   Log log_;
   Membership members_;  // derived from the snapshot and the log
-  Seat seat_;  // this server's place in `members_`
+  Seat seat_;           // this server's place in `members_`
 
   // Volatile state on all servers
   Role role_ = Role::follower;
@@ -279,26 +279,26 @@ class Raft {
   StateMachine machine_;
   sim::Timer election_timer_;
   sim::Duration election_timeout_{};
-  sim::Duration heard_at_{};  // start of the current election timeout
+  sim::Duration heard_at_{};         // start of the current election timeout
   sim::Duration leader_heard_at_{};  // last message from a leader, by lease_clock()
 
   bool takes_snapshot_ = false;
   struct {
     Position last;
     std::string bytes;  // received so far
-  } incoming_;  // the snapshot being received from the leader
+  } incoming_;          // the snapshot being received from the leader
 
   // Volatile state on candidates
   std::vector<sim::NodeId> votes_;
 
   // Volatile state on leaders, reinitialized by become_leader()
   std::vector<Follower> followers_;
-  LogIndex no_op_index_ = 0;  // index of this term's no-op entry
+  LogIndex no_op_index_ = 0;      // index of this term's no-op entry
   LogIndex own_match_index_ = 0;  // last index known to be durable locally
   // Incremented by each read that needs heartbeats. A reply confirms the rounds that began before
   // its request was sent.
   std::uint64_t round_ = 0;
-  bool hands_over_ = false;  // a leadership transfer is in progress
+  bool hands_over_ = false;         // a leadership transfer is in progress
   bool lease_is_given_up_ = false;  // stays set for the rest of the term
   std::deque<Proposal> proposals_;  // ordered by index
   // Signaled when there is something to send or sync, and on loss of leadership.

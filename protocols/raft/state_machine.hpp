@@ -36,7 +36,7 @@ class StateMachine {
 
   struct Applied {
     Status status = Status::ok;  ///< `ok` or `mismatch`
-    bool repeated = false;  ///< a duplicate; the status is from the session table
+    bool repeated = false;       ///< a duplicate; the status is from the session table
   };
   /// Applies `command` unless it is a duplicate. Configuration changes have no effect.
   Applied apply(const Command& command);
@@ -59,7 +59,7 @@ class StateMachine {
   bool applies_once_;
   std::uint64_t fingerprint_ = 0;
   boost::unordered_flat_map<std::string, std::int64_t> values_;  // order must not be relied on
-  boost::unordered_flat_map<std::uint64_t, Session> sessions_;  // order must not be relied on
+  boost::unordered_flat_map<std::uint64_t, Session> sessions_;   // order must not be relied on
 };
 
 }  // namespace ordeal::protocols::raft

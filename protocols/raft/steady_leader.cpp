@@ -1,7 +1,7 @@
 // Implements pre-vote and check quorum (dissertation, sections 9.6, 4.2.3 and 6.2). Pre-vote keeps
 // a server that was partitioned from deposing a healthy leader. Check quorum makes a leader step
 // down when it loses contact with a majority.
-#include "protocols/common/round.hpp"
+#include "protocols/lib/round.hpp"
 #include "protocols/raft/facts.hpp"
 #include "protocols/raft/raft.hpp"
 

@@ -3,7 +3,7 @@
 
 #include <vector>
 
-#include "protocols/common/variant.hpp"
+#include "protocols/api/variant.hpp"
 #include "protocols/raft/raft.hpp"
 
 namespace ordeal::protocols::raft {

@@ -3,7 +3,7 @@
 
 #include <optional>
 
-#include "protocols/common/stable_file.hpp"
+#include "protocols/lib/stable_file.hpp"
 #include "protocols/raft/messages.hpp"
 
 namespace ordeal::protocols::raft {

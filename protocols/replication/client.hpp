@@ -5,8 +5,8 @@
 #include <cstdint>
 #include <vector>
 
-#include "protocols/common/client.hpp"
-#include "protocols/common/room.hpp"
+#include "protocols/api/client.hpp"
+#include "protocols/api/protocol_spec.hpp"
 #include "protocols/replication/server.hpp"
 #include "sim/node.hpp"
 

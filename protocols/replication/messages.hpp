@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "protocols/common/operation.hpp"
+#include "protocols/api/operation.hpp"
 #include "sim/core/described.hpp"
 
 namespace ordeal::protocols::replication {
@@ -35,8 +35,8 @@ BOOST_DESCRIBE_STRUCT(Standing, (), (view, position))
 
 enum class Status : std::uint8_t {
   ok,
-  mismatch,  ///< a compare-and-set found a different value; it definitely had no effect
-  elsewhere,  ///< not executed; retry at the server in `ask`
+  mismatch,    ///< a compare-and-set found a different value; it definitely had no effect
+  elsewhere,   ///< not executed; retry at the server in `ask`
   view_ended,  ///< the view changed during the request; it may have taken effect
 };
 BOOST_DESCRIBE_ENUM(Status, ok, mismatch, elsewhere, view_ended)
@@ -44,16 +44,16 @@ BOOST_DESCRIBE_ENUM(Status, ok, mismatch, elsewhere, view_ended)
 struct ClientReply {
   Status status = Status::ok;
   std::optional<std::int64_t> value;  ///< the value read
-  std::uint64_t view = 0;  ///< view in which the request was handled
-  std::optional<sim::NodeId> ask;  ///< the server that handled it, or the redirect target
+  std::uint64_t view = 0;             ///< view in which the request was handled
+  std::optional<sim::NodeId> ask;     ///< the server that handled it, or the redirect target
 };
 BOOST_DESCRIBE_STRUCT(ClientReply, (), (status, value, view, ask))
 
 /// A client operation on the key-value store. A retry carries the same `session` and `serial`.
 struct Command {
   using Reply = ClientReply;
-  std::uint64_t session = 0;  ///< unique per client
-  std::uint64_t serial = 0;  ///< command number within the session
+  std::uint64_t session = 0;           ///< unique per client
+  std::uint64_t serial = 0;            ///< command number within the session
   Function function = Function::read;  ///< read, write, cas or remove
   std::string key;
   std::int64_t value = 0;

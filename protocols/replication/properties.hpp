@@ -14,7 +14,7 @@
 #include <cstdint>
 #include <vector>
 
-#include "protocols/common/watching.hpp"
+#include "protocols/api/watching.hpp"
 #include "protocols/replication/facts.hpp"
 #include "protocols/replication/server.hpp"
 

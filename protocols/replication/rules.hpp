@@ -5,19 +5,19 @@
 namespace ordeal::protocols::replication {
 
 struct Rules {
-  bool update_is_synced = true;  ///< an update is durable before it is acknowledged
+  bool update_is_synced = true;    ///< an update is durable before it is acknowledged
   bool retry_applies_once = true;  ///< a retried command is not applied again
 
   // Single primary
-  bool old_view_is_refused = true;  ///< updates from an earlier view are rejected
+  bool old_view_is_refused = true;         ///< updates from an earlier view are rejected
   bool new_incarnation_needs_view = true;  ///< a restarted server does not resume its old view
 
   // Required acknowledgments
-  bool removal_comes_first = true;  ///< a silent backup is required until a view drops it
+  bool removal_comes_first = true;    ///< a silent backup is required until a view drops it
   bool joiner_counts_at_once = true;  ///< a joining backup is required once it is proposed
 
   // Failover
-  bool member_leads = true;  ///< the new primary must be in the previous view
+  bool member_leads = true;         ///< the new primary must be in the previous view
   bool most_advanced_leads = true;  ///< the most up-to-date member becomes primary
 };
 

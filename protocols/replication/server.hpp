@@ -55,7 +55,7 @@ struct Options {
   AcknowledgedBy acknowledged_by = AcknowledgedBy::all;
   Reads reads = Reads::in_order;
   bool fails_over = true;  ///< if false, an operator must promote the next primary
-  sim::Duration heartbeat = std::chrono::milliseconds(50);  ///< to the view service
+  sim::Duration heartbeat = std::chrono::milliseconds(50);       ///< to the view service
   sim::Duration round_timeout = std::chrono::milliseconds(100);  ///< retry interval
   sim::Duration failure_timeout =
       /// A server that does not respond for longer than this is removed from the view.

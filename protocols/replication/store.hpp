@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "protocols/common/record_file.hpp"
+#include "protocols/lib/record_file.hpp"
 #include "protocols/replication/messages.hpp"
 #include "protocols/replication/rules.hpp"
 #include "sim/node.hpp"
@@ -56,7 +56,7 @@ class Store {
   RecordFile<Change> file_;
   Contents contents_;
   std::uint64_t position_before_ = 0;  // position just before `recent_[0]`
-  std::vector<Command> recent_;  // position_before_ + recent_.size() == position()
+  std::vector<Command> recent_;        // position_before_ + recent_.size() == position()
 };
 
 }  // namespace ordeal::protocols::replication

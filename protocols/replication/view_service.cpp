@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "protocols/common/round.hpp"
+#include "protocols/lib/round.hpp"
 #include "protocols/replication/facts.hpp"
 
 namespace ordeal::protocols::replication {

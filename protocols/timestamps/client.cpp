@@ -4,8 +4,8 @@
 #include <map>
 #include <utility>
 
-#include "protocols/common/apply_part.hpp"
-#include "protocols/common/ask_until.hpp"
+#include "protocols/lib/apply_part.hpp"
+#include "protocols/lib/ask_until.hpp"
 #include "protocols/timestamps/true_time.hpp"
 
 namespace ordeal::protocols::timestamps {
@@ -30,7 +30,8 @@ Outcome TimestampClient::perform(const Operation& operation) {
 // Runs a read-only transaction at TT.now().latest, which exceeds the timestamp of every commit
 // acknowledged earlier. With hybrid logical clocks, the read timestamp only covers this client's
 // own observations, so the read may miss commits that other clients have seen.
-AttemptResult TimestampClient::read(const std::vector<MicroOperation>& parts, sim::Duration deadline) {
+AttemptResult TimestampClient::read(const std::vector<MicroOperation>& parts,
+                                    sim::Duration deadline) {
   known_ = std::max(known_, true_time(machine_, options_.uncertainty).latest);
   const Stamp moment = known_;
   Outcome outcome = Outcome::ok();
@@ -44,7 +45,7 @@ AttemptResult TimestampClient::read(const std::vector<MicroOperation>& parts, si
 }
 
 AttemptResult TimestampClient::change(const std::vector<MicroOperation>& parts,
-                                  sim::Duration deadline) {
+                                      sim::Duration deadline) {
   Commit request{{session_, ++attempts_}, 0, known_, {}};
   std::map<std::string, Value> values;
   Outcome outcome = Outcome::ok();

@@ -6,9 +6,9 @@
 #include <cstdint>
 #include <vector>
 
-#include "protocols/common/attempts.hpp"
-#include "protocols/common/client.hpp"
-#include "protocols/common/room.hpp"
+#include "protocols/api/client.hpp"
+#include "protocols/api/protocol_spec.hpp"
+#include "protocols/lib/attempts.hpp"
 #include "protocols/timestamps/messages.hpp"
 #include "protocols/timestamps/options.hpp"
 #include "sim/node.hpp"

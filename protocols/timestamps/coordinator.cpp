@@ -2,7 +2,7 @@
 // 2012, section 4.2.1). The coordinator is the participant that owns the transaction's first key.
 #include <algorithm>
 
-#include "protocols/common/round.hpp"
+#include "protocols/lib/round.hpp"
 #include "protocols/timestamps/facts.hpp"
 #include "protocols/timestamps/shard.hpp"
 

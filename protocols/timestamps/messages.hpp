@@ -22,14 +22,14 @@ using Value = std::vector<std::int64_t>;
 
 struct TransactionId {
   std::uint64_t session = 0;  ///< identifies the client
-  std::uint64_t number = 0;  ///< attempt number within the session
+  std::uint64_t number = 0;   ///< attempt number within the session
   auto operator<=>(const TransactionId&) const = default;
 };
 BOOST_DESCRIBE_STRUCT(TransactionId, (), (session, number))
 
 /// A transaction's read of one key and its buffered write, if any.
 struct Access {
-  Stamp seen = 0;  ///< timestamp of the version read
+  Stamp seen = 0;              ///< timestamp of the version read
   std::optional<Value> value;  ///< the new value; empty if only read
 };
 BOOST_DESCRIBE_STRUCT(Access, (), (seen, value))
@@ -74,7 +74,7 @@ struct Commit {
   using Reply = Known;
   TransactionId transaction;
   std::uint64_t life = 0;  ///< the coordinator's incarnation when the client read from it
-  Stamp known = 0;  ///< client's highest timestamp; the commit timestamp exceeds it
+  Stamp known = 0;         ///< client's highest timestamp; the commit timestamp exceeds it
   Accesses accesses;
 };
 BOOST_DESCRIBE_STRUCT(Commit, (), (transaction, life, known, accesses))

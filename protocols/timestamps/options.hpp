@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "protocols/common/owner.hpp"
+#include "protocols/lib/owner.hpp"
 #include "sim/core/node_id.hpp"
 #include "sim/core/time.hpp"
 

@@ -7,7 +7,7 @@
 #include <string>
 #include <utility>
 
-#include "protocols/common/watching.hpp"
+#include "protocols/api/watching.hpp"
 #include "protocols/timestamps/facts.hpp"
 #include "protocols/timestamps/options.hpp"
 

@@ -55,7 +55,8 @@ std::optional<Seen> Shard::on(const Read& read, sim::NodeId) {
   changed_.wait(options_.answer_timeout / 2,
                 [&] { return !is_written_below(read.key, last_stamp_); });
   const Version* version = last(read.key);
-  return version == nullptr ? Seen{0, {}, incarnation_} : Seen{version->stamp, version->value, incarnation_};
+  return version == nullptr ? Seen{0, {}, incarnation_}
+                            : Seen{version->stamp, version->value, incarnation_};
 }
 
 // A commit timestamp can equal the prepare timestamp, so a read at exactly the prepare timestamp

@@ -34,8 +34,8 @@
 #include <string>
 #include <vector>
 
-#include "protocols/common/lock_table.hpp"
-#include "protocols/common/record_file.hpp"
+#include "protocols/lib/lock_table.hpp"
+#include "protocols/lib/record_file.hpp"
 #include "protocols/timestamps/facts.hpp"
 #include "protocols/timestamps/messages.hpp"
 #include "protocols/timestamps/options.hpp"
@@ -46,8 +46,8 @@
 namespace ordeal::protocols::timestamps {
 
 enum class RecordKind : std::uint8_t {
-  life,  ///< marks the start of an incarnation
-  prepared,  ///< this participant voted yes and must follow the coordinator's decision
+  life,       ///< marks the start of an incarnation
+  prepared,   ///< this participant voted yes and must follow the coordinator's decision
   committed,  ///< a commit; at the coordinator, this record is the decision
   aborted,
   bound,  ///< an upper bound on the read timestamps served
@@ -60,7 +60,7 @@ struct Record {
   TransactionId transaction;
   Stamp stamp = 0;
   sim::NodeId coordinator;  ///< set for `prepared`
-  Accesses accesses;  ///< set for `prepared`, and for the coordinator's `committed`
+  Accesses accesses;        ///< set for `prepared`, and for the coordinator's `committed`
 };
 BOOST_DESCRIBE_STRUCT(Record, (), (kind, transaction, stamp, coordinator, accesses))
 
@@ -125,12 +125,12 @@ class Shard {
   std::map<std::string, std::vector<Version>> store_;  // versions per key, oldest first
   std::map<TransactionId, Prepared> prepared_;
   std::map<TransactionId, Known> outcomes_;  // transactions that have ended here
-  Stamp last_stamp_ = 0;  // newly prepared transactions get a higher timestamp
-  Stamp bound_ = 0;  // logged upper bound on the read timestamps served
+  Stamp last_stamp_ = 0;                     // newly prepared transactions get a higher timestamp
+  Stamp bound_ = 0;                          // logged upper bound on the read timestamps served
 
   std::set<TransactionId> deciding_;
   LockTable<TransactionId> locks_;  // held by prepared transactions
-  sim::Condition changed_;  // signaled when a transaction commits or aborts
+  sim::Condition changed_;          // signaled when a transaction commits or aborts
 };
 
 }  // namespace ordeal::protocols::timestamps

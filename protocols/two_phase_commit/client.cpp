@@ -25,8 +25,8 @@ const char* why(Finish finish) {
 }  // namespace
 
 TransactionClient::TransactionClient(const Cluster& cluster, sim::Node& machine, int process,
-                                     std::vector<sim::NodeId> coordinators, sim::Duration response_timeout,
-                                     const ClientOptions& options)
+                                     std::vector<sim::NodeId> coordinators,
+                                     sim::Duration response_timeout, const ClientOptions& options)
     : cluster_(cluster),
       machine_(machine),
       coordinators_(std::move(coordinators)),

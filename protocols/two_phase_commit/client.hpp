@@ -7,9 +7,9 @@
 #include <string>
 #include <vector>
 
-#include "protocols/common/attempts.hpp"
-#include "protocols/common/client.hpp"
-#include "protocols/common/room.hpp"
+#include "protocols/api/client.hpp"
+#include "protocols/api/protocol_spec.hpp"
+#include "protocols/lib/attempts.hpp"
 #include "protocols/two_phase_commit/messages.hpp"
 #include "sim/node.hpp"
 

@@ -51,18 +51,18 @@ struct Decided {
   TransactionId transaction;
   bool commit = false;
   std::vector<sim::NodeId> participants;  ///< all must vote yes to commit
-  std::vector<sim::NodeId> writers;  ///< the participants that are sent Commit
-  std::vector<sim::NodeId> yes;  ///< the yes votes received
+  std::vector<sim::NodeId> writers;       ///< the participants that are sent Commit
+  std::vector<sim::NodeId> yes;           ///< the yes votes received
 };
 BOOST_DESCRIBE_STRUCT(Decided, (), (transaction, commit, participants, writers, yes))
 
 /// How a participant reached an outcome.
 enum class By : std::uint8_t {
-  told,  ///< the coordinator sent the decision
-  asked,  ///< the participant asked the coordinator
-  peer,  ///< another participant knew the outcome
-  alone,  ///< unilateral abort, which is allowed before voting
-  guess,  ///< aborted because no peer knew the outcome (broken variant)
+  told,     ///< the coordinator sent the decision
+  asked,    ///< the participant asked the coordinator
+  peer,     ///< another participant knew the outcome
+  alone,    ///< unilateral abort, which is allowed before voting
+  guess,    ///< aborted because no peer knew the outcome (broken variant)
   command,  ///< heuristic decision by the operator
 };
 BOOST_DESCRIBE_ENUM(By, told, asked, peer, alone, guess, command)

@@ -12,7 +12,7 @@
 #include <utility>
 #include <vector>
 
-#include "protocols/common/operation.hpp"
+#include "protocols/api/operation.hpp"
 #include "sim/core/described.hpp"
 
 namespace ordeal::protocols::two_phase_commit {
@@ -23,7 +23,7 @@ namespace ordeal::protocols::two_phase_commit {
 struct TransactionId {
   std::int64_t born_ns = 0;
   sim::NodeId coordinator;
-  std::uint64_t life = 0;  ///< the coordinator's incarnation number, kept on disk
+  std::uint64_t life = 0;    ///< the coordinator's incarnation number, kept on disk
   std::uint64_t number = 0;  ///< sequence number in that incarnation, from 1
   auto operator<=>(const TransactionId&) const = default;
 };
@@ -50,8 +50,8 @@ BOOST_DESCRIBE_STRUCT(Begin, (), (process))
 enum class Finish : std::uint8_t {
   committed,
   overdrawn,  ///< an account would have gone below zero
-  refused,  ///< aborted by a deadlock, a wound, a crash or a full disk
-  silence,  ///< a participant did not reply in time
+  refused,    ///< aborted by a deadlock, a wound, a crash or a full disk
+  silence,    ///< a participant did not reply in time
 };
 BOOST_DESCRIBE_ENUM(Finish, committed, overdrawn, refused, silence)
 
@@ -74,9 +74,9 @@ BOOST_DESCRIBE_STRUCT(Execute, (), (transaction, parts))
 /// The result of a Work request.
 enum class Progress : std::uint8_t {
   done,
-  waiting,  ///< blocked on a lock; send the request again
+  waiting,    ///< blocked on a lock; send the request again
   overdrawn,  ///< the operation is impossible; the branch was aborted
-  refused,  ///< the branch was aborted or never existed
+  refused,    ///< the branch was aborted or never existed
 };
 BOOST_DESCRIBE_ENUM(Progress, done, waiting, overdrawn, refused)
 
@@ -92,8 +92,8 @@ struct Work {
   using Reply = Worked;
   TransactionId transaction;
   std::uint64_t branch = 0;  ///< assigned by the participant; 0 starts a new branch
-  std::uint64_t step = 0;  ///< increases with each micro-operation, from 1
-  bool exclusive = false;  ///< take a write lock even for a read
+  std::uint64_t step = 0;    ///< increases with each micro-operation, from 1
+  bool exclusive = false;    ///< take a write lock even for a read
   MicroOperation part;
 };
 BOOST_DESCRIBE_STRUCT(Work, (), (transaction, branch, step, exclusive, part))

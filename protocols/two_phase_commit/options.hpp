@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "protocols/common/owner.hpp"
+#include "protocols/lib/owner.hpp"
 #include "sim/core/node_id.hpp"
 #include "sim/core/time.hpp"
 
@@ -14,9 +14,9 @@ namespace ordeal::protocols::two_phase_commit {
 /// Each broken variant sets one rule to false. With all true, the protocol is correct.
 struct Rules {
   // Coordinator
-  bool executes_once = true;  ///< A duplicate Execute is ignored.
-  bool silence_is_no = true;  ///< A missing vote counts as no.
-  bool decision_is_synced = true;  ///< The commit record is durable before Commit is sent.
+  bool executes_once = true;         ///< A duplicate Execute is ignored.
+  bool silence_is_no = true;         ///< A missing vote counts as no.
+  bool decision_is_synced = true;    ///< The commit record is durable before Commit is sent.
   bool remembers_until_done = true;  ///< A commit is remembered until every writer acknowledges it.
   bool forgets_when_done = true;  ///< A commit is forgotten once every writer has acknowledged it.
   bool unknown_was_aborted = true;  ///< An unknown transaction is presumed to have aborted.
@@ -26,21 +26,21 @@ struct Rules {
   /// A participant votes yes only for the branch that did the work, not for a branch created by a
   /// duplicate message.
   bool branch_is_numbered = true;
-  bool vote_is_synced = true;  ///< The prepare record is durable before a yes vote is sent.
-  bool commit_is_synced = true;  ///< The commit record is durable before it is acknowledged.
+  bool vote_is_synced = true;        ///< The prepare record is durable before a yes vote is sent.
+  bool commit_is_synced = true;      ///< The commit record is durable before it is acknowledged.
   bool in_doubt_keeps_locks = true;  ///< Write locks are held from the vote until the outcome.
-  bool restart_keeps_locks = true;  ///< Recovery reacquires the locks of in-doubt transactions.
-  bool space_is_reserved = true;  ///< A yes vote reserves log space for the outcome.
-  bool yes_is_kept = true;  ///< A participant never aborts unilaterally after voting yes.
+  bool restart_keeps_locks = true;   ///< Recovery reacquires the locks of in-doubt transactions.
+  bool space_is_reserved = true;     ///< A yes vote reserves log space for the outcome.
+  bool yes_is_kept = true;           ///< A participant never aborts unilaterally after voting yes.
   bool peers_must_know = true;  ///< A participant stays in doubt if its peers are also in doubt.
   bool deadlocks_are_broken = true;  ///< One transaction in each deadlock cycle is aborted.
 };
 
 /// The strategy for handling deadlocks.
 enum class Deadlocks : std::uint8_t {
-  detection,  ///< find cycles in the wait-for graph and abort the youngest transaction
+  detection,   ///< find cycles in the wait-for graph and abort the youngest transaction
   wound_wait,  ///< an older transaction aborts a younger holder; a younger one waits
-  ordered,  ///< acquire locks in key order
+  ordered,     ///< acquire locks in key order
 };
 
 struct Options {

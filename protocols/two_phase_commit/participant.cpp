@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "protocols/common/apply_part.hpp"
+#include "protocols/lib/apply_part.hpp"
 #include "protocols/two_phase_commit/site.hpp"
 
 namespace ordeal::protocols::two_phase_commit {

@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "protocols/common/apply_part.hpp"
-#include "protocols/common/lock_table.hpp"
+#include "protocols/lib/apply_part.hpp"
+#include "protocols/lib/lock_table.hpp"
 #include "protocols/two_phase_commit/site.hpp"
 
 namespace ordeal::protocols::two_phase_commit {

@@ -12,8 +12,8 @@
 #include <utility>
 #include <vector>
 
-#include "protocols/common/room.hpp"
-#include "protocols/common/watching.hpp"
+#include "protocols/api/protocol_spec.hpp"
+#include "protocols/api/watching.hpp"
 #include "protocols/two_phase_commit/blocking.hpp"
 #include "protocols/two_phase_commit/facts.hpp"
 #include "protocols/two_phase_commit/options.hpp"
@@ -33,11 +33,11 @@ class CommitProperties final : public WatchingProperties {
   /// The observed state of one transaction, which no crash can affect.
   struct Shadow {
     std::vector<MicroOperation> parts;
-    std::string disagreement;  // describes a wrong read at the lock point; empty if none
+    std::string disagreement;           // describes a wrong read at the lock point; empty if none
     std::map<sim::NodeId, bool> votes;  // each participant's first vote
-    std::set<sim::NodeId> in_doubt;  // writers that voted yes and have no outcome
+    std::set<sim::NodeId> in_doubt;     // writers that voted yes and have no outcome
     std::map<sim::NodeId, bool> outcomes;  // each participant's first outcome
-    std::set<sim::NodeId> forced;  // nodes with a heuristic decision
+    std::set<sim::NodeId> forced;          // nodes with a heuristic decision
     std::optional<bool> decision;
   };
   /// Liveness is checked only if the run continues this long after the faults are healed, which

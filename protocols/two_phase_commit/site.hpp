@@ -28,7 +28,7 @@
 //   termination.cpp                  termination protocol and deadlock detection
 //   wal.hpp                          write-ahead log
 //   properties.hpp                   safety and liveness properties
-//   protocols/common/lock_table.hpp  lock manager
+//   protocols/lib/lock_table.hpp  lock manager
 
 #include <cstdint>
 #include <map>
@@ -38,8 +38,8 @@
 #include <string>
 #include <vector>
 
-#include "protocols/common/lock_table.hpp"
-#include "protocols/common/round.hpp"
+#include "protocols/lib/lock_table.hpp"
+#include "protocols/lib/round.hpp"
 #include "protocols/two_phase_commit/facts.hpp"
 #include "protocols/two_phase_commit/messages.hpp"
 #include "protocols/two_phase_commit/options.hpp"
@@ -82,7 +82,9 @@ class Site {
   Edges waits() const { return locks_.edges(); }
   /// Returns true if this node decided to commit `transaction` and some writer has not acknowledged
   /// it.
-  bool is_announcing(const TransactionId& transaction) const { return decided_.contains(transaction); }
+  bool is_announcing(const TransactionId& transaction) const {
+    return decided_.contains(transaction);
+  }
   /// Returns true if the reserved log space is exactly what pending outcome and end records need.
   /// Always true while this node is coordinating a transaction, whose reservation may be temporary.
   bool has_its_places() const;
@@ -92,10 +94,10 @@ class Site {
   struct Attempt {
     TransactionId transaction;
     std::vector<MicroOperation> parts;
-    std::vector<Value> seen;  // read results by micro-operation
+    std::vector<Value> seen;                        // read results by micro-operation
     std::map<sim::NodeId, std::uint64_t> branches;  // branch number at each participant
-    std::vector<sim::NodeId> participants;  // nodes that were sent work
-    std::vector<sim::NodeId> writers;  // participants with writes to commit
+    std::vector<sim::NodeId> participants;          // nodes that were sent work
+    std::vector<sim::NodeId> writers;               // participants with writes to commit
     std::vector<sim::NodeId> yes;
   };
 
@@ -149,7 +151,7 @@ class Site {
 
   // Coordinator state. Only `decided_` is recovered from the log.
   std::uint64_t begun_count_ = 0;
-  std::set<TransactionId> begun_;  // id issued, not yet executed
+  std::set<TransactionId> begun_;   // id issued, not yet executed
   std::set<TransactionId> active_;  // executing, not yet decided
   // For each commit, the writers that have not acknowledged it.
   std::map<TransactionId, std::set<sim::NodeId>> decided_;

@@ -5,15 +5,15 @@
 #include <cstdint>
 #include <vector>
 
-#include "protocols/common/record_file.hpp"
+#include "protocols/lib/record_file.hpp"
 #include "protocols/two_phase_commit/messages.hpp"
 
 namespace ordeal::protocols::two_phase_commit {
 
 /// The log record types. A forced record is synced before the node acts on it.
 enum class RecordKind : std::uint8_t {
-  life,  ///< A new incarnation starts. Forced.
-  prepared,  ///< The participant can commit or abort, and will follow the decision. Forced.
+  life,       ///< A new incarnation starts. Forced.
+  prepared,   ///< The participant can commit or abort, and will follow the decision. Forced.
   committed,  ///< The participant committed. Forced before the acknowledgment.
   aborted,  ///< The participant aborted. Not forced: if it is lost, the participant inquires again.
   /// The coordinator decided to commit. Forced before Commit is sent. Abort decisions are not
@@ -26,9 +26,9 @@ BOOST_DESCRIBE_ENUM(RecordKind, life, prepared, committed, aborted, decided, end
 struct Record {
   RecordKind kind = RecordKind::life;
   TransactionId transaction;
-  std::uint64_t branch = 0;  ///< for `prepared`
+  std::uint64_t branch = 0;          ///< for `prepared`
   std::vector<sim::NodeId> writers;  ///< for `prepared` and `decided`
-  Writes writes;  ///< for `prepared`
+  Writes writes;                     ///< for `prepared`
 };
 BOOST_DESCRIBE_STRUCT(Record, (), (kind, transaction, branch, writers, writes))
 

@@ -116,11 +116,12 @@ struct BadOverride {
 /// after answer_by(), on the order of the calls.
 class Decisions {
  public:
-  explicit Decisions(std::uint64_t seed, const Overrides& overrides = {}, Randomness randomness = Randomness::drawn);
+  explicit Decisions(std::uint64_t seed, const Overrides& overrides = {},
+                     Randomness randomness = Randomness::drawn);
 
   std::uint64_t seed() const { return seed_; }
-  /// Uses `seed` and `randomness` for all later decisions, even if the mode was Randomness::none until now.
-  /// Overrides remain in effect.
+  /// Uses `seed` and `randomness` for all later decisions, even if the mode was Randomness::none
+  /// until now. Overrides remain in effect.
   void reseed(std::uint64_t seed, Randomness randomness = Randomness::drawn);
   /// Supplies input bytes for the next decisions that have more than one possible value, one byte
   /// per decision in call order. A byte of 0 selects the shortest duration, the first choice, or
@@ -190,7 +191,8 @@ class Decisions {
   /// Returns true if the decision is neither overridden nor being recorded.
   bool is_quiet(Name name) const { return !listening_ && !overrides_.contains(name.key()); }
   void note_plainness() {
-    plain_ = overrides_.empty() && randomness_ == Randomness::drawn && !listening_ && answers_.empty();
+    plain_ =
+        overrides_.empty() && randomness_ == Randomness::drawn && !listening_ && answers_.empty();
   }
   // Computes a decision that has no override: from the next input byte if one is left, otherwise
   // from the seed.
@@ -208,10 +210,12 @@ class Decisions {
     return below(next_answer(name), count);
   }
   bool by_seed(Name name, Probability probability) const {
-    return randomness_ == Randomness::none ? probability.is_likely() : probability.holds(bits(name));
+    return randomness_ == Randomness::none ? probability.is_likely()
+                                           : probability.holds(bits(name));
   }
   Duration by_seed(Name name, const Distribution& distribution) const {
-    return randomness_ == Randomness::none ? distribution.middle() : distribution.sample(bits(name));
+    return randomness_ == Randomness::none ? distribution.middle()
+                                           : distribution.sample(bits(name));
   }
   std::uint64_t by_seed(Name name, std::uint64_t count) const {
     return randomness_ == Randomness::none ? 0 : below(bits(name), count);

@@ -62,8 +62,8 @@ struct Distribution {
     return sample_slowly(bits);
   }
 
-  /// Returns the value used when randomness is disabled (Randomness::none): the midpoint of a uniform
-  /// distribution, the mean of an exponential one, or the median of a lognormal one.
+  /// Returns the value used when randomness is disabled (Randomness::none): the midpoint of a
+  /// uniform distribution, the mean of an exponential one, or the median of a lognormal one.
   constexpr Duration middle() const {
     return kind == Kind::constant  ? low
            : kind == Kind::uniform ? low + (high - low) / 2

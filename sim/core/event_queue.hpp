@@ -180,8 +180,8 @@ class EventQueue {
   void sweep();
 
   Kernel& kernel_;
-  std::int64_t last_ = 0;  // Time of the last pop.
-  std::int64_t base_ = 0;  // Origin of the buckets; no entry in them is earlier.
+  std::int64_t last_ = 0;       // Time of the last pop.
+  std::int64_t base_ = 0;       // Origin of the buckets; no entry in them is earlier.
   std::uint64_t near_end_ = 0;  // Earlier entries are in near_, all others in the buckets.
   std::size_t live_ = 0;
   std::size_t entries_ = 0;
@@ -190,7 +190,7 @@ class EventQueue {
   std::uint32_t free_slot_ = kNoSlot;  // Head of the free list, linked through Event::number.
   // Heap by rank of the events due at last_; used once there are two or more.
   std::vector<Ranked> instant_;
-  std::vector<Entry> near_;  // The next events, sorted with the earliest last.
+  std::vector<Entry> near_;        // The next events, sorted with the earliest last.
   std::uint32_t levels_used_ = 0;  // Bit l is set if used_[l] != 0.
   // Bit d of used_[l] is set if bucket (l, d) may be non-empty.
   std::array<std::uint64_t, kLevels> used_{};

@@ -14,15 +14,15 @@ namespace ordeal::sim {
 
 /// The reason a run was aborted.
 enum class FailureKind : std::uint8_t {
-  never_ends,  ///< The run exceeded its total event limit.
-  livelock,  ///< Too many events fired without time advancing.
+  never_ends,      ///< The run exceeded its total event limit.
+  livelock,        ///< Too many events fired without time advancing.
   stack_overflow,  ///< A fiber overflowed its stack.
-  contract,  ///< A require() check failed.
-  exception,  ///< Protocol code threw an uncaught exception.
-  script,  ///< The run diverged from the scenario's script.
-  signal,  ///< Protocol code caused a fatal signal.
-  exit,  ///< Protocol code called exit().
-  program,  ///< An external program run by a node failed.
+  contract,        ///< A require() check failed.
+  exception,       ///< Protocol code threw an uncaught exception.
+  script,          ///< The run diverged from the scenario's script.
+  signal,          ///< Protocol code caused a fatal signal.
+  exit,            ///< Protocol code called exit().
+  program,         ///< An external program run by a node failed.
 };
 
 /// Returns a description of `kind`, e.g. "livelock" or "contract failed".
@@ -32,7 +32,7 @@ const char* failure_kind_text(FailureKind kind);
 struct Failure {
   FailureKind kind = FailureKind::contract;
   std::string message;
-  std::string node;  ///< E.g. "n3", or "the world" if no node was running.
+  std::string node;   ///< E.g. "n3", or "the world" if no node was running.
   std::string fiber;  ///< E.g. "append_entries #17", or "-" if no fiber was running.
   std::uint64_t event = 0;
   std::uint64_t seed = 0;

@@ -60,7 +60,7 @@ struct Machine {
   std::vector<Held> held;
   struct Slowness {
     Distribution each;  ///< Processing time per event.
-    std::string name;  ///< The k-th processing time is the decision `<name>/k`.
+    std::string name;   ///< The k-th processing time is the decision `<name>/k`.
     std::uint64_t turns = 0;
     EventHandle next_turn = {};
   };

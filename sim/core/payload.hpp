@@ -21,7 +21,7 @@ class Payload;
 /// because two protocols may have messages with the same name. The address is used for nothing
 /// else: digests and decisions use the name.
 struct PayloadType {
-  std::string_view name;  ///< E.g. "RequestVote".
+  std::string_view name;    ///< E.g. "RequestVote".
   std::uint64_t name_hash;  ///< hash_bytes(name)
   void (*destroy)(void* box);
   void (*add_text)(std::string& out, const void* box, NodeNames names);

@@ -31,7 +31,7 @@ enum class UnsyncedWrites : std::uint8_t {
 struct SyncFaults {
   enum class Kind : std::uint8_t {
     stalls,  ///< Syncs block until the fault ends.
-    fails,  ///< Syncs fail, and their data does not reach the disk.
+    fails,   ///< Syncs fail, and their data does not reach the disk.
   };
   Kind kind = Kind::stalls;
   std::string file;  ///< The affected file, or empty for all files.

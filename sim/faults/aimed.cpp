@@ -82,8 +82,8 @@ bool find_side(FaultContext& stage, const std::optional<Target>& target, const s
   return !side.empty();
 }
 
-std::unique_ptr<ActiveFault> aim_gate(FaultContext& stage, const std::string& name, const MessageTarget& aim,
-                                      GateAction act, std::string& text) {
+std::unique_ptr<ActiveFault> aim_gate(FaultContext& stage, const std::string& name,
+                                      const MessageTarget& aim, GateAction act, std::string& text) {
   MessagePattern pattern;
   if (aim.type != "all") pattern.type = aim.type;
   std::string from;

@@ -14,7 +14,7 @@ namespace ordeal::sim {
 
 /// Selects the messages that a Hold or Drop fault affects.
 struct MessageTarget {
-  std::string type;  ///< A message type such as "Prepare", or "all".
+  std::string type;            ///< A message type such as "Prepare", or "all".
   std::optional<Target> from;  ///< The sender, which may be a client; empty matches any.
   std::optional<Target> to;
   /// Affects only the nth match, counted in arrival order from the start of the fault; 0 affects

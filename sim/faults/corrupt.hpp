@@ -20,7 +20,7 @@ class Corrupt final : public LinkDisturbance {
  private:
   FaultFields own_words() const override {
     FaultFields words = {{"corrupt", percent_text(how_.share)},
-                        {"checksum", how_.has_checksum ? "true" : "false"}};
+                         {"checksum", how_.has_checksum ? "true" : "false"}};
     if (!how_.field.empty()) words.push_back({"field", how_.field});
     return words;
   }

@@ -28,7 +28,8 @@ PlannedFault fault_of(const EachFault& each, std::uint64_t index, const std::str
   PlannedFault planned;
   planned.id = id;
   const std::uint64_t time = 1 + take(each.times);
-  planned.moment = Moment{Moment::Kind::failpoint, each.failpoints[take(each.failpoints.size())], "", time};
+  planned.moment =
+      Moment{Moment::Kind::failpoint, each.failpoints[take(each.failpoints.size())], "", time};
   const std::string& node = each.nodes[take(each.nodes.size())];
   planned.fault = make_one(each.kinds[take(each.kinds.size())], node);
   planned.lasts = each.lasts;

@@ -15,14 +15,15 @@
 
 namespace ordeal::sim {
 
-/// The space of faults to enumerate: the cross product of `kinds`, `nodes`, `failpoints` and `times`.
+/// The space of faults to enumerate: the cross product of `kinds`, `nodes`, `failpoints` and
+/// `times`.
 struct EachFault {
   std::string id;
-  std::vector<std::string> kinds;  ///< A subset of each_fault_kinds().
-  std::vector<std::string> nodes;  ///< The nodes to target.
+  std::vector<std::string> kinds;       ///< A subset of each_fault_kinds().
+  std::vector<std::string> nodes;       ///< The nodes to target.
   std::vector<std::string> failpoints;  ///< The failpoints that trigger the faults.
   std::uint64_t times = 1;  ///< Covers the first `times` hits of each failpoint, by any node.
-  bool pairs = false;  ///< Also enumerates runs with two faults.
+  bool pairs = false;       ///< Also enumerates runs with two faults.
   Duration lasts{};
 
   /// faults() returns the number of single faults; combinations() also counts the pairs, if

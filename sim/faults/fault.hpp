@@ -23,9 +23,9 @@ struct Target {
     /// The node that has the role `name` (e.g. "leader") in the highest term. Ties are broken by
     /// the decision `<fault>/target`.
     role,
-    any,  ///< One node, chosen by the decision `<fault>/target`.
+    any,       ///< One node, chosen by the decision `<fault>/target`.
     minority,  ///< A largest minority, chosen by the decisions `<fault>/target/1`, `/2`, and so on.
-    all,  ///< All nodes.
+    all,       ///< All nodes.
     /// The node that triggered the fault (see Moment). Behaves like `any` if the fault began
     /// without a trigger.
     trigger_node,

@@ -13,7 +13,7 @@ namespace ordeal::sim {
 struct Links {
   enum class Kind : std::uint8_t { all, touching, one };
   Kind kind = Kind::all;
-  Target target;  ///< Used by Kind::touching.
+  Target target;     ///< Used by Kind::touching.
   std::string from;  ///< `from` and `to` name nodes or clients for Kind::one.
   std::string to;
 

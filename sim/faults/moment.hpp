@@ -13,14 +13,14 @@ namespace ordeal::sim {
 /// A trigger: the `count`-th occurrence of an action.
 struct Moment {
   enum class Kind : std::uint8_t {
-    sent,  ///< The node sends a message of type `name`.
+    sent,       ///< The node sends a message of type `name`.
     delivered,  ///< A message of type `name` is delivered to the node.
     failpoint,  ///< The node reaches the failpoint `name`.
-    role,  ///< The node takes the role `name`.
+    role,       ///< The node takes the role `name`.
   };
   Kind kind = Kind::failpoint;
   std::string name;
-  std::string node;  ///< The node to watch; empty matches any node but no client.
+  std::string node;         ///< The node to watch; empty matches any node but no client.
   std::uint64_t count = 1;  ///< Fires on this occurrence, counted from 1.
 };
 

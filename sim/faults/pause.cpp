@@ -19,7 +19,8 @@ class ActivePause final : public ActiveFault {
   void end(FaultContext& stage) override {
     for (std::size_t i = 0; i < victims_.size(); ++i) {
       // If the node has restarted since, any current pause belongs to another fault.
-      const bool same_incarnation = stage.world().kernel().machine(victims_[i]).incarnation == incarnations_[i];
+      const bool same_incarnation =
+          stage.world().kernel().machine(victims_[i]).incarnation == incarnations_[i];
       if (same_incarnation) stage.world().resume(victims_[i], waking_);
     }
   }
@@ -37,7 +38,7 @@ std::vector<std::string> waking_words() { return {"in-order", "timers-first", "m
 
 FaultFields Pause::words() const {
   FaultFields words = {{"pause", target_text(target_)},
-                      {"clocks", clocks_ == ClocksInPause::run ? "run" : "freeze"}};
+                       {"clocks", clocks_ == ClocksInPause::run ? "run" : "freeze"}};
   if (waking_ != ResumeOrder::in_order) {
     words.push_back({"wakes", waking_words()[static_cast<std::size_t>(waking_)]});
   }

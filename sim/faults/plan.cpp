@@ -54,8 +54,9 @@ void FaultDriver::watch() {
   };
   World& world = stage_.world();
   if (is_new(Kind::failpoint)) {
-    world.watch_failpoints(
-        [this](std::string_view failpoint, NodeId node) { on_moment(Kind::failpoint, failpoint, node); });
+    world.watch_failpoints([this](std::string_view failpoint, NodeId node) {
+      on_moment(Kind::failpoint, failpoint, node);
+    });
   }
   if (is_new(Kind::role)) {
     world.watch_roles([this](const Node& node) { on_moment(Kind::role, node.role(), node.id()); });
@@ -147,7 +148,8 @@ std::uint64_t FaultDriver::trace_fault(const std::string& text, std::uint64_t ca
   return kernel.here();
 }
 
-void FaultDriver::begin(std::size_t index, bool in_a_step, std::uint64_t cause, NodeId trigger_node) {
+void FaultDriver::begin(std::size_t index, bool in_a_step, std::uint64_t cause,
+                        NodeId trigger_node) {
   const PlannedFault& planned = plan_[index];
   const std::string name = planned.name();
   World& world = stage_.world();

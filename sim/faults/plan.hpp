@@ -36,7 +36,7 @@ struct PlannedFault {
   /// The duration. If empty, the fault lasts until it is ended explicitly, e.g. by end_all().
   std::optional<Duration> lasts;
   std::shared_ptr<const Fault> fault;
-  bool is_drawn = false;  ///< True if generated from the seed rather than scripted.
+  bool is_drawn = false;      ///< True if generated from the seed rather than scripted.
   std::string drawn_as = {};  ///< the kind in the generator's list: "partition" also yields isolate
 
   /// Returns the prefix of the fault's decision names, e.g. "faults/2".
@@ -125,7 +125,7 @@ class FaultDriver {
   std::set<Moment::Kind> watched_;
   std::map<std::size_t, NodeId> whose_;  // The node that fired each trigger, by index into plan_.
   std::set<Due> due_;
-  std::vector<Lasting> lasting_;  // Active faults, in start order.
+  std::vector<Lasting> lasting_;    // Active faults, in start order.
   std::vector<Lasting> permanent_;  // never ended; kept for update_effects()
   std::set<std::string> disabled_;
   std::vector<FaultRecord> records_;

@@ -28,8 +28,7 @@ struct RandomFaults {
   /// Minimum time between the starts of consecutive faults; must be positive.
   Duration every_least{};
   Duration every_greatest{};
-  std::vector<std::string>
-      kinds;  ///< Kinds from fault_table(), each equally likely.
+  std::vector<std::string> kinds;  ///< Kinds from fault_table(), each equally likely.
   Duration lasts_least{};
   Duration lasts_greatest{};
   /// The nodes that may be targeted; empty means all cluster nodes.

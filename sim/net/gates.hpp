@@ -22,9 +22,9 @@ NodeId sender_of(const Event& event);
 
 /// Selects messages by type, sender and receiver. Never matches a message from a node to itself.
 struct MessagePattern {
-  std::string type;  ///< E.g. "Prepare"; empty matches any type.
+  std::string type;          ///< E.g. "Prepare"; empty matches any type.
   std::vector<NodeId> from;  ///< Empty matches any sender.
-  std::vector<NodeId> to;  ///< Empty matches any receiver.
+  std::vector<NodeId> to;    ///< Empty matches any receiver.
 
   bool matches(std::string_view message, NodeId sender, NodeId receiver) const;
 };

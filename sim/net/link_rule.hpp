@@ -45,7 +45,7 @@ struct LinkSet {
 struct Corruption {
   Probability share;
   bool has_checksum = true;  ///< If true, the receiver detects and drops the message.
-  std::string field;  ///< Only integer fields with this name are corrupted; empty means any.
+  std::string field;         ///< Only integer fields with this name are corrupted; empty means any.
 };
 
 /// A persistent effect on a set of links. If several rules apply to one link, a cut takes

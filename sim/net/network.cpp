@@ -17,7 +17,7 @@ constexpr NamePart kReordered = "reordered";
 constexpr NamePart kHeld = "held";
 constexpr NamePart kCorrupted = "corrupted";
 
-constexpr std::uint64_t kHeaderBytes = 40;  // IPv4 and TCP headers.
+constexpr std::uint64_t kHeaderBytes = 40;               // IPv4 and TCP headers.
 constexpr Duration kQueueMax = std::chrono::seconds(1);  // Maximum backlog on a throttled link.
 
 // In a message event, the words hold the payload, the sender and the call tag, and `extra` is set
@@ -53,7 +53,7 @@ std::uint64_t flippable_bits(const Payload& message, std::string_view field) {
 }
 
 void notify_watchers(const std::vector<Network::MessageWatch>& watches, MessagePhase moment,
-          std::string_view type, NodeId from, NodeId to) {
+                     std::string_view type, NodeId from, NodeId to) {
   for (const Network::MessageWatch& watch : watches) watch(moment, type, from, to);
 }
 }  // namespace

@@ -119,10 +119,10 @@ class Network {
     Name name;
     std::uint64_t sent = 0;
   };
-  struct Fate {  // The combined effect of the rules on one message.
+  struct Fate {                  // The combined effect of the rules on one message.
     const char* lost = nullptr;  // The reason for the drop, or null.
-    Duration held{};  // Reordering delay; not applied to a duplicate.
-    Duration slowed{};  // Extra delay, also applied to a duplicate.
+    Duration held{};             // Reordering delay; not applied to a duplicate.
+    Duration slowed{};           // Extra delay, also applied to a duplicate.
     bool twice = false;
   };
   struct ActiveRule {
@@ -159,7 +159,7 @@ class Network {
   boost::unordered_flat_map<std::uint64_t, Channel, Identity> channels_;  // Never iterated.
   // Latest delivery time per link, for FIFO. Never iterated.
   boost::unordered_flat_map<std::uint64_t, Time, Identity> latest_;
-  std::unique_ptr<Gates> gates_;  // Null until the first close_gate().
+  std::unique_ptr<Gates> gates_;   // Null until the first close_gate().
   std::uint32_t let_through_ = 0;  // Number of messages released so far; orders their arrival.
   std::vector<MessageWatch> watches_;
   bool interrupts_senders_ = false;

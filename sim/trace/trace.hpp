@@ -24,24 +24,24 @@ namespace ordeal::sim {
 
 /// The kind of a trace event. The comments refer to fields of TraceEvent.
 enum class EventKind : std::uint8_t {
-  start,  ///< `node` starts; `detail` is the incarnation number.
-  send,  ///< `node` sends a message to `peer`.
-  deliver,  ///< `node` receives a message from `peer`.
-  drop,  ///< A message from `peer` to `node` is lost; `label` is the reason.
-  timer,  ///< A timer, sleep or timeout of `node` expires.
-  wake,  ///< A fiber of `node` resumes, or a spawned fiber starts.
-  disk,  ///< An operation on the disk of `node`; `label` names it.
-  note,  ///< Protocol code emitted an event (Node::note()).
+  start,      ///< `node` starts; `detail` is the incarnation number.
+  send,       ///< `node` sends a message to `peer`.
+  deliver,    ///< `node` receives a message from `peer`.
+  drop,       ///< A message from `peer` to `node` is lost; `label` is the reason.
+  timer,      ///< A timer, sleep or timeout of `node` expires.
+  wake,       ///< A fiber of `node` resumes, or a spawned fiber starts.
+  disk,       ///< An operation on the disk of `node`; `label` names it.
+  note,       ///< Protocol code emitted an event (Node::note()).
   failpoint,  ///< A failpoint was reached (Node::reached()).
-  role,  ///< `node` took the role `label`; `detail` is the term, ballot or view.
+  role,       ///< `node` took the role `label`; `detail` is the term, ballot or view.
   operation,  ///< A client operation began or ended; see `payload`.
-  fault,  ///< A fault began or ended; `label` describes it.
-  crash,  ///< `node` crashes, ending its incarnation.
-  pause,  ///< `node` is paused.
-  resume,  ///< `node` resumes after a pause.
-  failure,  ///< The run was aborted; `label` is the reason.
-  hold,  ///< A message from `peer` to `node` is held at a gate.
-  step,  ///< A step of the scenario's script; `label` identifies it.
+  fault,      ///< A fault began or ended; `label` describes it.
+  crash,      ///< `node` crashes, ending its incarnation.
+  pause,      ///< `node` is paused.
+  resume,     ///< `node` resumes after a pause.
+  failure,    ///< The run was aborted; `label` is the reason.
+  hold,       ///< A message from `peer` to `node` is held at a gate.
+  step,       ///< A step of the scenario's script; `label` identifies it.
 };
 
 /// Returns the name of `kind`, e.g. "send" or "deliver".
@@ -58,7 +58,7 @@ struct TraceEvent {
   NodeId peer = kNoNode;
   EventKind kind = EventKind::start;
   std::string label;  ///< Depends on `kind`, e.g. a reason, failpoint or role.
-  Payload payload;  ///< The message, emitted event or operation, if any.
+  Payload payload;    ///< The message, emitted event or operation, if any.
 };
 
 /// Computes the digest of a run, at a few nanoseconds per event, and optionally stores its events.

@@ -23,7 +23,7 @@ struct Limit {
   std::string name;
   std::string unit;
   std::function<double()> work;  ///< Returns the amount of work done.
-  std::string aim;  ///< Target, as a fraction of the baseline.
+  std::string aim;               ///< Target, as a fraction of the baseline.
 };
 
 /// Collects measurements in order and prints each one as it is added.

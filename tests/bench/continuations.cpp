@@ -19,7 +19,9 @@ namespace {
 
 using namespace std::chrono_literals;
 
-const protocols::ProtocolSpec& raft() { return *protocols::find_protocol(protocols::registry(), "raft"); }
+const protocols::ProtocolSpec& raft() {
+  return *protocols::find_protocol(protocols::registry(), "raft");
+}
 
 double in_place(sim::Duration before) {
   constexpr int kTries = 5'000;

@@ -9,7 +9,7 @@
 #include <string>
 
 #include "tests/bench/bench.hpp"
-#include "tools/exec/room.hpp"
+#include "tools/exec/exec_protocol.hpp"
 #include "tools/run/run.hpp"
 #include "tools/scenario/load.hpp"
 

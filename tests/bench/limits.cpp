@@ -99,7 +99,8 @@ double ping_pong() {
         }
         const std::uint64_t random_bits = sim::mix(++messages);
         if (messages >= messages_max) return loop.finish();
-        loop.wake_at(loop.now() + 50'000 + static_cast<std::int64_t>(random_bits % 100'000), 1 - self);
+        loop.wake_at(loop.now() + 50'000 + static_cast<std::int64_t>(random_bits % 100'000),
+                     1 - self);
         loop.park();
       }
     });

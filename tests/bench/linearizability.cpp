@@ -12,7 +12,7 @@
 #include "checkers/linearizability/linearizable.hpp"
 #include "tests/bench/bench.hpp"
 #include "tests/bench/object_history.hpp"
-#include "tools/picture/page.hpp"
+#include "tools/report/html/page.hpp"
 
 namespace ordeal::bench {
 namespace {

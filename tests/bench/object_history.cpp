@@ -58,7 +58,7 @@ class Generator {
     std::size_t key = 0;
     Function function = Function::kRead;
     bool is_update = false;
-    Value value;  // The operation's input.
+    Value value;   // The operation's input.
     Value result;  // Set when the operation takes effect.
   };
   struct Object {

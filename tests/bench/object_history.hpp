@@ -13,7 +13,7 @@ struct Workload {
   std::uint64_t clients = 5;
   std::uint64_t keys = 1;
   std::uint64_t crash_per_mille = 0;  // Share of updates with an indeterminate outcome.
-  bool stale = false;  // One read near the end returns a stale value.
+  bool stale = false;                 // One read near the end returns a stale value.
 };
 
 /// Generates the history that always-busy clients observe on correct objects, where each operation

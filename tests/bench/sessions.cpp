@@ -4,8 +4,8 @@
 
 #include <string>
 
-#include "checkers/certify.hpp"
-#include "checkers/registry.hpp"
+#include "checkers/registry/certify.hpp"
+#include "checkers/registry/registry.hpp"
 #include "tests/bench/bench.hpp"
 #include "tests/bench/object_history.hpp"
 

@@ -9,9 +9,9 @@
 
 #include "protocols/registry.hpp"
 #include "tests/bench/bench.hpp"
-#include "tools/report/run_record.hpp"
-#include "tools/report/small_run_text.hpp"
+#include "tools/report/counterexample_text.hpp"
 #include "tools/run/run.hpp"
+#include "tools/run/run_record.hpp"
 #include "tools/scenario/load.hpp"
 
 namespace ordeal::bench {
@@ -35,7 +35,8 @@ std::optional<tools::Scenario> searched(const std::string& file) {
 }
 
 std::optional<Small> shrink_first_failure(tools::Scenario scenario, std::string* what) {
-  const protocols::ProtocolSpec& spec = *protocols::find_protocol(protocols::registry(), scenario.protocol);
+  const protocols::ProtocolSpec& spec =
+      *protocols::find_protocol(protocols::registry(), scenario.protocol);
   for (std::uint64_t seed = scenario.seeds.first; seed <= scenario.seeds.last; ++seed) {
     tools::RunOptions options;
     options.seed = seed;

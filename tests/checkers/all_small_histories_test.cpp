@@ -10,7 +10,7 @@
 #include <string_view>
 #include <vector>
 
-#include "checkers/registry.hpp"
+#include "checkers/registry/registry.hpp"
 #include "checkers/sessions/sequential_objects.hpp"
 #include "checkers/verify/plain_object.hpp"
 #include "tests/checkers/interleave.hpp"

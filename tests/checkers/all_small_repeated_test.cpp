@@ -11,7 +11,7 @@
 #include <string>
 #include <vector>
 
-#include "checkers/registry.hpp"
+#include "checkers/registry/registry.hpp"
 #include "tests/checkers/interleave.hpp"
 #include "tests/checkers/repeated_values.hpp"
 

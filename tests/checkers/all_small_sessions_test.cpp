@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "checkers/registry.hpp"
+#include "checkers/registry/registry.hpp"
 #include "tests/checkers/interleave.hpp"
 #include "tests/checkers/session_oracle.hpp"
 

@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "checkers/judge.hpp"
+#include "checkers/registry/history_checker.hpp"
 #include "tests/checkers/interleave.hpp"
 #include "tests/checkers/transaction_oracle.hpp"
 #include "tests/checkers/weak_list_oracle.hpp"
@@ -20,7 +20,7 @@ namespace {
 struct Step {
   bool is_read = false;
   std::int64_t key = 0;
-  std::int64_t value = 0;  // the value written: the step's own number
+  std::int64_t value = 0;              // the value written: the step's own number
   std::vector<std::int64_t> elements;  // the values read; at most one for a register
 };
 
@@ -167,7 +167,8 @@ class AllTransactions {
     return false;
   }
 
-  void compare(HistoryChecker& evaluate, const char* level, bool (*by)(const History&, const std::string&)) {
+  void compare(HistoryChecker& evaluate, const char* level,
+               bool (*by)(const History&, const std::string&)) {
     const Report report = evaluate.ask(*find_checker(level));
     const bool accepts = by(evaluate.history(), level);
     if (report.verdict == (accepts ? Verdict::kValid : Verdict::kInvalid)) return;

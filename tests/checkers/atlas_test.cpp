@@ -2,7 +2,7 @@
 // and minimal. Checks all histories of up to 4 reads and writes against every model. Nightly runs
 // take several minutes and go up to the size that the atlas states.
 
-#include "checkers/atlas.hpp"
+#include "checkers/registry/atlas.hpp"
 
 #include <doctest/doctest.h>
 
@@ -15,8 +15,8 @@
 #include <utility>
 #include <vector>
 
-#include "checkers/judge.hpp"
-#include "checkers/lattice.hpp"
+#include "checkers/registry/history_checker.hpp"
+#include "checkers/transactions/lattice.hpp"
 #include "tests/checkers/small_lanes.hpp"
 
 namespace ordeal::checkers::testing {

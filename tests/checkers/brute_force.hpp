@@ -3,7 +3,7 @@
 #include <span>
 
 #include "checkers/history/history.hpp"
-#include "checkers/models/semantics.hpp"
+#include "checkers/options/semantics.hpp"
 
 namespace ordeal::checkers::testing {
 

@@ -8,12 +8,12 @@
 #include <string>
 #include <vector>
 
-#include "checkers/border.hpp"
-#include "checkers/checker_names.hpp"
+#include "checkers/core/stop.hpp"
 #include "checkers/linearizability/configuration_cache.hpp"
-#include "checkers/linearizability/model_row.hpp"
-#include "checkers/registry.hpp"
-#include "checkers/stop.hpp"
+#include "checkers/linearizability/model_spec.hpp"
+#include "checkers/registry/border.hpp"
+#include "checkers/registry/checker_names.hpp"
+#include "checkers/registry/registry.hpp"
 #include "tests/checkers/history_text.hpp"
 #include "tests/checkers/splitmix.hpp"
 
@@ -55,7 +55,8 @@ History hard_history() {
   return builder.finish();
 }
 
-Report evaluated(const History& history, std::string_view checker, const CheckOptions& options = {}) {
+Report evaluated(const History& history, std::string_view checker,
+                 const CheckOptions& options = {}) {
   return find_checker(checker)->check(history, options);
 }
 

@@ -7,8 +7,8 @@
 #include <set>
 #include <string>
 
-#include "checkers/codes.hpp"
-#include "checkers/registry.hpp"
+#include "checkers/core/codes.hpp"
+#include "checkers/registry/registry.hpp"
 #include "tests/checkers/canonical_transactions.hpp"
 #include "tests/checkers/history_text.hpp"
 #include "tests/checkers/interleave.hpp"

@@ -19,7 +19,7 @@ struct CanonicalRegisters {
   const char* anomaly;
   const char* history;
   const char* satisfied;  // strongest satisfied level that we check; null if none
-  const char* violated;  // weakest violated level
+  const char* violated;   // weakest violated level
 };
 std::span<const CanonicalRegisters> canonical_registers();
 

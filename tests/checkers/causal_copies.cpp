@@ -161,8 +161,7 @@ class Copies {
     const Write write{self, copy.heard, key, value, {++copy.lamport, self}};
     copy.held[key] = {write.stamp, value};
     for (std::size_t to = 0; to < plan_.copies; ++to) {
-      if (to != self)
-        on_the_way_.emplace(now_ + rng_.below(plan_.delay + 1), std::pair(to, write));
+      if (to != self) on_the_way_.emplace(now_ + rng_.below(plan_.delay + 1), std::pair(to, write));
     }
     begin(process, true, key, value);
   }

@@ -21,7 +21,7 @@ struct CopiesPlan {
   std::size_t processes = 10;  // each process uses one replica
   std::size_t keys = 10;
   std::uint64_t values = 10;  // distinct values per key; 0 makes every write unique
-  std::uint64_t delay = 40;  // maximum message delay, in operations
+  std::uint64_t delay = 40;   // maximum message delay, in operations
   // The anomaly to inject in the middle of the history, using values that occur nowhere else. Empty
   // for none. One of:
   // - The name of the model to violate: `read-your-writes`, `monotonic-reads`, `monotonic-writes`,

@@ -7,9 +7,9 @@
 #include <string>
 #include <vector>
 
-#include "checkers/certify.hpp"
 #include "checkers/linearizability/linearizable.hpp"
-#include "checkers/registry.hpp"
+#include "checkers/registry/certify.hpp"
+#include "checkers/registry/registry.hpp"
 #include "checkers/verify/verify.hpp"
 #include "tests/checkers/history_text.hpp"
 #include "tests/checkers/interleave.hpp"

@@ -2,7 +2,7 @@
 
 #include <string>
 
-#include "checkers/certify.hpp"
+#include "checkers/registry/certify.hpp"
 
 namespace ordeal::checkers::testing {
 

@@ -66,8 +66,8 @@ struct Draw {
   std::string_view kind;
   std::uint64_t operations = 8;
   std::uint64_t processes = 3;
-  std::uint64_t wrong_percent = 0;  // removals that return a wrong value
-  std::uint64_t doubt_percent = 0;  // operations that are indeterminate
+  std::uint64_t wrong_percent = 0;   // removals that return a wrong value
+  std::uint64_t doubt_percent = 0;   // operations that are indeterminate
   std::uint64_t repeat_percent = 0;  // insertions that reuse a value
 };
 

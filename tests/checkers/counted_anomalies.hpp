@@ -4,8 +4,8 @@
 #include <map>
 #include <string>
 
-#include "checkers/check_options.hpp"
 #include "checkers/history/history.hpp"
+#include "checkers/options/check_options.hpp"
 
 namespace ordeal::checkers::testing {
 

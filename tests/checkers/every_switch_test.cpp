@@ -9,9 +9,9 @@
 #include <string>
 #include <vector>
 
-#include "checkers/certify.hpp"
-#include "checkers/lattice.hpp"
-#include "checkers/linearizability/model_row.hpp"
+#include "checkers/linearizability/model_spec.hpp"
+#include "checkers/registry/certify.hpp"
+#include "checkers/transactions/lattice.hpp"
 #include "tests/checkers/interleave.hpp"
 #include "tests/checkers/random_objects.hpp"
 #include "tests/checkers/report_rules.hpp"
@@ -89,8 +89,7 @@ TEST_CASE("with any switches, the levels agree with the verifier and with each o
   for (std::uint64_t seed = 0; seed < histories_wanted(5'000); ++seed) {
     CAPTURE(seed);
     Splitmix rng(seed);
-    const RoughTransactions::Shape shape{rng.chance(50), rng.chance(40),
-                                         seed % 8 == 0 ? 16U : 6U};
+    const RoughTransactions::Shape shape{rng.chance(50), rng.chance(40), seed % 8 == 0 ? 16U : 6U};
     const std::string text = RoughTransactions(shape, rng).text();
     CAPTURE(text);
     const CheckOptions options =

@@ -5,7 +5,7 @@
 
 #include <string>
 
-#include "checkers/codes.hpp"
+#include "checkers/core/codes.hpp"
 #include "checkers/linearizability/linearizable.hpp"
 #include "tests/checkers/canonical_histories.hpp"
 #include "tests/checkers/interleave.hpp"

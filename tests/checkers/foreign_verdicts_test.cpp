@@ -5,7 +5,7 @@
 
 #include <string>
 
-#include "checkers/registry.hpp"
+#include "checkers/registry/registry.hpp"
 #include "tests/checkers/interleave.hpp"
 #include "tests/checkers/read_text.hpp"
 

@@ -82,7 +82,7 @@ class TransactionGenerator {
   };
   struct Key {
     std::vector<Value> elements;  // list contents, or the register's latest value
-    std::uint32_t writes = 0;  // number of writes issued
+    std::uint32_t writes = 0;     // number of writes issued
   };
 
   std::uint32_t fresh_key() {

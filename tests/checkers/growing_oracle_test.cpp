@@ -107,7 +107,7 @@ struct Draw {
   std::uint64_t wrong_percent = 0;  // results that are wrong
   std::uint64_t doubt_percent = 0;
   std::uint64_t fail_percent = 0;
-  std::uint64_t told_percent = 0;  // updates that return a result
+  std::uint64_t told_percent = 0;   // updates that return a result
   std::uint64_t other_percent = 0;  // updates with a different step or a reused value
   std::uint64_t elements = 3;
   std::int64_t step = 1;

@@ -3,8 +3,8 @@
 
 #include <doctest/doctest.h>
 
-#include "checkers/certify.hpp"
 #include "checkers/linearizability/search.hpp"
+#include "checkers/registry/certify.hpp"
 #include "checkers/verify/verify_isolation.hpp"
 #include "checkers/verify/verify_sessions.hpp"
 

@@ -4,9 +4,9 @@
 #include <cstdlib>
 #include <sstream>
 
-#include "checkers/certify.hpp"
 #include "checkers/formats/write_jsonl.hpp"
-#include "checkers/registry.hpp"
+#include "checkers/registry/certify.hpp"
+#include "checkers/registry/registry.hpp"
 #include "checkers/verify/verify.hpp"
 #include "tests/checkers/read_text.hpp"
 

@@ -6,9 +6,9 @@
 #include <string>
 #include <vector>
 
-#include "checkers/check_options.hpp"
+#include "checkers/core/verdict.hpp"
 #include "checkers/history/history.hpp"
-#include "checkers/verdict.hpp"
+#include "checkers/options/check_options.hpp"
 #include "tests/checkers/splitmix.hpp"
 
 namespace ordeal::checkers::testing {

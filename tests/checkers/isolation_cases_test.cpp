@@ -8,8 +8,8 @@
 #include <string>
 #include <vector>
 
-#include "checkers/certify.hpp"
-#include "checkers/judge.hpp"
+#include "checkers/registry/certify.hpp"
+#include "checkers/registry/history_checker.hpp"
 #include "checkers/transactions/check_level.hpp"
 #include "checkers/transactions/levels.hpp"
 #include "tests/checkers/blind_transactions.hpp"
@@ -43,7 +43,8 @@ void certify_all_levels(const History& history, Counts& counts, bool shrink = tr
   HistoryChecker history_checker(history, options);
   for (const LevelSpec& row : levels()) {
     CAPTURE(row.name);
-    const Report report = check_level(history_checker.transactions(TxnModel::kRegister), options, row.level);
+    const Report report =
+        check_level(history_checker.transactions(TxnModel::kRegister), options, row.level);
     if (report.verdict == Verdict::kUnknown) continue;
     const Certification made = certify(history_checker, report);
     CAPTURE(report.code);

@@ -14,7 +14,7 @@
 #include <vector>
 
 #include "checkers/formats/read_history.hpp"
-#include "checkers/registry.hpp"
+#include "checkers/registry/registry.hpp"
 #include "tests/checkers/shared_data.hpp"
 
 namespace ordeal::checkers::testing {

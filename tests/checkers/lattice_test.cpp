@@ -1,7 +1,7 @@
 // Tests the lattice of consistency models on random histories: verdicts must respect its
 // implications, and the strongest satisfied and weakest violated models must be correct.
 
-#include "checkers/lattice.hpp"
+#include "checkers/transactions/lattice.hpp"
 
 #include <doctest/doctest.h>
 
@@ -9,8 +9,8 @@
 #include <map>
 #include <string>
 
-#include "checkers/border.hpp"
-#include "checkers/registry.hpp"
+#include "checkers/registry/border.hpp"
+#include "checkers/registry/registry.hpp"
 #include "tests/checkers/generate_history.hpp"
 #include "tests/checkers/history_text.hpp"
 #include "tests/checkers/interleave.hpp"

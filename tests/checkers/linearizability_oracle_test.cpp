@@ -12,7 +12,7 @@
 #include "checkers/formats/write_jsonl.hpp"
 #include "checkers/linearizability/linearizable.hpp"
 #include "checkers/linearizability/register_refutation.hpp"
-#include "checkers/registry.hpp"
+#include "checkers/registry/registry.hpp"
 #include "tests/checkers/brute_force.hpp"
 #include "tests/checkers/certified.hpp"
 #include "tests/checkers/splitmix.hpp"

@@ -6,11 +6,11 @@
 #include <set>
 #include <sstream>
 
-#include "checkers/codes.hpp"
+#include "checkers/core/codes.hpp"
 #include "checkers/formats/read_history.hpp"
 #include "checkers/formats/write_jsonl.hpp"
 #include "checkers/linearizability/linearizable.hpp"
-#include "checkers/registry.hpp"
+#include "checkers/registry/registry.hpp"
 #include "tests/checkers/certified.hpp"
 #include "tests/checkers/generate_history.hpp"
 #include "tests/checkers/history_text.hpp"

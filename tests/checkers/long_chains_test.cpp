@@ -5,8 +5,8 @@
 
 #include <string>
 
-#include "checkers/certify.hpp"
-#include "checkers/registry.hpp"
+#include "checkers/registry/certify.hpp"
+#include "checkers/registry/registry.hpp"
 #include "tests/checkers/certified.hpp"
 #include "tests/checkers/transaction_text.hpp"
 

@@ -7,8 +7,8 @@
 #include <map>
 #include <vector>
 
-#include "checkers/certify.hpp"
-#include "checkers/registry.hpp"
+#include "checkers/registry/certify.hpp"
+#include "checkers/registry/registry.hpp"
 #include "tests/checkers/random_objects.hpp"
 
 namespace ordeal::checkers::testing {

@@ -5,9 +5,9 @@
 #include <algorithm>
 #include <string>
 
-#include "checkers/codes.hpp"
-#include "checkers/judge.hpp"
-#include "checkers/registry.hpp"
+#include "checkers/core/codes.hpp"
+#include "checkers/registry/history_checker.hpp"
+#include "checkers/registry/registry.hpp"
 #include "tests/checkers/history_text.hpp"
 #include "tests/checkers/transaction_text.hpp"
 

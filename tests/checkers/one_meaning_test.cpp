@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "checkers/formats/write_jsonl.hpp"
-#include "checkers/registry.hpp"
+#include "checkers/registry/registry.hpp"
 #include "tests/checkers/read_text.hpp"
 
 namespace ordeal::checkers::testing {
@@ -59,7 +59,7 @@ std::string written(const std::string& events, Notation notation) {
 // Checks `text` and returns "CHECKER MODEL: VERDICT CODE". If `checker` is empty, selects one that
 // fits.
 std::string evaluated(const std::string& text, const std::string& checker = {},
-                   const std::string& model = {}) {
+                      const std::string& model = {}) {
   const HistoryFile file = read_text(text);
   REQUIRE_MESSAGE(file.history, file.error.text());
   const CheckerSpec* row =
@@ -77,7 +77,7 @@ std::string evaluated(const std::string& text, const std::string& checker = {},
 
 // Like evaluated(), but also checks that every notation gives the same result.
 std::string checked_everywhere(const std::string& events, const std::string& checker = {},
-                              const std::string& model = {}) {
+                               const std::string& model = {}) {
   const std::string said = evaluated(written(events, Notation::kJson), checker, model);
   for (const Notation other : {Notation::kEdn, Notation::kNumberedEdn, Notation::kText}) {
     CAPTURE(written(events, other));
@@ -102,16 +102,16 @@ TEST_CASE("a read of nothing says that there was nothing") {
   CHECK(checked_everywhere(did("read", "nil", "nil") + did("write", "3", "3")) ==
         "linearizable register: valid");
   CHECK(checked_everywhere(did("add", "3", "3") + did("read", "nil", "[3]") +
-                          did("read", "nil", "nil")) == "set-full eventual: invalid SET001");
+                           did("read", "nil", "nil")) == "set-full eventual: invalid SET001");
   CHECK(checked_everywhere(did("add", "3", "3") + did("read", "nil", "3") +
-                          did("read", "nil", "nil")) == "counter: invalid CNT003");
+                           did("read", "nil", "nil")) == "counter: invalid CNT003");
 }
 
 TEST_CASE("what keys held at first is what their first reads show, where nobody had written it") {
   const std::string zero = did("read", "nil", "0");
   CHECK(checked_everywhere(zero) == "linearizable register: valid");
   CHECK(checked_everywhere(zero + did("write", "0", "0") + did("cas", "[0 4]", "[0 4]") +
-                          did("read", "nil", "4")) == "linearizable cas-register: valid");
+                           did("read", "nil", "4")) == "linearizable cas-register: valid");
   CHECK(checked_everywhere(did("cas", "[0 4]", "[0 4]")) == "linearizable cas-register: valid");
   // A key has one initial value: the first value read, provided that nothing else was written.
   CHECK(checked_everywhere(zero + did("read", "nil", "1")) ==
@@ -151,7 +151,7 @@ TEST_CASE("each key has its own beginning, in transactions too") {
 
 TEST_CASE("a counter may begin anywhere") {
   CHECK(checked_everywhere(did("increment", "nil", "8") + did("increment", "nil", "9") +
-                          did("read", "nil", "9")) == "linearizable counter: valid");
+                           did("read", "nil", "9")) == "linearizable counter: valid");
   CHECK(checked_everywhere(did("increment", "nil", "8") + did("increment", "nil", "8"))
             .starts_with("linearizable counter: invalid"));
   const std::string hundred = did("read", "nil", "100");
@@ -206,13 +206,13 @@ TEST_CASE("true and false are answers, not texts") {
   CHECK(set(did("add", "5", "5") + did("contains", "5", "0")) ==
         "linearizable set: invalid LIN014");
   CHECK(checked_everywhere(did("insert", "1", "true") + did("delete", "1", "true") +
-                          did("contains", "1", "true")) == "linearizable set: invalid LIN000");
+                           did("contains", "1", "true")) == "linearizable set: invalid LIN000");
   CHECK(checked_everywhere(did("add", "5", "ok") + did("add", "5", "true") +
-                          did("read", "nil", "10")) == "counter: valid");
+                           did("read", "nil", "10")) == "counter: valid");
   CHECK(checked_everywhere(did("lock", "nil", "true") + did("lock", "nil", "false", 1)) ==
         "linearizable mutex: valid");
   CHECK(checked_everywhere(did("write", "1", "true") + did("cas", "[1 2]", "true") +
-                          did("cas", "[1 3]", "false") + did("read", "nil", "2")) ==
+                           did("cas", "[1 3]", "false") + did("read", "nil", "2")) ==
         "linearizable cas-register: valid");
   const std::string absent = did("put-if-absent", "1", "true");
   CHECK(checked_everywhere(absent + did("put-if-absent", "2", "false") + did("read", "nil", "1")) ==
@@ -237,7 +237,8 @@ TEST_CASE("an operation on a counter that returns a number is held to it") {
   };
   for (const char* function : {"increment", "incr", "incrementAndGet"}) {
     CHECK(checked_everywhere(both(function, "2", "1")) == "linearizable counter: valid");
-    CHECK(checked_everywhere(both(function, "1", "1")).starts_with("linearizable counter: invalid"));
+    CHECK(
+        checked_everywhere(both(function, "1", "1")).starts_with("linearizable counter: invalid"));
   }
   CHECK(checked_everywhere(both("decrement", "-1", "-2")) == "linearizable counter: valid");
   CHECK(checked_everywhere(both("decrement", "-1", "-1"))
@@ -248,14 +249,14 @@ TEST_CASE("an operation on a counter that returns a number is held to it") {
   CHECK(checked_everywhere(did("add-and-get", "5", "5") + did("add-and-get", "5", "10")) ==
         "linearizable counter: valid");
   CHECK(checked_everywhere(did("fetch-and-add", "5", "0") + did("fetch-and-add", "2", "5") +
-                          did("read", "nil", "7")) == "linearizable counter: valid");
+                           did("read", "nil", "7")) == "linearizable counter: valid");
   CHECK(checked_everywhere(did("fetch-and-add", "5", "0") + did("fetch-and-add", "2", "0"))
             .starts_with("linearizable counter: invalid"));
   // Jepsen's clients echo the argument of an add, regardless of what other operations return.
-  CHECK(checked_everywhere(did("add", "5", "5") + did("add", "5", "5") + did("read", "nil", "10")) ==
-        "counter: valid");
+  CHECK(checked_everywhere(did("add", "5", "5") + did("add", "5", "5") +
+                           did("read", "nil", "10")) == "counter: valid");
   CHECK(checked_everywhere(did("increment", "nil", "1") + did("add", "5", "5") +
-                          did("read", "nil", "6")) == "linearizable counter: valid");
+                           did("read", "nil", "6")) == "linearizable counter: valid");
   CHECK(checked_everywhere(did("add", "2", "true") + did("fetch-and-add", "3", "2")) ==
         "linearizable counter: valid");
   // The output is not an echo if the function name says that it returns the sum, or if the output
@@ -265,7 +266,7 @@ TEST_CASE("an operation on a counter that returns a number is held to it") {
               .starts_with("linearizable counter: invalid"));
   }
   CHECK(evaluated("{\"op\":\"increment\",\"input\":1,\"output\":1,\"call\":1,\"return\":2}\n"
-               "{\"op\":\"increment\",\"input\":1,\"output\":1,\"call\":3,\"return\":4}\n")
+                  "{\"op\":\"increment\",\"input\":1,\"output\":1,\"call\":3,\"return\":4}\n")
             .starts_with("linearizable counter: invalid"));
 }
 
@@ -286,7 +287,7 @@ TEST_CASE("what is put in may be a word that answers elsewhere") {
   CHECK(checked_everywhere(did("enqueue", "false", "false") + did("dequeue", "nil", "false")) ==
         "linearizable queue: valid");
   CHECK(checked_everywhere(did("setnx", "7", "1") + did("setnx", "8", "0") +
-                          did("read", "nil", "7")) == "linearizable cas-register: valid");
+                           did("read", "nil", "7")) == "linearizable cas-register: valid");
 }
 
 TEST_CASE("a time is one whatever it is called") {
@@ -298,9 +299,10 @@ TEST_CASE("a time is one whatever it is called") {
   const std::string read = R"("f":"read","value":null,"type":)";
   for (const char* name : {"time", "timestamp", "ts", "time_ms"}) {
     CAPTURE(name);
-    CHECK(evaluated(line(name, 0, write + "\"invoke\"", 1000) + line(name, 0, write + "\"ok\"", 1100) +
-                 line(name, 1, read + "\"invoke\"", 900) + line(name, 1, read + "\"ok\"", 1050)) ==
-          "linearizable register: valid");
+    CHECK(evaluated(line(name, 0, write + "\"invoke\"", 1000) +
+                    line(name, 0, write + "\"ok\"", 1100) +
+                    line(name, 1, read + "\"invoke\"", 900) +
+                    line(name, 1, read + "\"ok\"", 1050)) == "linearizable register: valid");
   }
 }
 

@@ -2,8 +2,8 @@
 
 #include <vector>
 
+#include "checkers/core/verdict.hpp"
 #include "checkers/history/history.hpp"
-#include "checkers/verdict.hpp"
 
 namespace ordeal::checkers::testing {
 

@@ -67,8 +67,8 @@ bool is_right(const Evaluated& evaluated, const std::vector<std::vector<Operatio
       const Operation& a = evaluated.history.operation(all[early]);
       const Operation& b = evaluated.history.operation(all[late]);
       if (all[early] == all[late]) return false;
-      const bool breaks_time =
-          evaluated.own.must_happen(all[late]) && a.key == b.key && b.complete_event < a.invoke_event;
+      const bool breaks_time = evaluated.own.must_happen(all[late]) && a.key == b.key &&
+                               b.complete_event < a.invoke_event;
       const bool breaks_process = a.process == b.process && all[late] < all[early];
       if (is_sequential ? breaks_process : breaks_time) return false;
     }
@@ -140,7 +140,8 @@ TEST_CASE("a model of the caller's own certifies what it judged, and accepts not
       const Evaluated evaluated(history, own, seed % 4 < 2, fail);
       if (!evaluated.report.refusal.empty()) continue;
       REQUIRE(evaluated.report.proof);
-      const Verification answer = verify_by_model(history, evaluated.claim, *evaluated.report.proof, own);
+      const Verification answer =
+          verify_by_model(history, evaluated.claim, *evaluated.report.proof, own);
       CAPTURE(answer.why);
       REQUIRE(answer.outcome == Verification::Outcome::kVerified);
       ++(evaluated.report.verdict == Verdict::kValid ? valid : invalid);

@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "checkers/registry.hpp"
+#include "checkers/registry/registry.hpp"
 #include "tests/checkers/edn_text.hpp"
 #include "tests/checkers/generate_transactions.hpp"
 #include "tests/checkers/read_text.hpp"
@@ -218,8 +218,7 @@ TEST_CASE("what transactions saw is read as it was written, lists that disagree 
     shape.fail_percent = shape.info_percent = 5;
     const History history = TransactionGenerator(shape, seed).run();
     std::string text = edn_text(history);
-    for (int wrongs = 0; wrongs < 40;
-         ++wrongs) {  // corrupt random elements of the lists read
+    for (int wrongs = 0; wrongs < 40; ++wrongs) {  // corrupt random elements of the lists read
       const std::size_t at = std::min(text.find(":r ", rng.below(text.size())), text.size());
       const std::size_t end = std::min(text.find(']', at), text.size());
       const std::size_t list = text.find(" [", at);

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "checkers/registry.hpp"
+#include "checkers/registry/registry.hpp"
 #include "tests/checkers/read_text.hpp"
 #include "tests/checkers/reader_promises.hpp"
 #include "tests/checkers/recorded_sessions.hpp"

@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <sstream>
 
-#include "checkers/registry.hpp"
+#include "checkers/registry/registry.hpp"
 
 namespace ordeal::checkers::testing {
 

@@ -2,8 +2,8 @@
 
 #include <string>
 
+#include "checkers/core/verdict.hpp"
 #include "checkers/formats/read_history.hpp"
-#include "checkers/verdict.hpp"
 
 namespace ordeal::checkers::testing {
 

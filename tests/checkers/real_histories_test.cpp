@@ -10,9 +10,9 @@
 #include <string>
 #include <vector>
 
-#include "checkers/certify.hpp"
 #include "checkers/formats/read_history.hpp"
-#include "checkers/registry.hpp"
+#include "checkers/registry/certify.hpp"
+#include "checkers/registry/registry.hpp"
 #include "tests/checkers/report_rules.hpp"
 #include "tests/checkers/shared_data.hpp"
 
@@ -134,7 +134,7 @@ TEST_CASE("Jepsen's own histories get the verdict of their workload, which is re
     const char* file;
     const char* checker;
     Verdict verdict;
-    const char* code;  // anomaly code; empty if valid
+    const char* code;    // anomaly code; empty if valid
     bool is_recognised;  // the workload is detected automatically
   };
   const Known known[] = {{"bank.edn", "bank", Verdict::kValid, "", true},
@@ -179,7 +179,8 @@ TEST_CASE("no certificate of a recorded history is refused, and no report contra
         CAPTURE(checker.name);
         const Report report = history_checker.ask(checker);
         CHECK(contradiction_in(report) == "");
-        CHECK(certify(history_checker, report).verification.outcome != Verification::Outcome::kRefused);
+        CHECK(certify(history_checker, report).verification.outcome !=
+              Verification::Outcome::kRefused);
       }
     }
   }

@@ -10,10 +10,10 @@ namespace ordeal::checkers::testing {
 // A bug that the object exhibits once, after half of the operations.
 enum class Slip : std::uint8_t {
   kNone,
-  kLost,  // an update has no effect
+  kLost,     // an update has no effect
   kDoubled,  // a removal leaves the element in place; an add is applied twice
   kSwapped,  // a removal takes the element after the next one
-  kStale,  // a read returns an old state; a removal finds nothing
+  kStale,    // a read returns an old state; a removal finds nothing
 };
 
 // Configures a history of one object with a few repeated values and clients that are always busy.

@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "checkers/linearizability/linearizable.hpp"
-#include "checkers/linearizability/model_row.hpp"
+#include "checkers/linearizability/model_spec.hpp"
 #include "checkers/models/append_list.hpp"
 #include "checkers/models/container.hpp"
 #include "checkers/models/key_value.hpp"

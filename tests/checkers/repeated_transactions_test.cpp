@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "checkers/registry.hpp"
+#include "checkers/registry/registry.hpp"
 #include "checkers/verify/verify.hpp"
 #include "tests/checkers/certified.hpp"
 #include "tests/checkers/history_text.hpp"

@@ -88,7 +88,7 @@ History random_repeated(Splitmix& rng) {
   std::vector<bool> retired(processes);
   const auto any_value = [&] {
     return rng.chance(8) ? Value::nil()
-                          : Value::integer(1 + static_cast<std::int64_t>(rng.below(values)));
+                         : Value::integer(1 + static_cast<std::int64_t>(rng.below(values)));
   };
   for (std::size_t i = 0; i < count; ++i) {
     const std::uint64_t process = rng.below(processes);

@@ -9,8 +9,8 @@
 #include <string>
 #include <vector>
 
-#include "checkers/lattice.hpp"
-#include "checkers/registry.hpp"
+#include "checkers/registry/registry.hpp"
+#include "checkers/transactions/lattice.hpp"
 #include "tests/checkers/certified.hpp"
 #include "tests/checkers/generate_history.hpp"
 #include "tests/checkers/history_text.hpp"

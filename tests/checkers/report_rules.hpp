@@ -6,8 +6,8 @@
 #include <string_view>
 #include <vector>
 
-#include "checkers/lattice.hpp"
-#include "checkers/verdict.hpp"
+#include "checkers/core/verdict.hpp"
+#include "checkers/transactions/lattice.hpp"
 
 namespace ordeal::checkers::testing {
 

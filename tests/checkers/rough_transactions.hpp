@@ -131,7 +131,8 @@ class RoughTransactions {
       busy_until[client] = now + 1 + rng_.below(3);
       text += std::to_string(client + kProcesses * doubts[client]) + ' ' +
               std::to_string(2 * slot_capacity * now + id) + ' ' +
-              std::to_string(2 * slot_capacity * busy_until[client] + slot_capacity + id) + txns_[id].outcome;
+              std::to_string(2 * slot_capacity * busy_until[client] + slot_capacity + id) +
+              txns_[id].outcome;
       doubts[client] += txns_[id].outcome == " info";
       const char* separator = ": ";
       for (const Step& step : txns_[id].steps)

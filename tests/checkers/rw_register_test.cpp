@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "checkers/registry.hpp"
+#include "checkers/registry/registry.hpp"
 #include "tests/checkers/canonical_transactions.hpp"
 #include "tests/checkers/transaction_text.hpp"
 

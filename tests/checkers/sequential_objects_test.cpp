@@ -9,10 +9,10 @@
 #include <string>
 #include <vector>
 
-#include "checkers/certify.hpp"
-#include "checkers/linearizability/model_row.hpp"
+#include "checkers/linearizability/model_spec.hpp"
 #include "checkers/linearizability/witness_closure.hpp"
-#include "checkers/registry.hpp"
+#include "checkers/registry/certify.hpp"
+#include "checkers/registry/registry.hpp"
 #include "checkers/verify/verify.hpp"
 #include "tests/checkers/history_text.hpp"
 #include "tests/checkers/interleave.hpp"
@@ -199,13 +199,13 @@ TEST_CASE(
 TEST_CASE("sequential consistency: two objects can each have an order, and no order have both") {
   const Report report =
       evaluated(one_by_one("0 enqueue x 1 1 ok\n1 enqueue y 1 1 ok\n0 dequeue y nil nil ok\n"
-                        "1 dequeue x nil nil ok\n"),
-             "");
+                           "1 dequeue x nil nil ok\n"),
+                "");
   CHECK(report.verdict == Verdict::kInvalid);
   CHECK(report.witness.size() == 4);
   CHECK(evaluated(one_by_one("0 enqueue x 1 1 ok\n1 enqueue y 1 1 ok\n0 dequeue y nil nil ok\n"
-                          "1 dequeue x nil 1 ok\n"),
-               "")
+                             "1 dequeue x nil 1 ok\n"),
+                  "")
             .verdict == Verdict::kValid);
 }
 

@@ -8,8 +8,8 @@
 #include <string>
 #include <vector>
 
-#include "checkers/certify.hpp"
-#include "checkers/registry.hpp"
+#include "checkers/registry/certify.hpp"
+#include "checkers/registry/registry.hpp"
 #include "checkers/verify/verify.hpp"
 #include "tests/checkers/certified.hpp"
 #include "tests/checkers/generate_history.hpp"

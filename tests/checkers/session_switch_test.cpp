@@ -10,11 +10,11 @@
 #include <string_view>
 #include <vector>
 
-#include "checkers/border.hpp"
-#include "checkers/certify.hpp"
-#include "checkers/lattice.hpp"
-#include "checkers/registry.hpp"
+#include "checkers/registry/border.hpp"
+#include "checkers/registry/certify.hpp"
+#include "checkers/registry/registry.hpp"
 #include "checkers/transactions/check_level.hpp"
+#include "checkers/transactions/lattice.hpp"
 #include "tests/checkers/interleave.hpp"
 #include "tests/checkers/read_text.hpp"
 #include "tests/checkers/report_rules.hpp"

@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
-#include "checkers/lattice.hpp"
-#include "checkers/registry.hpp"
+#include "checkers/registry/registry.hpp"
+#include "checkers/transactions/lattice.hpp"
 #include "tests/checkers/canonical_histories.hpp"
 #include "tests/checkers/generate_history.hpp"
 #include "tests/checkers/history_text.hpp"
@@ -192,9 +192,8 @@ TEST_CASE("convergence: reads after the last update agree, or the key has diverg
   const Report diverged = evaluated("1 write 1 0 1\n1 write 2 2 3\n2 read 1 4 5\n3 read 2 4 5\n");
   CHECK(diverged.code == "CVG001");
   CHECK(diverged.witness.size() == 2);
-  CHECK(
-      evaluated("1 write 1 0 1\n2 read 1 2 3\n1 write 2 4 5\n3 read 2 6 7\n3 read 2 8 9\n").verdict ==
-      Verdict::kValid);
+  CHECK(evaluated("1 write 1 0 1\n2 read 1 2 3\n1 write 2 4 5\n3 read 2 6 7\n3 read 2 8 9\n")
+            .verdict == Verdict::kValid);
   CHECK(evaluated("1 write 1 0 1\n2 read 1 2 3\n").verdict == Verdict::kUnknown);
   CHECK(evaluated("1 write 1 0 1\n4 write 2 0 1 info\n2 read 1 2 3\n3 read 2 4 5\n").verdict ==
         Verdict::kUnknown);

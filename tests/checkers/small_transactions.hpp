@@ -53,7 +53,7 @@ class SmallTransactions {
   struct Step {
     bool is_read = false;
     std::int64_t key = 0;
-    std::int64_t value = 0;  // the value written
+    std::int64_t value = 0;              // the value written
     std::vector<std::int64_t> elements;  // the values read; at most one for a register
   };
   struct Txn {

@@ -9,8 +9,8 @@
 #include <utility>
 #include <vector>
 
-#include "checkers/certify.hpp"
-#include "checkers/registry.hpp"
+#include "checkers/registry/certify.hpp"
+#include "checkers/registry/registry.hpp"
 #include "checkers/transactions/check_level.hpp"
 #include "checkers/verify/verify.hpp"
 #include "tests/checkers/interleave.hpp"

@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-#include "checkers/registry.hpp"
+#include "checkers/registry/registry.hpp"
 #include "tests/checkers/certified.hpp"
 #include "tests/checkers/interleave.hpp"
 #include "tests/checkers/small_transactions.hpp"

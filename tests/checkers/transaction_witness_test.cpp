@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <string>
 
-#include "checkers/registry.hpp"
+#include "checkers/registry/registry.hpp"
 #include "checkers/transactions/levels.hpp"
 #include "checkers/verify/certificate.hpp"
 #include "tests/checkers/interleave.hpp"

@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
-#include "checkers/certify.hpp"
-#include "checkers/registry.hpp"
+#include "checkers/registry/certify.hpp"
+#include "checkers/registry/registry.hpp"
 #include "checkers/verify/verify.hpp"
 #include "tests/checkers/interleave.hpp"
 #include "tests/checkers/splitmix.hpp"

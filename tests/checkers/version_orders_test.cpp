@@ -5,7 +5,7 @@
 
 #include <string>
 
-#include "checkers/registry.hpp"
+#include "checkers/registry/registry.hpp"
 #include "tests/checkers/generate_transactions.hpp"
 #include "tests/checkers/interleave.hpp"
 #include "tests/checkers/small_transactions.hpp"

@@ -10,8 +10,8 @@
 #include <string>
 #include <vector>
 
-#include "checkers/certify.hpp"
 #include "checkers/linearizability/linearizable.hpp"
+#include "checkers/registry/certify.hpp"
 #include "tests/checkers/history_text.hpp"
 #include "tests/checkers/interleave.hpp"
 #include "tests/checkers/random_objects.hpp"
@@ -42,8 +42,7 @@ void try_parts(const History& history, const ModelSpec& model, const Semantics& 
                const std::vector<OperationId>& all, Splitmix& rng) {
   const WitnessClosure closure(history, model, semantics, all);
   for (int i = 0; i < 6; ++i) {
-    std::vector<OperationId> some =
-        closure.closed(closure.units_of(some_of(all, rng)), i % 2 == 0);
+    std::vector<OperationId> some = closure.closed(closure.units_of(some_of(all, rng)), i % 2 == 0);
     REQUIRE(closure.is_proof(some));
     REQUIRE(verdict_of(history, model, semantics, some) == Verdict::kValid);
     if (some.size() > 1) erase_at(some, rng.below(some.size()));

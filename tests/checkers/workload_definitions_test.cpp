@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "checkers/registry.hpp"
+#include "checkers/registry/registry.hpp"
 #include "tests/checkers/counted_anomalies.hpp"
 #include "tests/checkers/interleave.hpp"
 
@@ -206,7 +206,7 @@ TEST_CASE("long fork: neighbours in the chain of reads are enough to find a fork
     std::string text;
     for (std::uint64_t i = 0; i < 2 + rng.below(5); ++i) {
       views.push_back(rng.chance(70) && !views.empty() ? views.back() | rng.below(16)
-                                                        : rng.below(16));
+                                                       : rng.below(16));
       std::string asked;
       std::string seen;
       for (std::uint64_t key = 0; key < 4; ++key) {

@@ -81,8 +81,7 @@ class RandomLogs {
     if (rng_.chance(4)) log.push_back(value);
     if (rng_.chance(4)) offset += rng_.chance(50) ? 1 : -1;
     const Value place = pool.list(std::vector<Value>{Value::integer(offset), value});
-    return pool.list(
-        std::vector<Value>{pool.string("send"), key, rng_.chance(15) ? value : place});
+    return pool.list(std::vector<Value>{pool.string("send"), key, rng_.chance(15) ? value : place});
   }
 
   Value polled(ValuePool& pool) {
@@ -116,7 +115,7 @@ struct Message {
   bool is_poll = false;
   std::int64_t key = 0;
   std::int64_t value = 0;
-  std::optional<std::int64_t> told;  // offset reported to this operation
+  std::optional<std::int64_t> told;    // offset reported to this operation
   std::optional<std::int64_t> offset;  // offset according to all trusted reports
 
   bool is_same_as(const Message& other) const { return key == other.key && value == other.value; }

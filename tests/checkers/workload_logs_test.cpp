@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "checkers/registry.hpp"
+#include "checkers/registry/registry.hpp"
 #include "tests/checkers/canonical_histories.hpp"
 #include "tests/checkers/interleave.hpp"
 

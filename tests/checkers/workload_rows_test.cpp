@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "checkers/registry.hpp"
+#include "checkers/registry/registry.hpp"
 #include "tests/checkers/counted_anomalies.hpp"
 #include "tests/checkers/interleave.hpp"
 #include "tests/checkers/read_text.hpp"

@@ -8,7 +8,7 @@
 #include <map>
 #include <vector>
 
-#include "checkers/registry.hpp"
+#include "checkers/registry/registry.hpp"
 #include "tests/checkers/interleave.hpp"
 
 namespace ordeal::checkers::testing {

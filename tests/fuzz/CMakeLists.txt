@@ -12,7 +12,7 @@ target_link_options(ordeal_fuzz_history PRIVATE -fsanitize=fuzzer)
 
 # The reader of scenarios without the rest of the tools, which nothing here asks for.
 file(GLOB scenario_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/tools/scenario/*.cpp
-  ${PROJECT_SOURCE_DIR}/tools/run/workloads/*.cpp ${PROJECT_SOURCE_DIR}/tools/run/recording.cpp)
+  ${PROJECT_SOURCE_DIR}/tools/workload/*.cpp ${PROJECT_SOURCE_DIR}/tools/workload/recording.cpp)
 add_executable(ordeal_fuzz_scenario EXCLUDE_FROM_ALL fuzz_scenario.cpp ${scenario_sources})
 target_link_libraries(ordeal_fuzz_scenario PRIVATE
   ordeal::protocols ordeal::checkers yaml-cpp ordeal_flags)

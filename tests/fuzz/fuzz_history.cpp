@@ -8,7 +8,7 @@
 #include <string>
 #include <string_view>
 
-#include "checkers/registry.hpp"
+#include "checkers/registry/registry.hpp"
 #include "tests/checkers/reader_promises.hpp"
 
 namespace {

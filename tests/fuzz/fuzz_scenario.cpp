@@ -7,7 +7,7 @@
 #include <random>
 #include <string>
 
-#include "tests/tools/scenario_rooms.hpp"
+#include "tests/tools/scenario_protocols.hpp"
 #include "tests/tools/yaml_aliases.hpp"
 #include "tools/scenario/load.hpp"
 #include "tools/scenario/print.hpp"

@@ -1,6 +1,6 @@
 // Tests the settings that scenarios may pass to a protocol, and the contents of the protocol
 // registry.
-#include "protocols/common/settings.hpp"
+#include "protocols/api/settings.hpp"
 
 #include <doctest/doctest.h>
 
@@ -11,18 +11,18 @@
 #include <fstream>
 #include <sstream>
 
-#include "protocols/atomic_commit/room.hpp"
-#include "protocols/calvin/room.hpp"
-#include "protocols/consumer_group/room.hpp"
-#include "protocols/coordination/room.hpp"
-#include "protocols/gossip/room.hpp"
-#include "protocols/isolation/room.hpp"
-#include "protocols/partitioned_log/room.hpp"
-#include "protocols/paxos/room.hpp"
-#include "protocols/raft/room.hpp"
+#include "protocols/atomic_commit/spec.hpp"
+#include "protocols/calvin/spec.hpp"
+#include "protocols/consumer_group/spec.hpp"
+#include "protocols/coordination/spec.hpp"
+#include "protocols/gossip/spec.hpp"
+#include "protocols/isolation/spec.hpp"
+#include "protocols/partitioned_log/spec.hpp"
+#include "protocols/paxos/spec.hpp"
+#include "protocols/raft/spec.hpp"
 #include "protocols/registry.hpp"
-#include "protocols/replication/room.hpp"
-#include "protocols/timestamps/room.hpp"
+#include "protocols/replication/spec.hpp"
+#include "protocols/timestamps/spec.hpp"
 #include "sim/core/failure.hpp"
 
 namespace ordeal::protocols {
@@ -100,14 +100,16 @@ TEST_CASE("messages of what is switched off never come") {
   const Words asked = {"Vote", "RequestPreVote", "InstallSnapshot", "TimeoutNow"};
   CHECK(names_enabled_by(spec, {}, asked) == Words{"Vote"});
   CHECK(names_enabled_by(spec, {{"pre_vote", "on"}}, asked) == Words{"Vote", "RequestPreVote"});
-  CHECK(names_enabled_by(spec, {{"snapshot_every", "10"}}, asked) == Words{"Vote", "InstallSnapshot"});
+  CHECK(names_enabled_by(spec, {{"snapshot_every", "10"}}, asked) ==
+        Words{"Vote", "InstallSnapshot"});
 }
 
 TEST_CASE("what Raft's settings are by default is what the room says") {
   sim::World world({});
   Cluster plain{world, {sim::NodeId{0}}, "", {}};
   Cluster spelled = plain;
-  for (const SettingSpec& row : raft::spec().settings) spelled.settings[row.name] = row.default_value;
+  for (const SettingSpec& row : raft::spec().settings)
+    spelled.settings[row.name] = row.default_value;
   const raft::Options a = raft::options_of(plain);
   const raft::Options b = raft::options_of(spelled);
   CHECK(a.election_timeout == b.election_timeout);

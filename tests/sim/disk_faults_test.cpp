@@ -61,8 +61,7 @@ const Target kWriter = Target::of_node("n1");
 TEST_CASE("a disk that stalls finishes no sync until it goes on") {
   for (const std::string file : {"", "log", "other"}) {
     CAPTURE(file);
-    OneWriter one(
-        std::make_shared<DiskFault>(kWriter, SyncFaults{SyncFaults::Kind::stalls, file}));
+    OneWriter one(std::make_shared<DiskFault>(kWriter, SyncFaults{SyncFaults::Kind::stalls, file}));
     REQUIRE(one.world.run_for(1005ms));
     const int before = one.written();
     REQUIRE(one.world.run_for(900ms));

@@ -13,7 +13,7 @@ namespace ordeal::sim::tests {
 namespace {
 
 struct Ended {
-  int code = 0;  ///< Exit code, or the negated signal number.
+  int code = 0;      ///< Exit code, or the negated signal number.
   std::string said;  ///< Output on stderr.
 };
 

@@ -154,7 +154,7 @@ TEST_CASE("a generator that aims draws few kinds in most runs, and faster than w
     std::set<std::string> kinds;
     for (const PlannedFault& planned : plan) kinds.insert(planned.fault->kind());
     if (kinds.size() <= 4) ++of_few_kinds;  // "partition" has four shapes.
-    if (plan.size() > 120) ++fast;  // The configured rate is one fault per 500 ms.
+    if (plan.size() > 120) ++fast;          // The configured rate is one fault per 500 ms.
   }
   CHECK(of_few_kinds > 100);
   CHECK(fast > 50);

@@ -310,7 +310,8 @@ TEST_CASE("a rule's luck is named after the rule, and a rule moves no other deci
     for (std::uint64_t i = 0; i < 50; ++i) cluster.send_everywhere(i);
     cluster.world.run_for(10s);
     std::map<std::string, std::string> values;
-    for (const DecisionRecord& one : cluster.world.decisions().asked()) values[one.name] = one.value;
+    for (const DecisionRecord& one : cluster.world.decisions().asked())
+      values[one.name] = one.value;
     return values;
   };
   const auto without = asked(false);

@@ -44,8 +44,8 @@ struct Receiver {
 
 const Target kTo = Target::of_node("to");
 
-// Two machines with 1 ms of latency between them. Each call of `inject_fault` starts a fault; fault IDs
-// count from "1".
+// Two machines with 1 ms of latency between them. Each call of `inject_fault` starts a fault; fault
+// IDs count from "1".
 struct Post {
   explicit Post(const Overrides& overrides = {}) : world(options(overrides)) {
     world.add_version(to.id(), "new", runs<Receiver>(&lines, std::string("new ")));
@@ -108,8 +108,8 @@ TEST_CASE("a wire counts the bytes that encode writes, and flips one bit of one 
 TEST_CASE("a corrupted message is lost with a checksum, and believed without one") {
   const auto heard = [](bool has_checksum, const std::string& field) {
     Post post(Overrides{{"net/from>to/Parcel/1/faults-1/bit", "3"}});
-    post.inject_fault(Corrupt({Probability::per_million(1'000'000), has_checksum, field}, Links::all()),
-                1us);
+    post.inject_fault(
+        Corrupt({Probability::per_million(1'000'000), has_checksum, field}, Links::all()), 1us);
     post.send(2);
     CHECK(post.driver.records().front().has_acted == field.empty());
     return post.heard();

@@ -1,6 +1,6 @@
 // Tests child processes: their output is read completely, and we detect when they have become idle.
 
-#include "tools/child/child.hpp"
+#include "tools/support/child.hpp"
 
 #include <doctest/doctest.h>
 #include <unistd.h>

@@ -5,8 +5,8 @@
 #include <nlohmann/json.hpp>
 
 #include "tests/tools/cli_shelf.hpp"
-#include "tools/report/certificate_text.hpp"
 #include "tools/report/check_page.hpp"
+#include "tools/run/certificate_text.hpp"
 
 namespace cli_test {
 namespace {

@@ -3,8 +3,8 @@
 #include <doctest/doctest.h>
 
 #include "protocols/registry.hpp"
+#include "tests/tools/checked_histories.hpp"
 #include "tests/tools/cli_shelf.hpp"
-#include "tests/tools/judged_histories.hpp"
 
 namespace cli_test {
 namespace {

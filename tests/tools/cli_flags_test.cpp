@@ -7,13 +7,14 @@
 #include <sstream>
 
 #include "tests/tools/cli_shelf.hpp"
+#include "tools/app/counterexample_file.hpp"
 #include "tools/cli/cli.hpp"
 #include "tools/cli/commands.hpp"
-#include "tools/cli/exit_code.hpp"
 #include "tools/cli/run_flags.hpp"
-#include "tools/cli/small_file.hpp"
-#include "tools/cli/surroundings.hpp"
 #include "tools/cli/usage.hpp"
+#include "tools/support/environment.hpp"
+#include "tools/support/exit_code.hpp"
+#include "tools/support/shell_word.hpp"
 
 namespace cli_test {
 namespace {
@@ -154,8 +155,9 @@ TEST_CASE("flags win over the environment, that over the scenario, that over the
     return place.sim(words, variables).err;
   };
   const int count = ordeal::tools::processors();
-  const std::string default_value = std::to_string(count) + (count == 1 ? " process" : " processes") +
-                               " (default), runs in runs (default)";
+  const std::string default_value = std::to_string(count) +
+                                    (count == 1 ? " process" : " processes") +
+                                    " (default), runs in runs (default)";
   CHECK(contains(settings({plain}, {}), "seed 1 (default), " + default_value));
   CHECK(contains(settings({many}, {}), "seeds 3..4 (the scenario)"));
   CHECK(contains(settings({many}, {{"SIM_SEEDS", "5..6"}}), "seeds 5..6 (SIM_SEEDS)"));
@@ -264,8 +266,8 @@ TEST_CASE("an output that could not be written is no success") {
     std::istringstream in;
     std::ostream full(nullptr);  // every write fails
     std::ostringstream err;
-    ordeal::tools::Environment env{
-        in, full, err, false, false, [](const std::string&) { return std::nullopt; }};
+    ordeal::tools::Environment env{in,    full,  err,
+                                   false, false, [](const std::string&) { return std::nullopt; }};
     const int exit = ordeal::tools::run_cli(words, specs(), env);
     said = err.str();
     return exit;

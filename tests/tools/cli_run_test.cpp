@@ -9,7 +9,7 @@
 
 #include "protocols/registry.hpp"
 #include "tests/tools/cli_shelf.hpp"
-#include "tools/report/style.hpp"
+#include "tools/support/style.hpp"
 
 namespace cli_test {
 namespace {

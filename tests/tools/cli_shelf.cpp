@@ -230,17 +230,17 @@ Result Workplace::sim(const std::vector<std::string>& words,
   std::ostringstream out;
   std::ostringstream err;
   tools::Environment env{in,
-                             out,
-                             err,
-                             false,
-                             false,
-                             [&](const std::string& name) -> std::optional<std::string> {
-                               const auto found = variables.find(name);
-                               return found == variables.end() ? std::nullopt
-                                                               : std::optional(found->second);
-                             },
-                             {},
-                             terminal};
+                         out,
+                         err,
+                         false,
+                         false,
+                         [&](const std::string& name) -> std::optional<std::string> {
+                           const auto found = variables.find(name);
+                           return found == variables.end() ? std::nullopt
+                                                           : std::optional(found->second);
+                         },
+                         {},
+                         terminal};
   Result result;
   result.exit = tools::run_cli(words, specs_, env);
   result.out = out.str();

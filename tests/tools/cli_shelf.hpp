@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
-#include "protocols/common/room.hpp"
-#include "tools/report/style.hpp"
+#include "protocols/api/protocol_spec.hpp"
+#include "tools/support/style.hpp"
 
 namespace cli_test {
 

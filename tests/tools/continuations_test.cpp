@@ -15,9 +15,9 @@
 #include <utility>
 #include <vector>
 
-#include "protocols/common/watching.hpp"
+#include "protocols/api/watching.hpp"
 #include "sim/world.hpp"
-#include "tools/search/bound_to_come.hpp"
+#include "tools/search/failure_probability.hpp"
 
 namespace ordeal::tools {
 namespace {

@@ -31,8 +31,8 @@ RunResult run_of(const std::string& file, std::uint64_t seed) {
   REQUIRE(scenario);
   RunOptions options;
   options.seed = seed;
-  return run_scenario(*scenario, *protocols::find_protocol(protocols::registry(), scenario->protocol),
-                      options);
+  return run_scenario(
+      *scenario, *protocols::find_protocol(protocols::registry(), scenario->protocol), options);
 }
 
 TEST_CASE("eight bytes are a seed, and what is missing of them is 0") {

@@ -19,7 +19,7 @@
 
 #include "tests/tools/cli_shelf.hpp"
 #include "tools/cli/cli.hpp"
-#include "tools/cli/surroundings.hpp"
+#include "tools/support/environment.hpp"
 
 namespace cli_test {
 namespace {

@@ -56,7 +56,9 @@ int result_elsewhere(const Work& work) {
   return WEXITSTATUS(status);
 }
 
-const protocols::ProtocolSpec& raft() { return *protocols::find_protocol(protocols::registry(), "raft"); }
+const protocols::ProtocolSpec& raft() {
+  return *protocols::find_protocol(protocols::registry(), "raft");
+}
 
 }  // namespace
 

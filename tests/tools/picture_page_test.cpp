@@ -2,9 +2,9 @@
 
 #include <doctest/doctest.h>
 
+#include "tests/tools/checked_histories.hpp"
 #include "tests/tools/cli_shelf.hpp"
-#include "tests/tools/judged_histories.hpp"
-#include "tools/picture/markup.hpp"
+#include "tools/support/markup.hpp"
 
 namespace picture_test {
 namespace {

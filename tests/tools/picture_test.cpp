@@ -5,10 +5,10 @@
 #include <algorithm>
 #include <map>
 
-#include "tests/tools/judged_histories.hpp"
-#include "tools/picture/markup.hpp"
-#include "tools/picture/scene.hpp"
-#include "tools/report/numbers.hpp"
+#include "tests/tools/checked_histories.hpp"
+#include "tools/report/html/scene.hpp"
+#include "tools/support/markup.hpp"
+#include "tools/support/numbers.hpp"
 
 namespace picture_test {
 namespace {
@@ -94,12 +94,12 @@ TEST_CASE("places say what happened before what; no two bars of a lane overlap")
     CAPTURE(seed);
     const bool stale = seed % 2 == 0;
     const Evaluated evaluated = evaluate(busy_registers({.operations = 150,
-                                                .clients = 1 + seed,
-                                                .keys = 1 + seed % 3,
-                                                .seed = seed,
-                                                .stale = stale,
-                                                .crash_per_mille = 30}),
-                                "linearizable");
+                                                         .clients = 1 + seed,
+                                                         .keys = 1 + seed % 3,
+                                                         .seed = seed,
+                                                         .stale = stale,
+                                                         .crash_per_mille = 30}),
+                                         "linearizable");
     CHECK((evaluated.report.verdict == Verdict::kInvalid) == stale);
     check_places(evaluated, scene_of(evaluated));
     CHECK(markup_problem(evaluated.page()) == "");
@@ -111,9 +111,9 @@ TEST_CASE("a long history is drawn as a window, and the page says what is left o
     for (const std::uint64_t keys : {1U, 7U}) {
       CAPTURE(stale);
       CAPTURE(keys);
-      const Evaluated evaluated =
-          evaluate(busy_registers({.operations = 3'000, .clients = 20, .keys = keys, .stale = stale}),
-                "linearizable");
+      const Evaluated evaluated = evaluate(
+          busy_registers({.operations = 3'000, .clients = 20, .keys = keys, .stale = stale}),
+          "linearizable");
       REQUIRE(evaluated.report.verdict == (stale ? Verdict::kInvalid : Verdict::kValid));
       const Selection selection = select_operations(evaluated.evaluated());
       const std::size_t drawn = selection.operations.size();
@@ -142,7 +142,8 @@ TEST_CASE("a long history is drawn as a window, and the page says what is left o
 }
 
 TEST_CASE("a witness beyond bounds is drawn in part, and the page says so") {
-  Evaluated evaluated = evaluate(busy_registers({.operations = 1'000, .stale = true}), "linearizable");
+  Evaluated evaluated =
+      evaluate(busy_registers({.operations = 1'000, .stale = true}), "linearizable");
   evaluated.report.witness.clear();
   for (OperationId id = 0; id < 500; ++id) evaluated.report.witness.push_back(id);
   evaluated.report.culprit = 450;
@@ -158,11 +159,11 @@ TEST_CASE("a valid history: every place in the order is marked, within its bar a
   for (std::uint64_t seed = 1; seed <= 8; ++seed) {
     CAPTURE(seed);
     const Evaluated evaluated = evaluate(busy_registers({.operations = seed < 5 ? 60U : 400U,
-                                                .clients = 8,
-                                                .keys = seed % 2 + 1,
-                                                .seed = seed,
-                                                .crash_per_mille = 20}),
-                                "linearizable");
+                                                         .clients = 8,
+                                                         .keys = seed % 2 + 1,
+                                                         .seed = seed,
+                                                         .crash_per_mille = 20}),
+                                         "linearizable");
     REQUIRE(evaluated.report.verdict == Verdict::kValid);
     const Selection selection = select_operations(evaluated.evaluated());
     const DrawnOrder order = drawn_order(evaluated.evaluated(), selection);

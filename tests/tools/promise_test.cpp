@@ -4,9 +4,9 @@
 #include <doctest/doctest.h>
 
 #include "protocols/registry.hpp"
-#include "tools/report/who_waits.hpp"
+#include "tools/report/wait_graph.hpp"
+#include "tools/run/healthy_nodes.hpp"
 #include "tools/run/run.hpp"
-#include "tools/run/whole_nodes.hpp"
 #include "tools/scenario/load.hpp"
 
 namespace ordeal::tools {

@@ -4,10 +4,10 @@
 
 #include "tests/checkers/history_text.hpp"
 #include "tests/checkers/read_text.hpp"
-#include "tools/record/client_words.hpp"
-#include "tools/record/harm.hpp"
-#include "tools/record/worth.hpp"
-#include "tools/run/recording.hpp"
+#include "tools/record/anomaly_counts.hpp"
+#include "tools/record/line_protocol.hpp"
+#include "tools/record/recording_quality.hpp"
+#include "tools/workload/recording.hpp"
 
 using namespace ordeal;
 using checkers::testing::history_of;
@@ -87,12 +87,12 @@ TEST_CASE("a poll returns pairs of an offset and a value") {
 TEST_CASE("stale reads are those of what was overwritten before they began") {
   const tools::LostWrites lost_writes =
       tools::count_lost_writes(history_of("1 write 3   0 2\n"
-                                "2 write 5   1 4\n"  // concurrent with the first write
-                                "3 read 3    5 6\n"  // so this read is not stale
-                                "1 write 7   7 8\n"
-                                "2 read 5    7.5 9\n"  // began before write 7 completed
-                                "3 read 5    10 11\n"
-                                "2 read nil  12 13\n"));
+                                          "2 write 5   1 4\n"  // concurrent with the first write
+                                          "3 read 3    5 6\n"  // so this read is not stale
+                                          "1 write 7   7 8\n"
+                                          "2 read 5    7.5 9\n"  // began before write 7 completed
+                                          "3 read 5    10 11\n"
+                                          "2 read nil  12 13\n"));
   CHECK(lost_writes.stale == std::vector<checkers::OperationId>{5, 6});
   CHECK(lost_writes.stale_for_ns == 10'000'000'000);
   CHECK(lost_writes.lost.empty());

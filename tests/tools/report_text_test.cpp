@@ -7,11 +7,11 @@
 #include <vector>
 
 #include "sim/core/hash.hpp"
-#include "tools/report/numbers.hpp"
 #include "tools/report/run_page.hpp"
-#include "tools/report/style.hpp"
 #include "tools/report/tally.hpp"
 #include "tools/report/witness_table.hpp"
+#include "tools/support/numbers.hpp"
+#include "tools/support/style.hpp"
 
 namespace ordeal::tools {
 namespace {

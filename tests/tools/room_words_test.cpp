@@ -59,7 +59,8 @@ TEST_CASE("rooms that list their messages and marks list them all, and no others
     const std::set<std::string> messages = set_of(spec.messages);
     const std::set<std::string> failpoints = set_of(spec.failpoints);
     for (const std::string& type : seen.messages) CHECK_MESSAGE(messages.contains(type), type);
-    for (const std::string& failpoint : seen.failpoints) CHECK_MESSAGE(failpoints.contains(failpoint), failpoint);
+    for (const std::string& failpoint : seen.failpoints)
+      CHECK_MESSAGE(failpoints.contains(failpoint), failpoint);
     // Some messages are too rare to be seen, but most must appear.
     CHECK(seen.messages.size() * 3 >= messages.size() * 2);
   }

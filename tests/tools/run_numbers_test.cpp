@@ -6,10 +6,10 @@
 
 #include <chrono>
 
+#include "tests/tools/checked_histories.hpp"
 #include "tests/tools/cli_shelf.hpp"
-#include "tests/tools/judged_histories.hpp"
-#include "tools/picture/chart.hpp"
 #include "tools/report/compared_numbers.hpp"
+#include "tools/report/html/chart.hpp"
 
 namespace ordeal::tools {
 namespace {

@@ -5,8 +5,8 @@
 #include <filesystem>
 #include <nlohmann/json.hpp>
 
+#include "tests/tools/checked_histories.hpp"
 #include "tests/tools/cli_shelf.hpp"
-#include "tests/tools/judged_histories.hpp"
 
 namespace picture_test {
 namespace {

@@ -116,8 +116,9 @@ TEST_CASE("who asked for nothing, or vanished before it could, shows nothing") {
   const std::string begin = "nodes: {count: 3, run: raft}\nclients: {count: 1}\nsteps:\n";
   CHECK(evaluated(begin + "  - {begin: write x = 1}\n  - {crash: c1}\n").verdict ==
         RunVerdict::inconclusive);
-  CHECK(evaluated(begin + "  - {crash: n1}\n  - {crash: n2}\ncheck: [{available: {at_least: 99%}}]\n")
-            .verdict == RunVerdict::inconclusive);
+  CHECK(
+      evaluated(begin + "  - {crash: n1}\n  - {crash: n2}\ncheck: [{available: {at_least: 99%}}]\n")
+          .verdict == RunVerdict::inconclusive);
 }
 
 }  // namespace ordeal::tools

@@ -13,7 +13,7 @@
 #include <vector>
 
 #include "tests/tools/scenario_good.hpp"
-#include "tests/tools/scenario_rooms.hpp"
+#include "tests/tools/scenario_protocols.hpp"
 #include "tests/tools/yaml_aliases.hpp"
 #include "tools/scenario/codes.hpp"
 #include "tools/scenario/load.hpp"

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "tests/tools/scenario_rooms.hpp"
+#include "tests/tools/scenario_protocols.hpp"
 #include "tools/scenario/load.hpp"
 
 namespace scenario_test {

@@ -1,6 +1,6 @@
 #include <doctest/doctest.h>
 
-#include "tools/scenario/suggest.hpp"
+#include "tools/support/suggest.hpp"
 
 namespace scenario_test {
 namespace {

@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "tests/tools/store_room.hpp"
+#include "tests/tools/store_protocol.hpp"
 #include "tools/run/run.hpp"
 #include "tools/scenario/load.hpp"
 
@@ -22,7 +22,8 @@ protocols::ProtocolSpec spec() {
   spec.commands = {{"say", "", ""}, {"refuse", "", ""}};
   spec.messages = {"Do", "Done"};
   spec.failpoints = {"store: asked"};
-  spec.operate = [](const protocols::Cluster&, sim::Node& admin, const protocols::Command& command) {
+  spec.operate = [](const protocols::Cluster&, sim::Node& admin,
+                    const protocols::Command& command) {
     admin.sleep(std::chrono::milliseconds(10));
     if (command.name == "refuse") return "refused: " + command.words.at("what");
     return std::string();

@@ -14,8 +14,8 @@
 #include "tools/scenario/load.hpp"
 #include "tools/scenario/print.hpp"
 #include "tools/search/explicit_run.hpp"
-#include "tools/search/few_things.hpp"
 #include "tools/search/late_messages.hpp"
+#include "tools/search/small_cluster_search.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -59,7 +59,8 @@ Failing first_failure(const std::string& file) {
 ShrinkResult shrunk(const Failing& failing, int processes = 2) {
   ShrinkOptions options;
   options.limits = {processes, 20'000'000};
-  const auto small = shrink(failing.scenario, protocol_of(failing.scenario), failing.record, options);
+  const auto small =
+      shrink(failing.scenario, protocol_of(failing.scenario), failing.record, options);
   REQUIRE(small.has_value());
   return *small;
 }
@@ -140,7 +141,8 @@ TEST_CASE("a failure is identified by its first check and by the wording of its 
     }
     return record;
   };
-  const ViolatedProperty claim = ViolatedProperty::of(violating({{"p", "n3 and n5 lost 12 writes to k17"}}));
+  const ViolatedProperty claim =
+      ViolatedProperty::of(violating({{"p", "n3 and n5 lost 12 writes to k17"}}));
   CHECK(claim.is_broken_by(violating({{"p", "n1 lost 1 write to x"}})));
   CHECK(claim.is_broken_by(violating({{"p", "n1 lost 1 write to x"}, {"q", "too"}})));
   CHECK_FALSE(claim.is_broken_by(violating({{"p", "n1 repeated 1 write to x"}})));
@@ -148,7 +150,8 @@ TEST_CASE("a failure is identified by its first check and by the wording of its 
 }
 
 TEST_CASE("the message type in a violation survives shrinking") {
-  const ShrinkResult small = shrunk(first_failure("scenarios/chandy_lamport/figure_47_two_tokens.yaml"));
+  const ShrinkResult small =
+      shrunk(first_failure("scenarios/chandy_lamport/figure_47_two_tokens.yaml"));
   CHECK(small.record.title.find("Token") != std::string::npos);
 }
 
@@ -165,7 +168,8 @@ TEST_CASE("what was known is taken, and found again at once") {
   ShrinkOptions options;
   options.limits = {1, 20'000'000};
   options.known = shrunk(failing).scenario;
-  const auto again = shrink(failing.scenario, protocol_of(failing.scenario), failing.record, options);
+  const auto again =
+      shrink(failing.scenario, protocol_of(failing.scenario), failing.record, options);
   REQUIRE(again.has_value());
   CHECK(resolved_text(again->scenario) == resolved_text(*options.known));
   CHECK(again->runs < 50);
@@ -243,8 +247,8 @@ faults: [{every: 1s, random: [crash, pause, clock, slow, duplicate, loss, isolat
   read.client = "c1";
   std::uint64_t hash = 0;
   for (std::uint64_t number = 1; number <= 300; ++number) {
-    const Scenario few = few_things(little_world(scenario), protocol_of(scenario), faults_of(scenario),
-                                    {read, read, read}, number);
+    const Scenario few = few_things(little_world(scenario), protocol_of(scenario),
+                                    faults_of(scenario), {read, read, read}, number);
     hash = sim::fold(hash, sim::hash_bytes(resolved_text(few)));
   }
   CHECK(sim::digest_text(hash) == "85489ff33768e236");

@@ -4,7 +4,7 @@
 
 #include "protocols/registry.hpp"
 #include "tests/tools/simulated_objects.hpp"
-#include "tests/tools/store_room.hpp"
+#include "tests/tools/store_protocol.hpp"
 #include "tools/run/run.hpp"
 #include "tools/scenario/load.hpp"
 

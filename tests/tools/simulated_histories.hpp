@@ -8,8 +8,8 @@
 #include <string>
 #include <vector>
 
-#include "checkers/check_options.hpp"
 #include "checkers/history/history.hpp"
+#include "checkers/options/check_options.hpp"
 #include "tests/checkers/splitmix.hpp"
 
 namespace ordeal::tools::simulated {
@@ -39,7 +39,7 @@ struct Lie {
   std::string workload;
   std::string checker;
   std::vector<std::string> codes;  ///< at least one must be reported
-  std::string model;  ///< empty for the checker's default
+  std::string model;               ///< empty for the checker's default
   /// Returns the mutated history, or nullopt if the mutation does not apply to `good`.
   std::optional<History> (*tell)(const History& good, Splitmix& rng);
 };

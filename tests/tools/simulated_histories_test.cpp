@@ -9,7 +9,7 @@
 #include <algorithm>
 #include <cstdlib>
 
-#include "checkers/registry.hpp"
+#include "checkers/registry/registry.hpp"
 #include "tests/checkers/canonical_histories.hpp"
 #include "tests/checkers/canonical_transactions.hpp"
 #include "tests/checkers/history_text.hpp"

@@ -41,7 +41,8 @@ Forged stale_register(const History& good, Splitmix& rng) {
 Forged unwritten_register(const History& good, Splitmix& rng) {
   const auto read = any_of_them(good, rng, is_ok_read);
   if (!read) return {};
-  return with_output(good, *read, [](ValuePool&, Value) { return Value::integer(kValueNeverWritten); });
+  return with_output(good, *read,
+                     [](ValuePool&, Value) { return Value::integer(kValueNeverWritten); });
 }
 
 Forged failed_register(const History& good, Splitmix& rng) {
@@ -149,9 +150,7 @@ Forged without_element(const History& good, Splitmix& rng, bool for_good) {
     conclusion.output = pool.list(inside);
   });
 }
-Forged lost_element(const History& good, Splitmix& rng) {
-  return without_element(good, rng, true);
-}
+Forged lost_element(const History& good, Splitmix& rng) { return without_element(good, rng, true); }
 Forged stale_element(const History& good, Splitmix& rng) {
   return without_element(good, rng, false);
 }

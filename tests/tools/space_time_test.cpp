@@ -1,6 +1,6 @@
 // Tests which events a space-time diagram includes and how it renders them.
 
-#include "tools/picture/space_time.hpp"
+#include "tools/report/html/space_time.hpp"
 
 #include <doctest/doctest.h>
 
@@ -8,7 +8,7 @@
 #include <nlohmann/json.hpp>
 #include <set>
 
-#include "tools/picture/still.hpp"
+#include "tools/report/html/still.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -185,7 +185,7 @@ TEST_CASE(
   add(2, deliver, 1, 0, 1);
   add(3, send, 0, 2, 0);
   add(4, deliver, 2, 0, 3);  // n3 does not affect n2
-  add(5, drop, 2, 1, 2);  // n2's message to n3 is lost
+  add(5, drop, 2, 1, 2);     // n2's message to n3 is lost
   add(6, note, 1, 1, 2);
   const auto arrows = space_time.last_arrows(9);
   REQUIRE(arrows.size() == 2);

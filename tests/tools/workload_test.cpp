@@ -11,12 +11,13 @@
 #include <string>
 #include <vector>
 
-#include "checkers/judge.hpp"
-#include "checkers/registry.hpp"
-#include "tests/tools/store_room.hpp"
-#include "tools/run/judge.hpp"
+#include "checkers/registry/history_checker.hpp"
+#include "checkers/registry/registry.hpp"
+#include "tests/tools/store_protocol.hpp"
+#include "tools/run/check_run.hpp"
 #include "tools/run/run.hpp"
 #include "tools/scenario/load.hpp"
+#include "tools/scenario/sample.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -353,7 +354,8 @@ TEST_CASE("before a run it is known which checkers cannot judge it, of every pai
       Check check;
       check.name = checker.name;
       const std::string told = lint(workload, check.name);
-      checkers::HistoryChecker history_checker(result.history, check_options_of(check, plain.workload));
+      checkers::HistoryChecker history_checker(result.history,
+                                               check_options_of(check, plain.workload));
       CHECK(told.empty() == (history_checker.ask(checker).verdict == checkers::Verdict::kValid));
       if (told.empty()) ++judging;
       if (told.empty()) continue;

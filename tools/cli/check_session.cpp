@@ -2,11 +2,11 @@
 
 #include <utility>
 
-#include "tools/cli/check_picture.hpp"
+#include "tools/app/check_picture.hpp"
 #include "tools/cli/usage.hpp"
 #include "tools/report/check_page.hpp"
-#include "tools/report/printable.hpp"
-#include "tools/report/run_record.hpp"
+#include "tools/run/run_record.hpp"
+#include "tools/support/printable.hpp"
 
 namespace ordeal::tools {
 
@@ -29,8 +29,7 @@ void CheckSession::show(const CheckedFile& file) {
     if (json_) {
       checks_.push_back(check_json(file.name, file.format, *file.history, report, proof));
     } else if (many_) {
-      env_.out << for_terminal(style_,
-                                  check_line(style_, file.name, *file.history, report, proof));
+      env_.out << for_terminal(style_, check_line(style_, file.name, *file.history, report, proof));
     } else {
       env_.out << for_terminal(
           style_, check_page(style_, file.name, file.format, *file.history, report, proof));

@@ -4,12 +4,12 @@
 #include <nlohmann/json.hpp>
 #include <string>
 
-#include "tools/cli/check_counts.hpp"
-#include "tools/cli/check_files.hpp"
-#include "tools/cli/check_words.hpp"
-#include "tools/cli/exit_code.hpp"
-#include "tools/report/run_record.hpp"
-#include "tools/report/style.hpp"
+#include "tools/app/check_counts.hpp"
+#include "tools/app/check_files.hpp"
+#include "tools/cli/check_flags.hpp"
+#include "tools/run/run_record.hpp"
+#include "tools/support/exit_code.hpp"
+#include "tools/support/style.hpp"
 
 namespace ordeal::tools {
 

@@ -8,13 +8,14 @@
 
 #include "tools/cli/commands.hpp"
 #include "tools/cli/usage.hpp"
-#include "tools/exec/room.hpp"
+#include "tools/exec/exec_protocol.hpp"
 #include "tools/report/atlas_page.hpp"
-#include "tools/report/printable.hpp"
-#include "tools/report/version.hpp"
-#include "tools/scenario/suggest.hpp"
 #include "tools/search/run_watch.hpp"
 #include "tools/support/log.hpp"
+#include "tools/support/printable.hpp"
+#include "tools/support/shell_word.hpp"
+#include "tools/support/suggest.hpp"
+#include "tools/support/version.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -82,18 +83,18 @@ ExitCode unknown_verb(const std::string& word, Environment& env) {
   const std::string meant = probably_meant(word, verbs);
   const bool is_flag = word.starts_with("-");
   return report_usage_error({is_flag ? "CLI001" : "CLI002",
-                           (is_flag ? "unknown flag \"" : "unknown verb \"") + word + '"' +
-                               (meant.empty() ? "; the verbs are " + all : did_you_mean(meant))},
-                          as_typed("VERB ..."), style, env);
+                             (is_flag ? "unknown flag \"" : "unknown verb \"") + word + '"' +
+                                 (meant.empty() ? "; the verbs are " + all : did_you_mean(meant))},
+                            as_typed("VERB ..."), style, env);
 }
 
 // Implements `sim help` and `sim help VERB`.
-ExitCode help(const std::vector<std::string>& arguments, const std::vector<protocols::ProtocolSpec>& specs,
-              Environment& env) {
+ExitCode help(const std::vector<std::string>& arguments,
+              const std::vector<protocols::ProtocolSpec>& specs, Environment& env) {
   if (arguments.size() > 1) {
     return report_usage_error({"CLI005", "unexpected argument \"" + arguments[1] + '"'},
-                            as_typed("help [VERB]"),
-                            style_for(env, "auto", env.err_is_terminal), env);
+                              as_typed("help [VERB]"), style_for(env, "auto", env.err_is_terminal),
+                              env);
   }
   if (arguments.empty()) {
     env.out << for_terminal(style_for(env, "never", false), full_help(env));
@@ -133,18 +134,18 @@ ExitCode dispatch(const std::vector<std::string>& arguments,
 
 }  // namespace
 
-int run_cli(const std::vector<std::string>& arguments, const std::vector<protocols::ProtocolSpec>& specs,
-            Environment& unescaped) {
+int run_cli(const std::vector<std::string>& arguments,
+            const std::vector<protocols::ProtocolSpec>& specs, Environment& unescaped) {
   EscapingStream out(unescaped.out);
   EscapingStream err(unescaped.err);
   Environment env{unescaped.in,
-                      out,
-                      err,
-                      unescaped.out_is_terminal,
-                      unescaped.err_is_terminal,
-                      unescaped.variable,
-                      unescaped.shared,
-                      unescaped.terminal};
+                  out,
+                  err,
+                  unescaped.out_is_terminal,
+                  unescaped.err_is_terminal,
+                  unescaped.variable,
+                  unescaped.shared,
+                  unescaped.terminal};
   terminal() = env.terminal;
   set_log_level(LogLevel::kOff);
   std::vector<protocols::ProtocolSpec> all_specs = specs;
@@ -160,8 +161,8 @@ int run_cli(const std::vector<std::string>& arguments, const std::vector<protoco
     std::string command = terminal().program;
     for (const std::string& argument : arguments) command += ' ' + shell_word(argument);
     env.err << "error[SIM001]: this is a bug in sim, not in what you gave it: " << error.what()
-               << "\n  sim " << sim_version() << ", " << compiler_text() << ", " << build_text()
-               << "\n  " << command << '\n';
+            << "\n  sim " << sim_version() << ", " << compiler_text() << ", " << build_text()
+            << "\n  " << command << '\n';
     return static_cast<int>(ExitCode::bug);
   }
 }

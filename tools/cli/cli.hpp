@@ -11,8 +11,8 @@
 #include <string>
 #include <vector>
 
-#include "protocols/common/room.hpp"
-#include "tools/cli/surroundings.hpp"
+#include "protocols/api/protocol_spec.hpp"
+#include "tools/support/environment.hpp"
 
 namespace ordeal::tools {
 
@@ -22,7 +22,7 @@ int run_cli(int argc, char** argv, const std::vector<protocols::ProtocolSpec>& s
 
 /// As above, with the streams and environment supplied by the caller, for tests. `arguments`
 /// excludes the program name.
-int run_cli(const std::vector<std::string>& arguments, const std::vector<protocols::ProtocolSpec>& specs,
-            Environment& env);
+int run_cli(const std::vector<std::string>& arguments,
+            const std::vector<protocols::ProtocolSpec>& specs, Environment& env);
 
 }  // namespace ordeal::tools

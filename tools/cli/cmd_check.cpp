@@ -1,38 +1,39 @@
 
-#include "tools/cli/check_files.hpp"
-#include "tools/cli/check_picture.hpp"
+#include "tools/app/check_files.hpp"
+#include "tools/app/check_picture.hpp"
+#include "tools/app/flag_effects.hpp"
+#include "tools/app/referenced_run.hpp"
+#include "tools/app/run_session.hpp"
+#include "tools/cli/check_flags.hpp"
 #include "tools/cli/check_session.hpp"
-#include "tools/cli/check_words.hpp"
 #include "tools/cli/commands.hpp"
-#include "tools/cli/flag_effects.hpp"
-#include "tools/cli/referenced_run.hpp"
-#include "tools/cli/run_session.hpp"
 #include "tools/cli/usage.hpp"
+#include "tools/support/shell_word.hpp"
 
 namespace ordeal::tools {
 namespace {
 
 // Replaces run references in `words.files`, such as "@last", with the paths of their history files.
 // If a reference has no saved run, prints an error, sets `exit` and returns false.
-bool name_histories(CheckArgs& words, const ProtocolSpecs& specs, Environment& env, ExitCode& exit) {
+bool name_histories(CheckArgs& words, const ProtocolSpecs& specs, Environment& env,
+                    ExitCode& exit) {
   exit = ExitCode::not_found;
   for (std::string& word : words.files) {
-    const auto named =
-        named_file(word, runs_folder(words.runs_dir, env), "history.jsonl", env);
+    const auto named = named_file(word, runs_folder(words.runs_dir, env), "history.jsonl", env);
     if (!named) return false;
     if (!named->seed) {
       word = named->file;
       continue;
     }
-    const auto run = referenced_run(word, words.runs_dir, words.color.value_or("auto"), specs,
-                                    env, exit);  // the reference is FILE@SEED
+    const auto run = referenced_run(word, words.runs_dir, words.color.value_or("auto"), specs, env,
+                                    exit);  // the reference is FILE@SEED
     if (!run) return false;
     if (!run->stored) {
       const std::string command =
           as_typed("run " + shell_word(named->file) + " --seed " + std::to_string(run->seed));
       const Style style = style_for(env, "auto", env.err_is_terminal);
       env.err << listed_line(style.painted(Tint::bad, "error[RUN001]:") + ' ',
-                                "no run of " + word + " is kept; " + command + " makes one");
+                             "no run of " + word + " is kept; " + command + " makes one");
       exit = ExitCode::not_found;
       return false;
     }

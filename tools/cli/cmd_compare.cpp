@@ -1,15 +1,16 @@
+#include "tools/app/measured_run.hpp"
+#include "tools/app/referenced_run.hpp"
 #include "tools/cli/commands.hpp"
-#include "tools/cli/measured_run.hpp"
-#include "tools/cli/referenced_run.hpp"
 #include "tools/cli/run_flags.hpp"
 #include "tools/cli/usage.hpp"
-#include "tools/picture/charts.hpp"
-#include "tools/picture/markup.hpp"
-#include "tools/picture/page.hpp"
 #include "tools/report/comparison_text.hpp"
+#include "tools/report/html/charts.hpp"
+#include "tools/report/html/page.hpp"
 #include "tools/report/run_page.hpp"
 #include "tools/search/run_watch.hpp"
-#include "tools/store/whole_file.hpp"
+#include "tools/support/atomic_file.hpp"
+#include "tools/support/markup.hpp"
+#include "tools/support/shell_word.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -50,8 +51,7 @@ struct Side {
 
 std::optional<Side> side_of(const std::string& reference, const Args& sets, const RunFlags& flags,
                             const ProtocolSpecs& specs, Environment& env, ExitCode& exit) {
-  const auto run =
-      referenced_run(reference, flags.runs_dir, flags.color, specs, env, exit, sets);
+  const auto run = referenced_run(reference, flags.runs_dir, flags.color, specs, env, exit, sets);
   if (!run) return std::nullopt;
   std::string name = shell_word(reference);
   for (const std::string& set : sets) name += " --set " + shell_word(set);
@@ -173,8 +173,7 @@ ExitCode cmd_compare(const Args& arguments, const ProtocolSpecs& specs, Environm
   if (!b) return exit;
   RunWatch::forget_interrupt();
   const RunWatch watch(&end_spinning);
-  return words.seeds ? compare_seeds({*a, *b}, flags, env)
-                     : compare_runs({*a, *b}, flags, env);
+  return words.seeds ? compare_seeds({*a, *b}, flags, env) : compare_runs({*a, *b}, flags, env);
 }
 
 std::string compare_help() {

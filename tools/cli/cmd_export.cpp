@@ -1,12 +1,13 @@
+#include "tools/app/perform.hpp"
+#include "tools/app/referenced_run.hpp"
 #include "tools/cli/commands.hpp"
-#include "tools/cli/perform.hpp"
-#include "tools/cli/referenced_run.hpp"
+#include "tools/cli/reference_flags.hpp"
 #include "tools/cli/run_flags.hpp"
 #include "tools/cli/usage.hpp"
-#include "tools/export/formats.hpp"
+#include "tools/report/export/formats.hpp"
 #include "tools/scenario/fields.hpp"
 #include "tools/search/run_watch.hpp"
-#include "tools/store/whole_file.hpp"
+#include "tools/support/atomic_file.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -73,14 +74,15 @@ ExitCode cmd_export(const Args& arguments, const ProtocolSpecs& specs, Environme
   if (const int signal = RunWatch::interrupted()) return interrupted_by(signal);
   if (format->is_of_clients && result.history.operations().empty()) {
     return report_usage_error({"CLI006", "--to " + std::string(format->name) +
-                                           " writes what clients did, and in this run they did "
-                                           "nothing"},
-                            line.usage(), style_for(env, "auto", env.err_is_terminal),
-                            env);
+                                             " writes what clients did, and in this run they did "
+                                             "nothing"},
+                              line.usage(), style_for(env, "auto", env.err_is_terminal), env);
   }
   warn_of_another_trace(*run, result.digest, env);
   const auto write = [&](std::ostream& out) -> std::string {
-    const auto retell = [&](const OnEvent& on_event) { retrace(ready, requested, on_event, stacks); };
+    const auto retell = [&](const OnEvent& on_event) {
+      retrace(ready, requested, on_event, stacks);
+    };
     format->write({ready.scenario, result, retell}, out);
     return RunWatch::interrupted() ? "interrupted" : "";
   };

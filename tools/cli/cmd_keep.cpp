@@ -1,16 +1,18 @@
 #include <chrono>
 #include <filesystem>
 
+#include "tools/app/counterexample_file.hpp"
+#include "tools/app/perform.hpp"
+#include "tools/app/referenced_run.hpp"
 #include "tools/cli/commands.hpp"
-#include "tools/cli/perform.hpp"
-#include "tools/cli/referenced_run.hpp"
+#include "tools/cli/reference_flags.hpp"
 #include "tools/cli/run_flags.hpp"
-#include "tools/cli/small_file.hpp"
 #include "tools/cli/usage.hpp"
-#include "tools/report/version.hpp"
 #include "tools/search/new_regression.hpp"
 #include "tools/search/run_watch.hpp"
 #include "tools/store/regressions.hpp"
+#include "tools/support/shell_word.hpp"
+#include "tools/support/version.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -60,12 +62,12 @@ std::optional<ReadyScenario> smallest_of(const ReferencedRun& run, const Protoco
 ExitCode report_nothing_failed(const std::string& reference, Environment& env) {
   const Style style = style_for(env, "auto", env.err_is_terminal);
   env.err << listed_line(style.painted(Tint::bad, "error[RUN002]:") + ' ',
-                            reference + " does not fail: there is nothing to keep");
+                         reference + " does not fail: there is nothing to keep");
   return ExitCode::usage;
 }
 
 ExitCode print_outcome(const KeptRegression& kept, const Scenario& regression, const Style& style,
-              Environment& env) {
+                       Environment& env) {
   if (!kept.error.empty()) {
     env.err << listed_line(style.painted(Tint::bad, "error:") + ' ', kept.error);
     return ExitCode::output_lost;
@@ -101,8 +103,9 @@ ExitCode cmd_keep(const Args& arguments, const ProtocolSpecs& specs, Environment
   if (!regression) return report_nothing_failed(words.reference(), env);
   const std::string since = "Kept " + today() + " with sim " + sim_version() + ", of " +
                             run->scenario.scenario.name + '@' + std::to_string(run->seed) + '.';
-  return print_outcome(keep_regression(words.to.value_or("regressions"), *regression, since, *ready->spec),
-              *regression, style_for(env, color, env.out_is_terminal), env);
+  return print_outcome(
+      keep_regression(words.to.value_or("regressions"), *regression, since, *ready->spec),
+      *regression, style_for(env, color, env.out_is_terminal), env);
 }
 
 std::string keep_help() {

@@ -3,16 +3,16 @@
 #include <limits>
 #include <sstream>
 
+#include "tools/app/referenced_run.hpp"
+#include "tools/app/run_session.hpp"
 #include "tools/cli/commands.hpp"
-#include "tools/cli/referenced_run.hpp"
-#include "tools/cli/run_session.hpp"
 #include "tools/cli/usage.hpp"
 #include "tools/learn/grade.hpp"
 #include "tools/learn/kinds.hpp"
 #include "tools/learn/submission.hpp"
-#include "tools/scenario/whole_number.hpp"
 #include "tools/search/run_watch.hpp"
-#include "tools/store/whole_file.hpp"
+#include "tools/support/atomic_file.hpp"
+#include "tools/support/parse_integer.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -65,7 +65,7 @@ class Lesson {
       if (!exercise) return ExitCode::invalid_file;
       const std::string number = std::to_string(exercise->number());
       env_.out << padded(number, 4) << style_.painted(Tint::strong, exercise->title) << '\n'
-                  << hanging("    ", exercise->question);
+               << hanging("    ", exercise->question);
     }
     env_.out << "\nBegin with: " << as_typed("learn 1") << '\n';
     return ExitCode::ok;
@@ -77,8 +77,8 @@ class Lesson {
       if (!exercise) return ExitCode::invalid_file;
       if (static_cast<std::uint64_t>(exercise->number()) == number) return study(*exercise);
     }
-    return print_outcome(ExitCode::not_found, "there is no exercise " + std::to_string(number) + "; " +
-                                         as_typed("learn") + " lists them");
+    return print_outcome(ExitCode::not_found, "there is no exercise " + std::to_string(number) +
+                                                  "; " + as_typed("learn") + " lists them");
   }
 
  private:
@@ -109,25 +109,27 @@ class Lesson {
     const auto languages = course_languages();
     if (std::ranges::find(languages, course_context.language, &CourseLanguage::name) ==
         languages.end()) {
-      return print_outcome(ExitCode::usage, "the course has python and cpp, and no " + course_context.language);
+      return print_outcome(ExitCode::usage,
+                           "the course has python and cpp, and no " + course_context.language);
     }
     FolderDraft draft(folder);
     const std::string file = add_handout(draft, exercise, course_context);
     if (!draft.publish()) {
-      return print_outcome(ExitCode::output_lost, folder.string() + "/ was not made: " + draft.error());
+      return print_outcome(ExitCode::output_lost,
+                           folder.string() + "/ was not made: " + draft.error());
     }
     env_.out << "made " << folder.string() << "/: read README.md there, work in " << file
-                << ", and ask " << as_typed("learn " + std::to_string(exercise.number()))
-                << " again\n";
+             << ", and ask " << as_typed("learn " + std::to_string(exercise.number()))
+             << " again\n";
     return ExitCode::ok;
   }
 
   // Runs the exercise's checks in order and stops at the first failure.
   ExitCode check(const Exercise& exercise, const fs::path& folder) {
-    env_.out << exercise.number() << ". " << style_.painted(Tint::strong, exercise.title)
-                << "\n\n";
+    env_.out << exercise.number() << ". " << style_.painted(Tint::strong, exercise.title) << "\n\n";
     const CourseContext course_context{specs_, env_, {}, nullptr, words_.seeds, {}};
-    const AnswerCheck evaluate = find_exercise_kind(exercise.kind)->open(exercise, folder, course_context);
+    const AnswerCheck evaluate =
+        find_exercise_kind(exercise.kind)->open(exercise, folder, course_context);
     std::size_t passed = 0;
     for (const ExerciseCheck& each : exercise.checks) {
       const CheckedPart part = evaluate(each);
@@ -135,7 +137,7 @@ class Lesson {
       if (part.is_passed) {
         ++passed;
         env_.out << "  " << style_.painted(Tint::good, style_.tick()) << ' '
-                    << padded(each.name, width_of(exercise)) << each.about << '\n';
+                 << padded(each.name, width_of(exercise)) << each.about << '\n';
         continue;
       }
       report_failure(exercise, part, folder);
@@ -171,8 +173,8 @@ class Lesson {
   void report_failure(const Exercise& exercise, const CheckedPart& part, const fs::path& folder) {
     const ExerciseCheck& check = *part.check;
     env_.out << "  " << style_.painted(Tint::bad, style_.cross()) << ' '
-                << padded(check.name, width_of(exercise)) << check.about << "\n\n"
-                << hanging("    ", part.title);
+             << padded(check.name, width_of(exercise)) << check.about << "\n\n"
+             << hanging("    ", part.title);
     std::istringstream story(part.story);
     for (std::string line; std::getline(story, line);) env_.out << hanging("    ", line);
     if (!part.next.empty()) env_.out << '\n';
@@ -215,8 +217,8 @@ class Lesson {
     if (sandbox && !sandbox->warning().empty()) {
       env_.err << hanging("warning: ", sandbox->warning());
     }
-    const CourseContext course_context{specs_,       env_,    {}, sandbox ? &*sandbox : nullptr,
-                              words_.seeds, words_.salt};
+    const CourseContext course_context{specs_,       env_,       {}, sandbox ? &*sandbox : nullptr,
+                                       words_.seeds, words_.salt};
     const std::optional<std::string> refusal = reason_to_refuse(folder);
     const AnswerCheck evaluate =
         refusal ? fail_every_check("the submission is refused: " + *refusal, "")
@@ -255,7 +257,7 @@ ExitCode cmd_learn(const Args& arguments, const ProtocolSpecs& specs, Environmen
   std::error_code ignored;
   if (words.salt && (!fs::is_regular_file(*words.salt, ignored) || fs::is_empty(*words.salt))) {
     env.err << style.painted(Tint::bad, "error:") << " there is no salt in " << *words.salt
-               << ": it is a file with some random text\n";
+            << ": it is a file with some random text\n";
     return ExitCode::not_found;
   }
   if (words.seeds) {

@@ -1,9 +1,9 @@
 #include <nlohmann/json.hpp>
 
+#include "tools/app/ready_scenario.hpp"
+#include "tools/app/referenced_run.hpp"
+#include "tools/app/run_session.hpp"
 #include "tools/cli/commands.hpp"
-#include "tools/cli/ready_scenario.hpp"
-#include "tools/cli/referenced_run.hpp"
-#include "tools/cli/run_session.hpp"
 #include "tools/cli/usage.hpp"
 #include "tools/scenario/load.hpp"
 

@@ -3,23 +3,23 @@
 #include <nlohmann/json.hpp>
 #include <system_error>
 
-#include "checkers/checker_names.hpp"
 #include "checkers/formats/read_history.hpp"
-#include "checkers/lattice.hpp"
-#include "checkers/linearizability/model_row.hpp"
-#include "checkers/registry.hpp"
+#include "checkers/linearizability/model_spec.hpp"
+#include "checkers/registry/checker_names.hpp"
+#include "checkers/registry/registry.hpp"
+#include "checkers/transactions/lattice.hpp"
 #include "sim/faults/registry.hpp"
 #include "tools/cli/codes.hpp"
 #include "tools/cli/commands.hpp"
 #include "tools/cli/usage.hpp"
 #include "tools/report/model_difference.hpp"
-#include "tools/report/run_record.hpp"
-#include "tools/run/workloads/workload_row.hpp"
+#include "tools/run/run_record.hpp"
 #include "tools/scenario/fields.hpp"
 #include "tools/scenario/find_scenario.hpp"
 #include "tools/scenario/load.hpp"
 #include "tools/scenario/reading.hpp"
-#include "tools/scenario/suggest.hpp"
+#include "tools/support/suggest.hpp"
+#include "tools/workload/workload_spec.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -38,7 +38,7 @@ struct ListArgs {
 
 const Args& list_names() {
   static const Args names = {"scenarios", "protocols", "workloads", "faults",  "steps",
-                              "checkers",  "models",    "lattice",   "formats", "codes"};
+                             "checkers",  "models",    "lattice",   "formats", "codes"};
   return names;
 }
 
@@ -63,7 +63,8 @@ std::string first_sentence(const std::string& about) {
   return end == std::string::npos ? about : about.substr(0, end + 1);
 }
 
-Entry entry_of(const std::string& name, const std::filesystem::path& file, const ProtocolSpecs& specs) {
+Entry entry_of(const std::string& name, const std::filesystem::path& file,
+               const ProtocolSpecs& specs) {
   const LoadedScenario loaded = load_scenario(file, specs);
   return {name, loaded.scenario ? first_sentence(loaded.scenario->about)
                                 : "(not readable: " + as_typed("lint") + ")"};
@@ -262,7 +263,7 @@ std::optional<UsageError> report_difference(const ListArgs& words, Environment& 
   }
   const Style style = style_for(env, "never", false);
   env.out << (words.json ? Json({{"lattice", difference_json(from, to)}}).dump(2) + '\n'
-                            : for_terminal(style, difference_text(style, from, to)));
+                         : for_terminal(style, difference_text(style, from, to)));
   return std::nullopt;
 }
 
@@ -287,7 +288,7 @@ ExitCode cmd_list(const Args& arguments, const ProtocolSpecs& specs, Environment
     entries = scenarios_in(folder, env.shared, specs);
     if (entries.empty()) {
       env.err << style.painted(Tint::bad, "error:") << " there is no scenario in "
-                 << (has_second ? folder : "scenarios") << ", and none came with sim\n";
+              << (has_second ? folder : "scenarios") << ", and none came with sim\n";
       return ExitCode::not_found;
     }
   } else {

@@ -1,10 +1,10 @@
 #include <filesystem>
 
+#include "tools/app/referenced_run.hpp"
 #include "tools/cli/commands.hpp"
-#include "tools/cli/referenced_run.hpp"
 #include "tools/cli/usage.hpp"
 #include "tools/exec/maelstrom_test.hpp"
-#include "tools/store/whole_file.hpp"
+#include "tools/support/atomic_file.hpp"
 
 namespace ordeal::tools {
 namespace {

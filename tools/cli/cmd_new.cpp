@@ -3,8 +3,8 @@
 
 #include "tools/cli/commands.hpp"
 #include "tools/cli/usage.hpp"
-#include "tools/scenario/suggest.hpp"
-#include "tools/store/copied_folder.hpp"
+#include "tools/support/copied_folder.hpp"
+#include "tools/support/suggest.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -63,8 +63,8 @@ void copy_python(const fs::path& shared, const std::string& name, FolderDraft& d
 }
 
 // Copies a built-in protocol and its scenarios, moving the code into a new namespace.
-void copy_protocol(const fs::path& shared, const std::string& protocol_name, const std::string& name,
-               FolderDraft& draft) {
+void copy_protocol(const fs::path& shared, const std::string& protocol_name,
+                   const std::string& name, FolderDraft& draft) {
   Renames renames = {{"#include \"protocols/" + protocol_name + "/", "#include \""},
                      {"protocols::" + protocol_name, "protocols::" + name},
                      {"spec.name = \"" + protocol_name + '"', "spec.name = \"" + name + '"'}};
@@ -73,7 +73,8 @@ void copy_protocol(const fs::path& shared, const std::string& protocol_name, con
                          std::string("#include \"ordeal/") + folder);
   }
   copy_into(draft, shared / "protocols" / protocol_name, "src", renames);
-  copy_into(draft, shared / "scenarios" / protocol_name, "scenarios", {{"run: " + protocol_name, "run: " + name}});
+  copy_into(draft, shared / "scenarios" / protocol_name, "scenarios",
+            {{"run: " + protocol_name, "run: " + name}});
   copy_into(draft, shared / "example/keeper/CMakeLists.txt", "CMakeLists.txt", {{"keeper", name}});
   write_into(draft, "src/main.cpp",
              "#include \"ordeal/tools/cli/cli.hpp\"\n#include \"spec.hpp\"\n\n"
@@ -145,8 +146,7 @@ ExitCode cmd_new(const Args& arguments, const ProtocolSpecs& /*rooms*/, Environm
   if (is_python) {
     env.out << "  sim run " << name << ".yaml\n";
   } else {
-    env.out << "  cmake -B build && cmake --build build\n  ./build/" << name
-               << " run scenarios\n";
+    env.out << "  cmake -B build && cmake --build build\n  ./build/" << name << " run scenarios\n";
   }
   return ExitCode::ok;
 }

@@ -1,18 +1,20 @@
 #include <spawn.h>
 #include <sys/wait.h>
 
-#include "tools/child/inherited_descriptors.hpp"
+#include "tools/app/counterexample_file.hpp"
+#include "tools/app/perform.hpp"
+#include "tools/app/referenced_run.hpp"
 #include "tools/cli/commands.hpp"
-#include "tools/cli/perform.hpp"
-#include "tools/cli/referenced_run.hpp"
-#include "tools/cli/small_file.hpp"
+#include "tools/cli/reference_flags.hpp"
 #include "tools/cli/usage.hpp"
-#include "tools/picture/run_picture.hpp"
+#include "tools/report/html/run_picture.hpp"
 #include "tools/report/run_page.hpp"
 #include "tools/report/story.hpp"
 #include "tools/search/run_watch.hpp"
 #include "tools/store/run_folder.hpp"
-#include "tools/store/whole_file.hpp"
+#include "tools/support/atomic_file.hpp"
+#include "tools/support/inherited_descriptors.hpp"
+#include "tools/support/shell_word.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -43,7 +45,7 @@ std::string place_of(const OpenArgs& words, const ReferencedRun& run) {
 // For a violation, tries to find a minimal counterexample. If the scenario has no randomness, and
 // so is already reduced, instead marks the necessary faults in `run.record` and returns nullopt.
 std::optional<ShrinkResult> find_need(const ReadyScenario& ready, FinishedRun& run,
-                                sim::StackPool& stacks) {
+                                      sim::StackPool& stacks) {
   if (run.result.verdict != RunVerdict::violation || RunWatch::interrupted()) return {};
   if (ready.scenario.randomness == sim::Randomness::drawn) {
     return quick_small_run(alone(ready.scenario, run.result.seed, {}), *ready.spec, run.record);
@@ -53,7 +55,8 @@ std::optional<ShrinkResult> find_need(const ReadyScenario& ready, FinishedRun& r
   options.seed = run.result.seed;
   options.stacks = &stacks;
   options.on_world = RunWatch::hook();
-  const std::vector<FaultAttribution> blames = blame_faults(ready.scenario, *ready.spec, run.result, options);
+  const std::vector<FaultAttribution> blames =
+      blame_faults(ready.scenario, *ready.spec, run.result, options);
   for (std::size_t i = 0; i < blames.size(); ++i) run.record.faults[i].needed = blames[i].needed;
   return {};
 }

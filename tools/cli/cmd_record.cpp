@@ -3,17 +3,18 @@
 #include <system_error>
 #include <utility>
 
-#include "checkers/codes.hpp"
-#include "tools/cli/check_counts.hpp"
-#include "tools/cli/check_files.hpp"
-#include "tools/cli/check_picture.hpp"
+#include "checkers/core/codes.hpp"
+#include "tools/app/check_counts.hpp"
+#include "tools/app/check_files.hpp"
+#include "tools/app/check_picture.hpp"
 #include "tools/cli/check_session.hpp"
 #include "tools/cli/commands.hpp"
-#include "tools/cli/record_words.hpp"
+#include "tools/cli/record_flags.hpp"
 #include "tools/cli/usage.hpp"
 #include "tools/record/recording_page.hpp"
-#include "tools/report/numbers.hpp"
-#include "tools/report/printable.hpp"
+#include "tools/support/numbers.hpp"
+#include "tools/support/printable.hpp"
+#include "tools/support/shell_word.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -173,7 +174,7 @@ class RecordSession {
     if (env_.err_is_terminal) {
       plan.on_progress = [this](std::int64_t time_ns, std::uint64_t operations) {
         env_.err << erase_line() << simulated_text(time_ns) << "  "
-                    << counted(operations, "operation") << std::flush;
+                 << counted(operations, "operation") << std::flush;
       };
     }
     latest_ = record(plan);
@@ -209,8 +210,7 @@ class RecordSession {
       warn("clients answered " + counted(count, "time") + ": " + line);
     }
     if (recording.error.empty() && recording.oddities.empty()) return;
-    for (const std::string& line : recording.stderr_lines)
-      env_.err << "  stderr: " << line << '\n';
+    for (const std::string& line : recording.stderr_lines) env_.err << "  stderr: " << line << '\n';
   }
 
   void print_error(const std::string& text) {

@@ -3,16 +3,17 @@
 #include <nlohmann/json.hpp>
 
 #include "sim/trace/trace.hpp"
+#include "tools/app/perform.hpp"
+#include "tools/app/referenced_run.hpp"
+#include "tools/app/run_session.hpp"
 #include "tools/cli/commands.hpp"
-#include "tools/cli/perform.hpp"
-#include "tools/cli/referenced_run.hpp"
-#include "tools/cli/run_session.hpp"
+#include "tools/cli/reference_flags.hpp"
 #include "tools/cli/usage.hpp"
-#include "tools/report/numbers.hpp"
 #include "tools/report/run_page.hpp"
-#include "tools/report/version.hpp"
 #include "tools/search/run_watch.hpp"
 #include "tools/store/events_file.hpp"
+#include "tools/support/numbers.hpp"
+#include "tools/support/version.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -53,7 +54,8 @@ Comparison compare_with_stored(const ReadyScenario& ready, const StoredRun& stor
   std::ifstream file(stored.events_file(), std::ios::binary);
   if (file) {
     EventsComparison events(file);
-    comparison.now = perform(ready, requested, stacks, std::bind_front(&EventsComparison::add, &events));
+    comparison.now =
+        perform(ready, requested, stacks, std::bind_front(&EventsComparison::add, &events));
     comparison.difference = events.finish();
   } else {
     comparison.now = perform(ready, requested, stacks);
@@ -123,12 +125,12 @@ Json comparison_json(const Comparison& comparison) {
   return json;
 }
 
-ExitCode print_outcome(const Comparison& comparison, const ReadyScenario& ready, const ReplayArgs& words,
-              Environment& env) {
+ExitCode print_outcome(const Comparison& comparison, const ReadyScenario& ready,
+                       const ReplayArgs& words, Environment& env) {
   const bool identical = comparison.is_identical();
   if (words.json) {
     env.out << comparison_json(comparison).dump(2, ' ', false, Json::error_handler_t::replace)
-               << '\n';
+            << '\n';
   } else {
     const Style style = style_for(env, words.color.value_or("auto"), env.out_is_terminal);
     std::string page = header_text(style, ready.scenario, comparison.now.record);

@@ -1,13 +1,13 @@
 #include <algorithm>
 
-#include "checkers/registry.hpp"
+#include "checkers/registry/registry.hpp"
+#include "tools/app/crash_handler.hpp"
+#include "tools/app/progress_line.hpp"
+#include "tools/app/referenced_run.hpp"
+#include "tools/app/run_seeds.hpp"
 #include "tools/cli/commands.hpp"
-#include "tools/cli/live_line.hpp"
-#include "tools/cli/referenced_run.hpp"
-#include "tools/cli/run_seeds.hpp"
-#include "tools/cli/sudden_end.hpp"
 #include "tools/cli/usage.hpp"
-#include "tools/exec/room.hpp"
+#include "tools/exec/exec_protocol.hpp"
 #include "tools/search/run_watch.hpp"
 #include "tools/support/log.hpp"
 
@@ -39,9 +39,9 @@ bool is_budget_used(const RunFlags& flags, const std::vector<ReadyScenario>& sce
   };
   if (!flags.budget || std::ranges::any_of(scenarios, searches)) return true;
   report_usage_error({"CLI007",
-                    "--budget has no effect: it applies to checkers that search, such as "
-                    "linearizable and serializable. Remove the flag"},
-                   "", style_for(env, "auto", env.err_is_terminal), env);
+                      "--budget has no effect: it applies to checkers that search, such as "
+                      "linearizable and serializable. Remove the flag"},
+                     "", style_for(env, "auto", env.err_is_terminal), env);
   return false;
 }
 
@@ -56,12 +56,12 @@ void apply_checker_flags(const RunFlags& flags, std::vector<ReadyScenario>& scen
 }
 
 void report_settings(const RunFlags& flags, const ReadyScenario& ready, const SeedChoice& seeds,
-                   Environment& env) {
-  env.err << listed_line(
-      ready.scenario.name + ": ",
-      seeds_text(seeds.range) + " (" + seeds.source + "), " + std::to_string(flags.jobs) +
-          (flags.jobs == 1 ? " process (" : " processes (") + flags.jobs_source + "), runs in " +
-          flags.runs_dir + " (" + flags.runs_dir_source + ")");
+                     Environment& env) {
+  env.err << listed_line(ready.scenario.name + ": ",
+                         seeds_text(seeds.range) + " (" + seeds.source + "), " +
+                             std::to_string(flags.jobs) +
+                             (flags.jobs == 1 ? " process (" : " processes (") + flags.jobs_source +
+                             "), runs in " + flags.runs_dir + " (" + flags.runs_dir_source + ")");
 }
 
 // Divides the wall-clock time of `--for` among the scenarios.
@@ -168,7 +168,7 @@ ExitCode cmd_run(const Args& arguments, const ProtocolSpecs& specs, Environment&
     const SeedRange range = flags.seeds_for(each.scenario).range;
     if (!flags.decisions || range.first == range.last) continue;
     return report_usage_error({"CLI007", "--decisions lists one run: choose it with --seed N"},
-                            line.usage(), style, env);
+                              line.usage(), style, env);
   }
   Args full = {"sim", "run"};
   full.insert(full.end(), arguments.begin(), arguments.end());

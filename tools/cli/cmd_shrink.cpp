@@ -1,10 +1,12 @@
+#include "tools/app/counterexample_file.hpp"
 #include "tools/cli/commands.hpp"
+#include "tools/cli/reference_flags.hpp"
 #include "tools/cli/run_flags.hpp"
-#include "tools/cli/small_file.hpp"
 #include "tools/cli/usage.hpp"
-#include "tools/report/numbers.hpp"
-#include "tools/report/small_run_text.hpp"
+#include "tools/report/counterexample_text.hpp"
 #include "tools/search/run_watch.hpp"
+#include "tools/support/numbers.hpp"
+#include "tools/support/shell_word.hpp"
 
 namespace ordeal::tools {
 namespace {

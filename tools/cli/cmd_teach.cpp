@@ -11,7 +11,8 @@
 #include "tools/learn/orphan_reaper.hpp"
 #include "tools/learn/shell.hpp"
 #include "tools/learn/submission.hpp"
-#include "tools/scenario/whole_number.hpp"
+#include "tools/support/parse_integer.hpp"
+#include "tools/support/shell_word.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -91,21 +92,24 @@ std::vector<Grade> grade_all(const std::vector<fs::path>& folders, const std::st
 
 class Staff {
  public:
-  Staff(const TeachArgs& words, const ProtocolSpecs& specs, Environment& env, const fs::path& course)
+  Staff(const TeachArgs& words, const ProtocolSpecs& specs, Environment& env,
+        const fs::path& course)
       : words_(words), specs_(specs), env_(env), course_(course) {}
 
   ExitCode make_course(const fs::path& place) {
     const auto due = read_date(words_.due.value_or(""));
-    if (!due) return print_outcome(ExitCode::usage, "--due takes the first due date, as 2027-01-18");
+    if (!due)
+      return print_outcome(ExitCode::usage, "--due takes the first due date, as 2027-01-18");
     std::vector<Exercise> exercises;
     for (const fs::path& folder : exercise_folders(course_)) exercises.push_back(read(folder));
     FolderDraft draft(place);
     add_course(draft, exercises, *due, {specs_, env_});
     if (!draft.publish()) {
-      return print_outcome(ExitCode::output_lost, place.string() + "/ was not made: " + draft.error());
+      return print_outcome(ExitCode::output_lost,
+                           place.string() + "/ was not made: " + draft.error());
     }
     env_.out << "made " << place.string() << "/: " << exercises.size()
-                << " exercises; give away handouts/, and keep staff/\n";
+             << " exercises; give away handouts/, and keep staff/\n";
     return ExitCode::ok;
   }
 
@@ -120,8 +124,8 @@ class Staff {
       if (!handed_in.has_filename()) handed_in = handed_in.parent_path();
       return grade(exercise, folders, handed_in.string() + "-grades");
     }
-    return print_outcome(ExitCode::not_found, "there is no exercise " + std::to_string(number) + "; " +
-                                         as_typed("learn") + " lists them");
+    return print_outcome(ExitCode::not_found, "there is no exercise " + std::to_string(number) +
+                                                  "; " + as_typed("learn") + " lists them");
   }
 
  private:
@@ -144,7 +148,8 @@ class Staff {
     draft.write("grades.csv", grade_table(exercise, grades));
     draft.write("report.txt", report);
     if (!draft.replace()) {
-      return print_outcome(ExitCode::output_lost, place.string() + "/ was not made: " + draft.error());
+      return print_outcome(ExitCode::output_lost,
+                           place.string() + "/ was not made: " + draft.error());
     }
     env_.out << report << "\nSee " << place.string() << "/grades.csv\n";
     return ExitCode::ok;

@@ -1,20 +1,21 @@
 #include <algorithm>
 
 #include "sim/trace/trace.hpp"
+#include "tools/app/perform.hpp"
+#include "tools/app/referenced_run.hpp"
+#include "tools/app/run_session.hpp"
 #include "tools/cli/commands.hpp"
-#include "tools/cli/perform.hpp"
-#include "tools/cli/referenced_run.hpp"
-#include "tools/cli/run_session.hpp"
+#include "tools/cli/reference_flags.hpp"
 #include "tools/cli/usage.hpp"
-#include "tools/report/numbers.hpp"
 #include "tools/report/run_page.hpp"
 #include "tools/report/trace_page.hpp"
-#include "tools/report/version.hpp"
-#include "tools/run/node_standings.hpp"
+#include "tools/run/node_states.hpp"
 #include "tools/scenario/fields.hpp"
-#include "tools/scenario/suggest.hpp"
-#include "tools/scenario/whole_number.hpp"
 #include "tools/search/run_watch.hpp"
+#include "tools/support/numbers.hpp"
+#include "tools/support/parse_integer.hpp"
+#include "tools/support/suggest.hpp"
+#include "tools/support/version.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -114,7 +115,8 @@ std::optional<UsageError> read_time(const std::string& flag, const std::optional
   return std::nullopt;
 }
 
-std::optional<UsageError> read_times(const TraceArgs& words, TraceViewOptions& requested, sim::Time& at) {
+std::optional<UsageError> read_times(const TraceArgs& words, TraceViewOptions& requested,
+                                     sim::Time& at) {
   if (const auto error = read_time("--at", words.at, at)) return error;
   if (const auto error = read_time("--from", words.from, requested.from)) return error;
   return read_time("--to", words.to, requested.to);
@@ -136,8 +138,8 @@ std::optional<UsageError> read_view_options(const TraceArgs& words, TraceViewOpt
   };
   if (words.events && read_number(*words.events, requested.first)) {
     requested.last = requested.first;
-  } else if (words.events &&
-             (!read_pair(*words.events, "..", requested.first, requested.last) || requested.first > requested.last)) {
+  } else if (words.events && (!read_pair(*words.events, "..", requested.first, requested.last) ||
+                              requested.first > requested.last)) {
     return wrong("--events", *words.events, "12..40");
   }
   if (words.between) {
@@ -154,8 +156,8 @@ std::optional<UsageError> read_view_options(const TraceArgs& words, TraceViewOpt
   return std::nullopt;
 }
 
-// Returns an error message if `requested` refers to a node or event that the run does not have, or an
-// empty string otherwise.
+// Returns an error message if `requested` refers to a node or event that the run does not have, or
+// an empty string otherwise.
 std::string missing_in(const RunResult& result, const TraceViewOptions& requested) {
   const std::uint64_t count = result.events.size();
   const auto is_none = [&](std::uint64_t event) { return event > count; };
@@ -165,9 +167,9 @@ std::string missing_in(const RunResult& result, const TraceViewOptions& requeste
       return "the run has no node " + name;
     }
   }
-  const bool is_beyond =
-      (requested.history && is_none(*requested.history)) ||
-      (requested.between && (is_none(requested.between->first) || is_none(requested.between->second)));
+  const bool is_beyond = (requested.history && is_none(*requested.history)) ||
+                         (requested.between && (is_none(requested.between->first) ||
+                                                is_none(requested.between->second)));
   return is_beyond ? "the run has " + counted(count, "event") + ", and not so many" : "";
 }
 
@@ -209,7 +211,7 @@ ExitCode cmd_trace(const Args& arguments, const ProtocolSpecs& specs, Environmen
   warn_of_another_trace(*run, finished.result.digest, env);
   if (const std::string missing = missing_in(finished.result, requested); !missing.empty()) {
     return report_usage_error({"CLI006", missing}, line.usage(),
-                            style_for(env, "auto", env.err_is_terminal), env);
+                              style_for(env, "auto", env.err_is_terminal), env);
   }
   if (words.json) {
     env.out << trace_page(finished.result, requested) << std::flush;
@@ -217,8 +219,8 @@ ExitCode cmd_trace(const Args& arguments, const ProtocolSpecs& specs, Environmen
   }
   const Style style = style_for(env, words.color.value_or("auto"), env.out_is_terminal);
   env.out << for_terminal(style, header_text(style, run->scenario.scenario, finished.record) +
-                                        trace_page(finished.result, requested))
-             << std::flush;
+                                     trace_page(finished.result, requested))
+          << std::flush;
   return ExitCode::ok;
 }
 

@@ -2,8 +2,8 @@
 
 #include "tools/cli/commands.hpp"
 #include "tools/cli/usage.hpp"
-#include "tools/report/run_record.hpp"
-#include "tools/report/version.hpp"
+#include "tools/run/run_record.hpp"
+#include "tools/support/version.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -27,8 +27,7 @@ ExitCode cmd_version(const Args& arguments, const ProtocolSpecs&, Environment& e
         {"sim", sim_version()}, {"compiler", compiler_text()}, {"build", build_text()}};
     env.out << document.dump(2) << '\n';
   } else {
-    env.out << "sim " << sim_version() << "  (" << compiler_text() << ", " << build_text()
-               << ")\n";
+    env.out << "sim " << sim_version() << "  (" << compiler_text() << ", " << build_text() << ")\n";
   }
   return ExitCode::ok;
 }

@@ -5,8 +5,8 @@
 #include <array>
 #include <string_view>
 
-#include "tools/report/style.hpp"
-#include "tools/scenario/suggest.hpp"
+#include "tools/support/style.hpp"
+#include "tools/support/suggest.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -69,17 +69,6 @@ std::optional<UsageError> unicode_dash_error(const std::vector<std::string>& arg
                                     did_you_mean(meant)};
   }
   return std::nullopt;
-}
-
-std::string probably_meant(const std::string& word, const std::vector<std::string>& candidates) {
-  std::string near = suggestion_for(word, candidates);
-  if (!near.empty() || word.size() < 2) return near;
-  for (const std::string& candidate : candidates) {
-    if (!candidate.starts_with(word)) continue;
-    if (!near.empty()) return {};
-    near = candidate;
-  }
-  return near;
 }
 
 CommandLine::CommandLine(std::string verb, std::string usage, std::string about,

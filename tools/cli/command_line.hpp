@@ -7,13 +7,9 @@
 #include <utility>
 #include <vector>
 
-namespace ordeal::tools {
+#include "tools/support/usage_error.hpp"
 
-/// An error in the command line. It results in exit code 64.
-struct UsageError {
-  std::string code;  ///< e.g. "CLI001"
-  std::string text;
-};
+namespace ordeal::tools {
 
 /// Describes one flag. `names` is a comma-separated list such as "-j,--jobs". `value` is the
 /// placeholder for the argument, such as "N", and is empty for a boolean flag.
@@ -86,9 +82,5 @@ class CommandLine {
 /// Returns error CLI003 if an argument starts with a Unicode dash that resembles '-'. Arguments
 /// after "--" are ignored.
 std::optional<UsageError> unicode_dash_error(const std::vector<std::string>& arguments);
-
-/// Returns a spelling suggestion for `word`: the closest candidate, or else the only candidate that
-/// starts with `word`. Empty if there is none.
-std::string probably_meant(const std::string& word, const std::vector<std::string>& candidates);
 
 }  // namespace ordeal::tools

@@ -6,10 +6,10 @@
 #include <string_view>
 #include <vector>
 
-#include "protocols/common/room.hpp"
+#include "protocols/api/protocol_spec.hpp"
 #include "tools/cli/command_line.hpp"
-#include "tools/cli/exit_code.hpp"
-#include "tools/cli/surroundings.hpp"
+#include "tools/support/environment.hpp"
+#include "tools/support/exit_code.hpp"
 
 namespace ordeal::tools {
 

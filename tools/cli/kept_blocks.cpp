@@ -14,9 +14,9 @@
 
 namespace {
 
-constexpr std::size_t kStep = 16;  // bytes between size classes
-constexpr std::size_t kHead = 8;  // malloc's usable sizes are n * kStep + kHead
-constexpr std::size_t kLists = 33;  // covers blocks up to 520 bytes
+constexpr std::size_t kStep = 16;         // bytes between size classes
+constexpr std::size_t kHead = 8;          // malloc's usable sizes are n * kStep + kHead
+constexpr std::size_t kLists = 33;        // covers blocks up to 520 bytes
 constexpr std::size_t kKept = 512 << 10;  // cache limit per size class, in bytes
 
 struct Free {

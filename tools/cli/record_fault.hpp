@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "tools/cli/record_words.hpp"
+#include "tools/cli/record_flags.hpp"
 #include "tools/scenario/document.hpp"
 
 namespace ordeal::tools {

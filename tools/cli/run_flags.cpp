@@ -1,10 +1,9 @@
 #include "tools/cli/run_flags.hpp"
 
-#include "tools/cli/small_file.hpp"
-#include "tools/exec/room.hpp"
-#include "tools/scenario/suggest.hpp"
+#include "tools/app/counterexample_file.hpp"
 #include "tools/scenario/values.hpp"
-#include "tools/scenario/whole_number.hpp"
+#include "tools/support/parse_integer.hpp"
+#include "tools/support/suggest.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -73,9 +72,10 @@ Problem read_shard(const RunArgs& words, RunFlags& flags) {
   }
   const std::size_t slash = words.shard->find('/');
   Shard shard;
-  const bool is_read = slash != std::string::npos &&
-                       parse_unsigned(std::string_view(*words.shard).substr(0, slash), shard.number) &&
-                       parse_unsigned(std::string_view(*words.shard).substr(slash + 1), shard.count);
+  const bool is_read =
+      slash != std::string::npos &&
+      parse_unsigned(std::string_view(*words.shard).substr(0, slash), shard.number) &&
+      parse_unsigned(std::string_view(*words.shard).substr(slash + 1), shard.count);
   if (!is_read || shard.number == 0 || shard.number > shard.count) {
     return bad_value("--shard", "a part such as 2/8, the second of eight", *words.shard);
   }
@@ -214,38 +214,6 @@ void add_checking(RunArgs& words, CommandLine& line) {
 
 }  // namespace
 
-int RunFlags::stall_limit(const Scenario& scenario) const {
-  return scenario.protocol == kExec ? 10 * stall_seconds : stall_seconds;
-}
-
-bool RunFlags::replays(const Scenario& scenario) const {
-  return scenario.guards && (!seeds || !seeds->source.starts_with("--"));
-}
-
-SeedChoice RunFlags::seeds_for(const Scenario& scenario) const {
-  if (replays(scenario)) return {{scenario.seeds.first, scenario.seeds.first}, "the regression"};
-  if (seeds) return *seeds;
-  // Two kinds of scenario keep their own seeds. One that expects a violation specifies the seeds
-  // that expose it, and one without randomness behaves the same for every seed.
-  const bool has_own = scenario.expect.violation || scenario.randomness == sim::Randomness::none;
-  if (time && !has_own) return {of_the_day, "new each day"};
-  const bool is_default = scenario.seeds.first == 1 && scenario.seeds.last == 1;
-  return {scenario.seeds, is_default ? "default" : "the scenario"};
-}
-
-std::optional<SeedRange> RunFlags::share_of(const Scenario& scenario) const {
-  const SeedRange all = seeds_for(scenario).range;
-  if (replays(scenario) || all.first == all.last) return std::nullopt;
-  const auto begin_of = [&](std::uint64_t part) {
-    const sim::uint128 count = sim::uint128{all.last - all.first} + 1;
-    return all.first + count * part / shard->count;
-  };
-  const sim::uint128 begin = begin_of(shard->number - 1);
-  const sim::uint128 end = begin_of(shard->number);  // may be 2^64
-  if (begin == end) return std::nullopt;
-  return SeedRange{static_cast<std::uint64_t>(begin), static_cast<std::uint64_t>(end - 1)};
-}
-
 CommandLine run_command_line(RunArgs& words) {
   CommandLine line(
       "run", "run SCENARIO... [flags]",
@@ -285,8 +253,7 @@ CommandLine run_command_line(RunArgs& words) {
   return line;
 }
 
-std::variant<RunFlags, UsageError> read_run_flags(const RunArgs& words,
-                                                  const Environment& env) {
+std::variant<RunFlags, UsageError> read_run_flags(const RunArgs& words, const Environment& env) {
   RunFlags flags;
   flags.files = words.files;
   flags.sets = words.sets;

@@ -5,13 +5,13 @@
 #include <exception>
 #include <utility>
 
-#include "tools/cli/surroundings.hpp"
 #include "tools/embed/counted_pairs.hpp"
 #include "tools/report/run_page.hpp"
 #include "tools/scenario/brief.hpp"
 #include "tools/scenario/load.hpp"
 #include "tools/store/run_folder.hpp"
-#include "tools/store/whole_file.hpp"
+#include "tools/support/atomic_file.hpp"
+#include "tools/support/environment.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -28,7 +28,8 @@ std::uint64_t seed_of(std::span<const std::uint8_t> bytes) {
 
 }  // namespace
 
-DrivenCluster::DrivenCluster(const std::string& scenario, std::vector<protocols::ProtocolSpec> specs)
+DrivenCluster::DrivenCluster(const std::string& scenario,
+                             std::vector<protocols::ProtocolSpec> specs)
     : specs_(std::move(specs)) {
   LoadedScenario loaded = load_scenario(scenario, specs_, {}, process_environment().shared);
   if (!loaded.scenario) {

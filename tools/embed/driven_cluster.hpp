@@ -12,7 +12,7 @@
 #include <string>
 #include <vector>
 
-#include "protocols/common/room.hpp"
+#include "protocols/api/protocol_spec.hpp"
 #include "sim/core/stack_pool.hpp"
 #include "tools/run/run.hpp"
 #include "tools/scenario/scenario.hpp"

@@ -12,7 +12,7 @@ struct ordeal_cluster {
 
   ordeal::tools::DrivenCluster driven;
   std::string problem;  // error from the last call
-  std::string text;  // backs the pointer returned by ordeal_text()
+  std::string text;     // backs the pointer returned by ordeal_text()
 };
 
 namespace {

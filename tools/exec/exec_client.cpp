@@ -5,9 +5,9 @@
 #include <utility>
 
 #include "sim/world.hpp"
+#include "tools/exec/exec_protocol.hpp"
 #include "tools/exec/mistakes.hpp"
-#include "tools/exec/room.hpp"
-#include "tools/run/workloads/workload_row.hpp"
+#include "tools/workload/workload_spec.hpp"
 
 namespace ordeal::tools {
 namespace {

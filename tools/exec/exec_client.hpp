@@ -4,7 +4,7 @@
 
 #include <functional>
 
-#include "protocols/common/room.hpp"
+#include "protocols/api/protocol_spec.hpp"
 #include "sim/inbox.hpp"
 #include "tools/exec/requests.hpp"
 

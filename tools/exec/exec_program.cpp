@@ -137,8 +137,8 @@ void ExecProgram::wait_for_naps() {
 Activity ExecProgram::settle_child(std::chrono::nanoseconds settle_timeout) {
   const bool is_lockstep = options_.pace == ExecOptions::Pace::lockstep;
   for (;;) {
-    const Activity activity =
-        is_lockstep ? child_->settle(settle_timeout, settle_timeout) : child_->settle(settle_timeout);
+    const Activity activity = is_lockstep ? child_->settle(settle_timeout, settle_timeout)
+                                          : child_->settle(settle_timeout);
     if (!child_->has_stopped_at_output()) return activity;
     take_output();
   }

@@ -17,10 +17,10 @@
 #include <vector>
 
 #include "sim/node.hpp"
-#include "tools/child/child.hpp"
 #include "tools/exec/mistakes.hpp"
 #include "tools/exec/node_folder.hpp"
 #include "tools/exec/wire.hpp"
+#include "tools/support/child.hpp"
 
 namespace ordeal::tools {
 
@@ -90,10 +90,10 @@ class ExecProgram {
   Activity activity_ = Activity::rests;
   std::vector<std::string> names_;  // names of all cluster nodes
   bool is_initialised_ = false;
-  bool has_asked_ = false;  // sent a message before answering `init`
-  bool keeps_pace_ = false;  // a fiber is pacing virtual time to real time
-  std::uint64_t given_ = 0;  // messages written to the program
-  std::uint64_t taken_ = 0;  // lines read from the program
+  bool has_asked_ = false;          // sent a message before answering `init`
+  bool keeps_pace_ = false;         // a fiber is pacing virtual time to real time
+  std::uint64_t given_ = 0;         // messages written to the program
+  std::uint64_t taken_ = 0;         // lines read from the program
   std::vector<WireMessage> early_;  // messages received before `init` was answered
 };
 

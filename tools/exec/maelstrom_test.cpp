@@ -7,8 +7,8 @@
 #include <sstream>
 
 #include "tools/exec/requests.hpp"
-#include "tools/report/run_record.hpp"
-#include "tools/run/workloads/workload_row.hpp"
+#include "tools/support/json.hpp"
+#include "tools/workload/workload_spec.hpp"
 
 namespace ordeal::tools {
 namespace {

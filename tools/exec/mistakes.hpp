@@ -10,19 +10,19 @@
 namespace ordeal::tools {
 
 enum class Mistake {
-  ended,  ///< the program exited before the run ended
-  not_json,  ///< an output line is not a valid message
-  no_newline,  ///< a response has no trailing newline
-  not_flushed,  ///< a response stayed buffered until stdin was closed
+  ended,           ///< the program exited before the run ended
+  not_json,        ///< an output line is not a valid message
+  no_newline,      ///< a response has no trailing newline
+  not_flushed,     ///< a response stayed buffered until stdin was closed
   no_init_answer,  ///< no response to `init`
   no_destination,  ///< a message was sent to an unknown node
-  wrong_answer,  ///< a client received a malformed response
-  never_waits,  ///< the program does not wait for more input
+  wrong_answer,    ///< a client received a malformed response
+  never_waits,     ///< the program does not wait for more input
 };
 
 struct MistakeSpec {
   Mistake mistake;
-  std::string_view code;  ///< e.g. "NODE002"
+  std::string_view code;   ///< e.g. "NODE002"
   std::string_view about;  ///< one sentence for `sim list codes`
 };
 

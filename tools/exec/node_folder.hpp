@@ -6,7 +6,7 @@
 
 #include <filesystem>
 
-#include "tools/child/descriptor.hpp"
+#include "tools/support/descriptor.hpp"
 
 namespace ordeal::tools {
 

@@ -8,16 +8,16 @@
 #include <string_view>
 #include <vector>
 
-#include "protocols/common/operation.hpp"
+#include "protocols/api/operation.hpp"
 #include "tools/exec/wire.hpp"
 
 namespace ordeal::tools {
 
 /// Maps an Ordeal workload to a Maelstrom workload.
 struct ExecWorkload {
-  std::string_view name;  ///< e.g. "register"
+  std::string_view name;       ///< e.g. "register"
   std::string_view maelstrom;  ///< e.g. "lin-kv"
-  bool has_keys;  ///< false if there is only a single object
+  bool has_keys;               ///< false if there is only a single object
   /// The next offset that a client will poll, by log name.
   using Offsets = std::map<std::string, std::int64_t>;
   /// Builds the request body for an operation, without `msg_id`.

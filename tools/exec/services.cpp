@@ -127,8 +127,8 @@ class Sequential final : public Service {
   }
 
   std::deque<KeyValues> states_ = {KeyValues()};  // oldest first
-  std::uint64_t newest_ = 0;  // version of the last state
-  std::map<std::string, std::uint64_t> seen_;  // latest version seen, by client
+  std::uint64_t newest_ = 0;                      // version of the last state
+  std::map<std::string, std::uint64_t> seen_;     // latest version seen, by client
 };
 
 // An eventually consistent store with two replicas. Each request goes to a random replica, and the

@@ -5,7 +5,7 @@
 #include <string_view>
 #include <vector>
 
-#include "tools/report/run_record.hpp"
+#include "tools/support/json.hpp"
 
 namespace ordeal::tools {
 

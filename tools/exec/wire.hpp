@@ -10,7 +10,7 @@
 #include <string_view>
 
 #include "sim/core/payload.hpp"
-#include "tools/report/run_record.hpp"
+#include "tools/support/json.hpp"
 
 namespace ordeal::tools {
 

@@ -1,6 +1,6 @@
 #include "tools/learn/answers.hpp"
 
-#include "tools/store/whole_file.hpp"
+#include "tools/support/atomic_file.hpp"
 
 namespace ordeal::tools {
 

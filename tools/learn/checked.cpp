@@ -4,7 +4,7 @@
 
 #include "sim/core/failure.hpp"
 #include "sim/core/time.hpp"
-#include "tools/cli/perform.hpp"
+#include "tools/app/perform.hpp"
 #include "tools/learn/orphan_reaper.hpp"
 #include "tools/report/brief.hpp"
 #include "tools/report/tally.hpp"

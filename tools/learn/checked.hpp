@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "tools/cli/ready_scenario.hpp"
+#include "tools/app/ready_scenario.hpp"
 #include "tools/learn/exercise.hpp"
 #include "tools/report/run_page.hpp"
 
@@ -17,8 +17,8 @@ struct CheckedPart {
   bool is_passed = false;
   std::uint64_t runs = 0;
   std::optional<std::uint64_t> failed_seed;
-  std::string title;  ///< on failure: a one-line summary
-  std::string story;  ///< on failure: an explanation, if available
+  std::string title;              ///< on failure: a one-line summary
+  std::string story;              ///< on failure: an explanation, if available
   std::vector<NextCommand> next;  ///< commands the student can run for details
 };
 

@@ -7,8 +7,8 @@
 #include <sstream>
 #include <utility>
 
-#include "tools/report/style.hpp"
-#include "tools/store/whole_file.hpp"
+#include "tools/support/atomic_file.hpp"
+#include "tools/support/style.hpp"
 
 namespace ordeal::tools {
 namespace {

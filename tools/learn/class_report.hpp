@@ -13,7 +13,7 @@ struct Grade {
   std::string name;  ///< the submission's directory name
   int points = 0;
   std::vector<std::string> failed;  ///< names of the failed checks, in order
-  bool is_graded = true;  ///< false if grading did not complete
+  bool is_graded = true;            ///< false if grading did not complete
 };
 
 /// Parses the output of `sim learn --grade gradescope`.

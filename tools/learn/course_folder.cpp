@@ -3,7 +3,7 @@
 #include <random>
 
 #include "tools/learn/submission.hpp"
-#include "tools/store/copied_folder.hpp"
+#include "tools/support/copied_folder.hpp"
 
 namespace ordeal::tools {
 namespace {

@@ -5,7 +5,7 @@
 #include "tools/scenario/codes.hpp"
 #include "tools/scenario/fields.hpp"
 #include "tools/scenario/values.hpp"
-#include "tools/store/whole_file.hpp"
+#include "tools/support/atomic_file.hpp"
 
 namespace ordeal::tools {
 namespace {

@@ -14,9 +14,9 @@ namespace ordeal::tools {
 
 /// One requirement that a submission must meet.
 struct ExerciseCheck {
-  std::string name;  ///< e.g. "once"
-  std::string about;  ///< e.g. "a request that is sent again counts once"
-  std::string file;  ///< the `scenario` or `history` file, relative to exercise.yaml
+  std::string name;     ///< e.g. "once"
+  std::string about;    ///< e.g. "a request that is sent again counts once"
+  std::string file;     ///< the `scenario` or `history` file, relative to exercise.yaml
   std::string variant;  ///< the broken variant that the student's scenario must expose, or empty
   int points = 1;
   std::vector<std::string> hints;  ///< from least to most revealing
@@ -27,7 +27,7 @@ struct Exercise {
   std::string title;
   std::string question;
   std::string kind = "program";  ///< see kinds.hpp
-  int week = 0;  ///< week of the term; defaults to the exercise's number
+  int week = 0;                  ///< week of the term; defaults to the exercise's number
   std::vector<ExerciseCheck> checks;
 
   std::string name() const { return folder.filename().string(); }

@@ -2,8 +2,8 @@
 
 #include <nlohmann/json.hpp>
 
-#include "tools/report/style.hpp"
 #include "tools/report/test_case.hpp"
+#include "tools/support/style.hpp"
 
 namespace ordeal::tools {
 namespace {

@@ -2,8 +2,8 @@
 
 #include <stdexcept>
 
-#include "tools/cli/usage.hpp"
 #include "tools/learn/shell.hpp"
+#include "tools/support/shell_word.hpp"
 
 namespace ordeal::tools {
 

@@ -5,7 +5,7 @@
 #include <stdexcept>
 
 #include "tools/learn/hidden_seeds.hpp"
-#include "tools/store/copied_folder.hpp"
+#include "tools/support/copied_folder.hpp"
 
 namespace ordeal::tools {
 
@@ -25,21 +25,25 @@ AnswerCheck fail_every_check(const std::string& title, const std::string& story)
   };
 }
 
-std::string add_handout(FolderDraft& draft, const Exercise& exercise, const CourseContext& course_context) {
+std::string add_handout(FolderDraft& draft, const Exercise& exercise,
+                        const CourseContext& course_context) {
   copy_into(draft, exercise.folder / "README.md", "README.md", {});
   return find_exercise_kind(exercise.kind)->begin(draft, exercise, course_context);
 }
 
 ReadyScenario read_check(const Exercise& exercise, const ExerciseCheck& check,
-                         const std::vector<std::string>& sets, const CourseContext& course_context) {
+                         const std::vector<std::string>& sets,
+                         const CourseContext& course_context) {
   std::vector<std::string> all = sets;
   if (course_context.seeds) all.push_back("seeds=" + *course_context.seeds);
-  ReadyScenarios ready = read_scenarios({(exercise.folder / check.file).string()}, all,
-                                        course_context.specs, course_context.env, "auto", "it is ours");
+  ReadyScenarios ready =
+      read_scenarios({(exercise.folder / check.file).string()}, all, course_context.specs,
+                     course_context.env, "auto", "it is ours");
   if (ready.scenarios.empty()) throw std::logic_error("the exercise " + exercise.name());
   ReadyScenario scenario = std::move(ready.scenarios.front());
   if (!course_context.salt) return scenario;
-  const std::uint64_t hidden = hidden_seed(*course_context.salt, exercise.name() + '/' + check.name);
+  const std::uint64_t hidden =
+      hidden_seed(*course_context.salt, exercise.name() + '/' + check.name);
   scenario.scenario.seeds.first += hidden;
   scenario.scenario.seeds.last += hidden;
   return scenario;

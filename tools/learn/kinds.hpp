@@ -10,12 +10,12 @@
 #include <string_view>
 #include <vector>
 
-#include "protocols/common/room.hpp"
-#include "tools/cli/surroundings.hpp"
+#include "protocols/api/protocol_spec.hpp"
 #include "tools/learn/checked.hpp"
 #include "tools/learn/exercise.hpp"
 #include "tools/learn/sandbox.hpp"
-#include "tools/store/folder_draft.hpp"
+#include "tools/support/environment.hpp"
+#include "tools/support/folder_draft.hpp"
 
 namespace ordeal::tools {
 
@@ -23,9 +23,9 @@ namespace ordeal::tools {
 struct CourseContext {
   const std::vector<protocols::ProtocolSpec>& specs;
   Environment& env;
-  std::string language = "python";  ///< for starter files; see course_languages()
-  const Sandbox* sandbox = nullptr;  ///< set when grading
-  std::optional<std::string> seeds = {};  ///< e.g. "1..50"; overrides the exercise's
+  std::string language = "python";                 ///< for starter files; see course_languages()
+  const Sandbox* sandbox = nullptr;                ///< set when grading
+  std::optional<std::string> seeds = {};           ///< e.g. "1..50"; overrides the exercise's
   std::optional<std::filesystem::path> salt = {};  ///< see hidden_seed()
 };
 
@@ -39,7 +39,8 @@ struct ExerciseKind {
   std::string_view name;  ///< as written in exercise.yaml, e.g. "ordeal"
   /// Adds the starter files, other than the instructions, to `draft`. Returns the name of the file
   /// that the student edits.
-  std::string (*begin)(FolderDraft& draft, const Exercise& exercise, const CourseContext& course_context);
+  std::string (*begin)(FolderDraft& draft, const Exercise& exercise,
+                       const CourseContext& course_context);
   /// Loads the submission in `folder` once for all checks. All arguments must outlive the returned
   /// function. If the submission is invalid, each check reports the error.
   AnswerCheck (*open)(const Exercise& exercise, const std::filesystem::path& folder,
@@ -51,7 +52,8 @@ const ExerciseKind* find_exercise_kind(std::string_view name);
 
 /// Adds the instructions and starter files, but no solution, to `draft`. Returns the name of the
 /// file that the student edits.
-std::string add_handout(FolderDraft& draft, const Exercise& exercise, const CourseContext& course_context);
+std::string add_handout(FolderDraft& draft, const Exercise& exercise,
+                        const CourseContext& course_context);
 
 /// Loads the scenario of `check`, applying `sets` and the classroom's seeds and salt. If the
 /// scenario is invalid, prints diagnostics and throws `std::logic_error`, because a broken bundled
@@ -60,9 +62,9 @@ ReadyScenario read_check(const Exercise& exercise, const ExerciseCheck& check,
                          const std::vector<std::string>& sets, const CourseContext& course_context);
 
 // The registry entries, each defined in its own file.
-ExerciseKind program_kind();  // write a node program
-ExerciseKind ordeal_kind();  // write a scenario that exposes a broken protocol
-ExerciseKind rule_kind();  // identify the omitted protocol rule
+ExerciseKind program_kind();    // write a node program
+ExerciseKind ordeal_kind();     // write a scenario that exposes a broken protocol
+ExerciseKind rule_kind();       // identify the omitted protocol rule
 ExerciseKind operation_kind();  // find a linearization or the impossible operation
 
 }  // namespace ordeal::tools

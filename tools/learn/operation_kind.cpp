@@ -10,7 +10,7 @@
 #include "checkers/verify/verify.hpp"
 #include "tools/learn/answers.hpp"
 #include "tools/learn/kinds.hpp"
-#include "tools/scenario/whole_number.hpp"
+#include "tools/support/parse_integer.hpp"
 
 namespace ordeal::tools {
 namespace {

@@ -1,13 +1,13 @@
 #include <algorithm>
 #include <memory>
 
-#include "tools/cli/perform.hpp"
-#include "tools/cli/usage.hpp"
+#include "tools/app/perform.hpp"
 #include "tools/learn/kinds.hpp"
 #include "tools/report/tally.hpp"
 #include "tools/scenario/load.hpp"
 #include "tools/search/run_watch.hpp"
-#include "tools/store/copied_folder.hpp"
+#include "tools/support/copied_folder.hpp"
+#include "tools/support/shell_word.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -84,7 +84,8 @@ class Ordeal {
   // Copies the protocol settings that the student changed from their defaults. The others keep the
   // exercise's values.
   void take_settings(const Scenario& theirs, Scenario& ours) const {
-    const auto spec = std::ranges::find(classroom_.specs, ours.protocol, &protocols::ProtocolSpec::name);
+    const auto spec =
+        std::ranges::find(classroom_.specs, ours.protocol, &protocols::ProtocolSpec::name);
     for (const protocols::SettingSpec& row : spec->settings) {
       const std::string& value = theirs.settings.at(row.name);
       if (value != row.default_value) ours.settings[row.name] = value;

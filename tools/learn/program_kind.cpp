@@ -1,9 +1,9 @@
 #include <algorithm>
 
-#include "tools/cli/usage.hpp"
 #include "tools/learn/kinds.hpp"
 #include "tools/learn/submission.hpp"
-#include "tools/store/copied_folder.hpp"
+#include "tools/support/copied_folder.hpp"
+#include "tools/support/shell_word.hpp"
 
 namespace ordeal::tools {
 namespace {

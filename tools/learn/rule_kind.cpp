@@ -1,7 +1,7 @@
 #include <algorithm>
 #include <memory>
 
-#include "tools/cli/perform.hpp"
+#include "tools/app/perform.hpp"
 #include "tools/learn/answers.hpp"
 #include "tools/learn/kinds.hpp"
 #include "tools/scenario/fields.hpp"
@@ -27,7 +27,8 @@ std::string page_of(const std::string& name, ReadyScenario ready) {
   return run_page({Style{}, ready.scenario, run.result, run.record, {}, {}, ""});
 }
 
-std::string begin_rule(FolderDraft& draft, const Exercise& exercise, const CourseContext& course_context) {
+std::string begin_rule(FolderDraft& draft, const Exercise& exercise,
+                       const CourseContext& course_context) {
   std::string protocol;
   for (const ExerciseCheck& check : exercise.checks) {
     const ReadyScenario ready = read_check(exercise, check, {}, course_context);
@@ -42,8 +43,8 @@ std::string begin_rule(FolderDraft& draft, const Exercise& exercise, const Cours
 
 // Accepts an answer if that variant produces the same trace digest as the original run. Names are
 // not compared.
-CheckedPart check_rule(const Answers& answers, const Exercise& exercise, const CourseContext& course_context,
-                       const ExerciseCheck& check) {
+CheckedPart check_rule(const Answers& answers, const Exercise& exercise,
+                       const CourseContext& course_context, const ExerciseCheck& check) {
   CheckedPart part;
   part.check = &check;
   const Value* answer = answers.answer_to(check.name, part.title);

@@ -4,8 +4,8 @@
 
 #include <cstdlib>
 
-#include "tools/cli/usage.hpp"
 #include "tools/learn/shell.hpp"
+#include "tools/support/shell_word.hpp"
 
 namespace ordeal::tools {
 namespace {

@@ -24,7 +24,7 @@ class Sandbox {
   /// the folder seen_folder(). The command begins in the folder that it is started in, which is
   /// its /tmp. With or without bubblewrap, it inherits no environment variable except PATH.
   std::vector<std::string> wrap_command(const std::vector<std::string>& command,
-                                  const std::filesystem::path& folder) const;
+                                        const std::filesystem::path& folder) const;
   /// Returns the path at which the submission `folder` appears inside the sandbox.
   std::filesystem::path seen_folder(const std::filesystem::path& folder) const;
 

@@ -3,7 +3,7 @@
 #include <array>
 #include <cstdio>
 
-#include "tools/child/inherited_descriptors.hpp"
+#include "tools/support/inherited_descriptors.hpp"
 #include "tools/support/log.hpp"
 
 namespace ordeal::tools {

@@ -4,9 +4,9 @@
 #include <array>
 #include <nlohmann/json.hpp>
 
-#include "tools/cli/usage.hpp"
 #include "tools/exec/node_folder.hpp"
 #include "tools/learn/shell.hpp"
+#include "tools/support/shell_word.hpp"
 
 namespace ordeal::tools {
 namespace {

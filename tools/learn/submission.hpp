@@ -13,8 +13,8 @@
 namespace ordeal::tools {
 
 struct CourseLanguage {
-  std::string_view name;  ///< e.g. "python"; used by `--language` and starter directories
-  std::string_view file;  ///< e.g. "server.py"
+  std::string_view name;     ///< e.g. "python"; used by `--language` and starter directories
+  std::string_view file;     ///< e.g. "server.py"
   std::string_view library;  ///< support library in the handout, e.g. "node.py"
   /// The build command, run in the submission's directory with the output path appended. Empty if
   /// the language needs no build.

@@ -11,7 +11,7 @@
 #include <csignal>
 #include <cstring>
 
-#include "tools/child/inherited_descriptors.hpp"
+#include "tools/support/inherited_descriptors.hpp"
 #include "tools/support/log.hpp"
 
 extern char** environ;  // NOLINT(readability-redundant-declaration): not every unistd.h has it

@@ -7,14 +7,13 @@
 #include <string>
 #include <vector>
 
-#include "tools/drivers/driver.hpp"
+#include "tools/record/drivers/driver.hpp"
 #include "tools/record/system_client.hpp"
 
 namespace ordeal::tools {
 
 struct DriverPlan {
-  std::vector<std::string>
-      addresses;  ///< URLs of one kind of store; empty if no driver is used
+  std::vector<std::string> addresses;  ///< URLs of one kind of store; empty if no driver is used
   std::string workload;
   std::string isolation;      ///< see DriverContext
   bool deduplicates = false;  ///< see DriverContext

@@ -7,8 +7,8 @@
 #include <chrono>
 #include <utility>
 
-#include "tools/child/descriptor.hpp"
 #include "tools/record/client_program.hpp"
+#include "tools/support/descriptor.hpp"
 
 namespace ordeal::tools {
 namespace {

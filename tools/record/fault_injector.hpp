@@ -10,9 +10,9 @@
 #include <vector>
 
 #include "sim/core/time.hpp"
-#include "tools/record/complaints.hpp"
 #include "tools/record/live_history.hpp"
 #include "tools/record/server_fault.hpp"
+#include "tools/record/stderr_capture.hpp"
 
 namespace ordeal::tools {
 

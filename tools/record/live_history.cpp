@@ -4,9 +4,9 @@
 
 #include "checkers/formats/json_text.hpp"
 #include "checkers/formats/write_jsonl.hpp"
-#include "tools/record/client_words.hpp"
-#include "tools/run/recording.hpp"
+#include "tools/record/line_protocol.hpp"
 #include "tools/support/log.hpp"
+#include "tools/workload/recording.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -36,7 +36,7 @@ void LiveHistory::begin(std::int64_t time_ns, std::int64_t process, std::string_
 }
 
 PendingOperation LiveHistory::invoke(std::int64_t time_ns, std::int64_t process,
-                                   const protocols::Operation& operation, OperationRole role) {
+                                     const protocols::Operation& operation, OperationRole role) {
   if (++ids_ % kWordsMax == 0) words_ = checkers::HistoryBuilder();
   const checkers::Invocation invocation = generator_.invocation(words_, operation);
   PendingOperation asked;
@@ -66,8 +66,8 @@ PendingOperation LiveHistory::invoke(std::int64_t time_ns, std::int64_t process,
   return asked;
 }
 
-void LiveHistory::complete(std::int64_t time_ns, std::int64_t process, const PendingOperation& asked,
-                           const protocols::Outcome& outcome) {
+void LiveHistory::complete(std::int64_t time_ns, std::int64_t process,
+                           const PendingOperation& asked, const protocols::Outcome& outcome) {
   if (asked.role == OperationRole::setup) return;
   begin(time_ns, process, checkers::completion_name(recorded_completion(outcome.ending)));
   text_.append(asked.subject).append(",\"value\":");

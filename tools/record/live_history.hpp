@@ -8,7 +8,7 @@
 #include <string_view>
 
 #include "checkers/history/history.hpp"
-#include "tools/run/workloads/workload_row.hpp"
+#include "tools/workload/workload_spec.hpp"
 
 namespace ordeal::tools {
 
@@ -38,7 +38,7 @@ class LiveHistory {
 
   /// Appends an invocation event and returns the state to pass to `complete()`.
   PendingOperation invoke(std::int64_t time_ns, std::int64_t process,
-                        const protocols::Operation& operation, OperationRole role);
+                          const protocols::Operation& operation, OperationRole role);
   /// Appends the completion event of `asked`.
   void complete(std::int64_t time_ns, std::int64_t process, const PendingOperation& asked,
                 const protocols::Outcome& outcome);

@@ -17,7 +17,7 @@
 #include <map>
 #include <sstream>
 
-#include "tools/child/inherited_descriptors.hpp"
+#include "tools/support/inherited_descriptors.hpp"
 
 namespace ordeal::tools {
 namespace {

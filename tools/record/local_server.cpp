@@ -11,8 +11,8 @@
 #include <cstring>
 #include <thread>
 
-#include "tools/child/descriptor.hpp"
-#include "tools/record/complaints.hpp"
+#include "tools/record/stderr_capture.hpp"
+#include "tools/support/descriptor.hpp"
 
 namespace ordeal::tools {
 namespace {

@@ -6,7 +6,7 @@
 
 #include <string>
 
-#include "tools/child/descriptor.hpp"
+#include "tools/support/descriptor.hpp"
 
 namespace ordeal::tools {
 

@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "tools/record/client_words.hpp"
+#include "tools/record/line_protocol.hpp"
 
 namespace ordeal::tools {
 

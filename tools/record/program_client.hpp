@@ -1,5 +1,5 @@
 #pragma once
-// Implements clients that run a user-supplied program. See client_words.hpp for the protocol.
+// Implements clients that run a user-supplied program. See line_protocol.hpp for the protocol.
 
 #include <cstdint>
 #include <map>

@@ -9,10 +9,10 @@
 #include <thread>
 #include <utility>
 
-#include "tools/record/complaints.hpp"
 #include "tools/record/growing_file.hpp"
+#include "tools/record/operation_source.hpp"
 #include "tools/record/program_client.hpp"
-#include "tools/record/questions.hpp"
+#include "tools/record/stderr_capture.hpp"
 #include "tools/record/stop_signal.hpp"
 #include "tools/record/working_clients.hpp"
 
@@ -20,7 +20,7 @@ namespace ordeal::tools {
 namespace {
 
 constexpr sim::Duration kTurn = std::chrono::milliseconds(100);  // between housekeeping passes
-constexpr sim::Duration kBeginMax = std::chrono::seconds(60);  // timeout for the first success
+constexpr sim::Duration kBeginMax = std::chrono::seconds(60);    // timeout for the first success
 // further wait for the other clients
 constexpr sim::Duration kOthersMax = std::chrono::seconds(10);
 constexpr sim::Duration kFinalReadTimeout = std::chrono::seconds(30);  // without any progress
@@ -87,7 +87,8 @@ class Recorder {
 
  private:
   void turn(OperationSource* operation_source, sim::Duration most = kTurn) {
-    clients_.serve(operation_source, fault_ ? fault_->time_to_next_step(clients_.now_ns(), most) : most);
+    clients_.serve(operation_source,
+                   fault_ ? fault_->time_to_next_step(clients_.now_ns(), most) : most);
     if (fault_) fault_->advance(clients_.now_ns(), clients_.latest_writer());
     history_.flush();
     if (plan_.on_progress) plan_.on_progress(clients_.now_ns(), history_.operation_count());
@@ -158,7 +159,7 @@ class Recorder {
     const std::int64_t quiet_until = clients_.now_ns() + plan_.quiet_period.count();
     while (clients_.now_ns() < quiet_until && is_worth_waiting()) turn(nullptr);
     FinalReadSource reads(*generator_, work_.take_expected(), plan_.clients, plan_.settle,
-                    plan_.marks_final_reads, clients_.now_ns());
+                          plan_.marks_final_reads, clients_.now_ns());
     while (!reads.unfinished().empty() && is_worth_waiting() &&
            clients_.now_ns() - reads.last_progress_ns() < kFinalReadTimeout.count()) {
       turn(&reads);

@@ -22,7 +22,7 @@
 #include "tools/record/driver_client.hpp"
 #include "tools/record/fault_injector.hpp"
 #include "tools/record/working_clients.hpp"
-#include "tools/run/workloads/workload_row.hpp"
+#include "tools/workload/workload_spec.hpp"
 
 namespace ordeal::tools {
 
@@ -40,7 +40,7 @@ struct RecordingPlan {
   sim::Duration quiet_period{};    ///< between the last operation and the final reads
   sim::Duration settle{};          ///< see FinalReadSource
   bool marks_final_reads = false;  ///< for checkers of eventual consistency
-  std::string file;  ///< path of the history file
+  std::string file;                ///< path of the history file
   std::uint64_t seed = 1;
   /// Progress callback, called several times a second with the elapsed time and operation count.
   std::function<void(std::int64_t time_ns, std::uint64_t operations)> on_progress;
@@ -50,13 +50,13 @@ struct Recording {
   std::string error;  ///< set if the recording failed and is unusable
   std::uint64_t operations = 0;
   checkers::HistoryFile history;  ///< the file's parsed contents
-  UnavailablePeriod silence;  ///< longest outage before the final reads
-  int signal = 0;  ///< the signal that interrupted it, or 0
+  UnavailablePeriod silence;      ///< longest outage before the final reads
+  int signal = 0;                 ///< the signal that interrupted it, or 0
   /// counts of the first few unrecognized responses
   std::map<std::string, std::uint64_t> oddities;
-  std::vector<std::string> stderr_lines;  ///< the last lines of the programs' stderr
-  std::vector<std::string> fault_failures;        ///< see FaultInjector::failures()
-  bool is_server_lost = false;                    ///< it did not come back after the fault
+  std::vector<std::string> stderr_lines;    ///< the last lines of the programs' stderr
+  std::vector<std::string> fault_failures;  ///< see FaultInjector::failures()
+  bool is_server_lost = false;              ///< it did not come back after the fault
   std::vector<std::string> warnings;
   std::uint64_t retried = 0;  ///< operations that were sent more than once
   std::uint64_t unread = 0;   ///< final reads that were not completed

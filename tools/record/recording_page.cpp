@@ -4,10 +4,10 @@
 #include <optional>
 #include <span>
 
-#include "tools/record/harm.hpp"
-#include "tools/record/worth.hpp"
-#include "tools/report/numbers.hpp"
-#include "tools/report/style.hpp"
+#include "tools/record/anomaly_counts.hpp"
+#include "tools/record/recording_quality.hpp"
+#include "tools/support/numbers.hpp"
+#include "tools/support/style.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -53,22 +53,22 @@ std::string recording_text(const checkers::HistoryFile& file, const UnavailableP
   }
   const LostWrites lost_writes = count_lost_writes(history);
   if (!lost_writes.lost.empty()) {
-    text +=
-        hanging("  lost    ", grouped(lost_writes.lost.size()) + " of " +
-                                  grouped(lost_writes.acknowledged.size()) + " that were acknowledged, " +
-                                  when_text(file, lost_writes.lost, &checkers::Operation::completed_ns));
+    text += hanging("  lost    ",
+                    grouped(lost_writes.lost.size()) + " of " +
+                        grouped(lost_writes.acknowledged.size()) + " that were acknowledged, " +
+                        when_text(file, lost_writes.lost, &checkers::Operation::completed_ns));
   }
   if (!lost_writes.stale.empty()) {
-    text +=
-        hanging("  stale   ", counted(lost_writes.stale.size(), "read") + " of values that were up to " +
-                                  wall_text(lost_writes.stale_for_ns) + " old, " +
-                                  when_text(file, lost_writes.stale, &checkers::Operation::invoked_ns));
+    text += hanging("  stale   ",
+                    counted(lost_writes.stale.size(), "read") + " of values that were up to " +
+                        wall_text(lost_writes.stale_for_ns) + " old, " +
+                        when_text(file, lost_writes.stale, &checkers::Operation::invoked_ns));
   }
   return text;
 }
 
 std::vector<std::string> lost_writes_by_timeout(const History& history, std::size_t clients,
-                                           std::size_t timeout_count) {
+                                                std::size_t timeout_count) {
   const LostWrites lost_writes = count_lost_writes(history);
   std::vector<std::string> texts;
   for (std::size_t client_timeout = 0; client_timeout < timeout_count; ++client_timeout) {
@@ -81,7 +81,8 @@ std::vector<std::string> lost_writes_by_timeout(const History& history, std::siz
     };
     const std::uint64_t lost = count(lost_writes.lost);
     const std::uint64_t stale = count(lost_writes.stale);
-    texts.push_back(lost > 0 ? grouped(lost) + " of " + grouped(count(lost_writes.acknowledged)) + " lost"
+    texts.push_back(lost > 0 ? grouped(lost) + " of " + grouped(count(lost_writes.acknowledged)) +
+                                   " lost"
                     : stale > 0 ? counted(stale, "stale read")
                                 : "none lost");
   }
@@ -91,7 +92,8 @@ std::vector<std::string> lost_writes_by_timeout(const History& history, std::siz
 std::string sweep_table(const std::vector<HeldFault>& rows,
                         const std::vector<std::string>& timeout_count) {
   std::vector<std::vector<std::string>> table = {{"held"}};
-  for (const std::string& client_timeout : timeout_count) table[0].push_back("patient for " + client_timeout);
+  for (const std::string& client_timeout : timeout_count)
+    table[0].push_back("patient for " + client_timeout);
   for (const char* title : {"operations", "silence", "verdict"}) table[0].emplace_back(title);
   for (const HeldFault& row : rows) {
     std::vector<std::string>& cells = table.emplace_back(std::vector<std::string>{row.hold});

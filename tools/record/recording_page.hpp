@@ -17,7 +17,7 @@ std::string recording_text(const checkers::HistoryFile& file, const UnavailableP
 
 /// One recording in a sweep over fault durations.
 struct HeldFault {
-  std::string hold;  ///< fault duration, e.g. "3s"
+  std::string hold;     ///< fault duration, e.g. "3s"
   std::string verdict;  ///< e.g. "invalid  SET001 lost element"
   std::uint64_t operations = 0;
   UnavailablePeriod silence;
@@ -27,11 +27,11 @@ struct HeldFault {
 
 /// Summarizes lost writes or stale reads for each group of clients that share a timeout. `clients`
 /// is the total number of clients and `timeout_count` is the number of timeouts.
-std::vector<std::string> lost_writes_by_timeout(const checkers::History& history, std::size_t clients,
-                                           std::size_t timeout_count);
+std::vector<std::string> lost_writes_by_timeout(const checkers::History& history,
+                                                std::size_t clients, std::size_t timeout_count);
 
-/// Formats a sweep as a table with one row per recording. `timeout_count` holds the timeouts as text,
-/// e.g. "1s" and "10s".
+/// Formats a sweep as a table with one row per recording. `timeout_count` holds the timeouts as
+/// text, e.g. "1s" and "10s".
 std::string sweep_table(const std::vector<HeldFault>& rows,
                         const std::vector<std::string>& timeout_count);
 

@@ -8,7 +8,7 @@
 #include <optional>
 #include <string>
 
-#include "protocols/common/operation.hpp"
+#include "protocols/api/operation.hpp"
 #include "tools/record/live_history.hpp"
 
 namespace ordeal::tools {
@@ -30,8 +30,8 @@ class SystemClient {
   virtual std::optional<protocols::Outcome> answer(const PendingOperation* asked) = 0;
 };
 
-/// Starts a client for a process: `client` counts from 0 and stays, `incarnation` counts from 0 how often
-/// it was started again. Null, with the reason in `error`, where none can be started.
+/// Starts a client for a process: `client` counts from 0 and stays, `incarnation` counts from 0 how
+/// often it was started again. Null, with the reason in `error`, where none can be started.
 using StartClient = std::function<std::unique_ptr<SystemClient>(
     std::size_t client, std::size_t incarnation, std::string& error)>;
 

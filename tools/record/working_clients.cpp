@@ -6,8 +6,8 @@
 #include <chrono>
 #include <utility>
 
-#include "tools/drivers/driver.hpp"
 #include "tools/record/client_program.hpp"
+#include "tools/record/drivers/driver.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -16,9 +16,9 @@ using protocols::Ending;
 using protocols::Outcome;
 
 constexpr std::int64_t kMs = 1'000'000;
-constexpr std::int64_t kLookEvery = 2 * kMs;  // interval for checking timeouts and backoff
-constexpr std::int64_t kStartMax = 60'000 * kMs;  // initial allowance for client startup
-constexpr std::int64_t kRestMax = 100 * kMs;  // maximum backoff
+constexpr std::int64_t kLookEvery = 2 * kMs;        // interval for checking timeouts and backoff
+constexpr std::int64_t kStartMax = 60'000 * kMs;    // initial allowance for client startup
+constexpr std::int64_t kRestMax = 100 * kMs;        // maximum backoff
 constexpr std::int64_t kRetryPauseMin = 100 * kMs;  // doubles up to four times
 
 std::int64_t steady_ns() {
@@ -79,7 +79,8 @@ void WorkingClients::ask(std::size_t index, OperationSource& operation_source) {
   if (!operation || !start(index)) return;
   client.since_ns = now_ns();
   client.retries = 0;
-  client.asked = history_.invoke(client.since_ns, client.process, *operation, operation_source.role());
+  client.asked =
+      history_.invoke(client.since_ns, client.process, *operation, operation_source.role());
   client.system->invoke(*client.asked);
 }
 
@@ -104,7 +105,8 @@ void WorkingClients::listen(std::size_t index, OperationSource* operation_source
 
 // Schedules a retry or concludes the operation. After an attempt with an unknown outcome, only
 // success is definite: the earlier attempt may take effect although a later one fails.
-void WorkingClients::end_attempt(std::size_t index, Outcome outcome, OperationSource* operation_source) {
+void WorkingClients::end_attempt(std::size_t index, Outcome outcome,
+                                 OperationSource* operation_source) {
   Client& client = clients_[index];
   const bool is_served = outcome.ending == Ending::ok || outcome.is_refusal;
   disturbance_.unserved += !is_served;
@@ -122,7 +124,8 @@ void WorkingClients::end_attempt(std::size_t index, Outcome outcome, OperationSo
 
 // Records the outcome. After an unsuccessful operation the client backs off exponentially, so that
 // it does not retry 100,000 times a second.
-void WorkingClients::conclude(std::size_t index, const Outcome& outcome, OperationSource* operation_source) {
+void WorkingClients::conclude(std::size_t index, const Outcome& outcome,
+                              OperationSource* operation_source) {
   Client& client = clients_[index];
   const PendingOperation asked = std::move(*client.asked);
   client.asked.reset();

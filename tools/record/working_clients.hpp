@@ -12,7 +12,7 @@
 
 #include "sim/core/time.hpp"
 #include "tools/record/live_history.hpp"
-#include "tools/record/questions.hpp"
+#include "tools/record/operation_source.hpp"
 #include "tools/record/system_client.hpp"
 
 namespace ordeal::tools {
@@ -31,8 +31,9 @@ struct Disturbance {
 
 class WorkingClients {
  public:
-  /// `client_timeout`: the clients have them in turn. `retries`: how often an operation with an unknown
-  /// outcome is sent again, with the same id. All attempts are one operation of the history.
+  /// `client_timeout`: the clients have them in turn. `retries`: how often an operation with an
+  /// unknown outcome is sent again, with the same id. All attempts are one operation of the
+  /// history.
   WorkingClients(StartClient start, std::size_t count, std::vector<sim::Duration> client_timeout,
                  int retries, LiveHistory& history);
 
@@ -78,16 +79,18 @@ class WorkingClients {
     int retries = 0;            // of `asked`
     std::int64_t since_ns = 0;  // of the current attempt
     std::int64_t rests_until_ns = 0;
-    int in_vain = 0;  // consecutive unsuccessful operations
+    int in_vain = 0;     // consecutive unsuccessful operations
     bool is_new = true;  // no definite response since its last start
     bool has_answered = false;
   };
 
   void ask(std::size_t index, OperationSource& operation_source);
   bool start(std::size_t index);
-  void end_attempt(std::size_t index, protocols::Outcome outcome, OperationSource* operation_source);
+  void end_attempt(std::size_t index, protocols::Outcome outcome,
+                   OperationSource* operation_source);
   void listen(std::size_t index, OperationSource* operation_source);
-  void conclude(std::size_t index, const protocols::Outcome& outcome, OperationSource* operation_source);
+  void conclude(std::size_t index, const protocols::Outcome& outcome,
+                OperationSource* operation_source);
   void look_after(std::size_t index, OperationSource* operation_source);
   void renew(Client& client);
   std::int64_t client_timeout_ns(std::size_t index) const;

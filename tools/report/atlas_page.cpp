@@ -5,9 +5,9 @@
 #include <string_view>
 #include <vector>
 
-#include "checkers/atlas.hpp"
-#include "checkers/checker_names.hpp"
-#include "checkers/lattice.hpp"
+#include "checkers/registry/atlas.hpp"
+#include "checkers/registry/checker_names.hpp"
+#include "checkers/transactions/lattice.hpp"
 #include "tools/report/lanes_text.hpp"
 #include "tools/report/model_difference.hpp"
 #include "tools/scenario/fields.hpp"

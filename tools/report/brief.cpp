@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <vector>
 
-#include "tools/report/numbers.hpp"
-#include "tools/report/small_run_text.hpp"
+#include "tools/report/counterexample_text.hpp"
+#include "tools/support/numbers.hpp"
 
 namespace ordeal::tools {
 namespace {

@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "tools/report/run_record.hpp"
+#include "tools/run/run_record.hpp"
 #include "tools/scenario/scenario.hpp"
 
 namespace ordeal::tools {

@@ -23,7 +23,8 @@ RunningClocks::RunningClocks(std::size_t processes)
     : now_(processes, {0, std::vector<std::uint32_t>(processes, 0)}) {}
 
 const RunningClocks::VisibilityRule* RunningClocks::pass(std::uint64_t index,
-                                                    const sim::TraceEvent& event, bool counts) {
+                                                         const sim::TraceEvent& event,
+                                                         bool counts) {
   if (!is_of_process(event)) return nullptr;
   VisibilityRule& mine = now_[event.node.value];
   if (event.kind == sim::EventKind::deliver) {

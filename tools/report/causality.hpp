@@ -37,7 +37,7 @@ class RunningClocks {
   const VisibilityRule* pass(std::uint64_t index, const sim::TraceEvent& event, bool counts);
 
  private:
-  std::vector<VisibilityRule> now_;  // Indexed by process.
+  std::vector<VisibilityRule> now_;                         // Indexed by process.
   std::unordered_map<std::uint64_t, VisibilityRule> sent_;  // Keyed by the send event's index.
 };
 

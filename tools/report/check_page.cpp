@@ -4,11 +4,11 @@
 #include <nlohmann/json.hpp>
 
 #include "checkers/history/describe.hpp"
-#include "tools/report/certificate_text.hpp"
 #include "tools/report/exhaustion_text.hpp"
 #include "tools/report/lattice_text.hpp"
-#include "tools/report/numbers.hpp"
 #include "tools/report/witness_table.hpp"
+#include "tools/run/certificate_text.hpp"
+#include "tools/support/numbers.hpp"
 
 namespace ordeal::tools {
 namespace {

@@ -3,11 +3,11 @@
 
 #include <string>
 
-#include "checkers/certify.hpp"
+#include "checkers/core/verdict.hpp"
 #include "checkers/history/history.hpp"
-#include "checkers/verdict.hpp"
-#include "tools/report/run_record.hpp"
-#include "tools/report/style.hpp"
+#include "checkers/registry/certify.hpp"
+#include "tools/run/run_record.hpp"
+#include "tools/support/style.hpp"
 
 namespace ordeal::tools {
 

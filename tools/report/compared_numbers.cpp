@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <optional>
 
-#include "tools/report/numbers.hpp"
+#include "tools/support/numbers.hpp"
 
 namespace ordeal::tools {
 namespace {

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "tools/report/numbers.hpp"
+#include "tools/support/numbers.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -57,11 +57,14 @@ std::string numbers_text(const std::string& title, const std::vector<ComparedNum
   return text;
 }
 
-std::string describe_divergence(const std::optional<Divergence>& found_divergence, std::uint64_t events) {
-  if (!found_divergence) return "\n  The runs are the same, event by event: " + grouped(events) + ".\n";
+std::string describe_divergence(const std::optional<Divergence>& found_divergence,
+                                std::uint64_t events) {
+  if (!found_divergence)
+    return "\n  The runs are the same, event by event: " + grouped(events) + ".\n";
   std::string text = "\n  The runs part at event " + grouped(found_divergence->event) + ":\n";
   if (!found_divergence->before.empty()) text += events_of("both  ", found_divergence->before);
-  text += events_of("A     ", found_divergence->after[0]) + events_of("B     ", found_divergence->after[1]);
+  text += events_of("A     ", found_divergence->after[0]) +
+          events_of("B     ", found_divergence->after[1]);
   if (found_divergence->nodes.empty()) return text;
   text += "\n  How the nodes stood until then, in both:\n";
   return text + events_of("", found_divergence->nodes);

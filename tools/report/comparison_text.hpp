@@ -7,9 +7,9 @@
 #include <vector>
 
 #include "tools/report/compared_numbers.hpp"
-#include "tools/report/style.hpp"
 #include "tools/scenario/difference.hpp"
-#include "tools/search/parting.hpp"
+#include "tools/search/trace_divergence.hpp"
+#include "tools/support/style.hpp"
 
 namespace ordeal::tools {
 
@@ -22,6 +22,7 @@ std::string numbers_text(const std::string& title, const std::vector<ComparedNum
 
 /// Returns the events around the first divergence of two traces, and the node states just before
 /// it. If `found_divergence` is empty, reports that all `events` events are identical.
-std::string describe_divergence(const std::optional<Divergence>& found_divergence, std::uint64_t events);
+std::string describe_divergence(const std::optional<Divergence>& found_divergence,
+                                std::uint64_t events);
 
 }  // namespace ordeal::tools

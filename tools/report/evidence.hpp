@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "tools/report/run_record.hpp"
+#include "tools/run/run_record.hpp"
 
 namespace ordeal::tools {
 

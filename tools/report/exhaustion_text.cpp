@@ -1,6 +1,6 @@
 #include "tools/report/exhaustion_text.hpp"
 
-#include "tools/report/numbers.hpp"
+#include "tools/support/numbers.hpp"
 
 namespace ordeal::tools {
 

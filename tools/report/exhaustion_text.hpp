@@ -4,7 +4,7 @@
 
 #include <string>
 
-#include "checkers/verdict.hpp"
+#include "checkers/core/verdict.hpp"
 
 namespace ordeal::tools {
 

@@ -1,10 +1,10 @@
 #include <filesystem>
 #include <numeric>
 
-#include "tools/picture/markup.hpp"
-#include "tools/report/numbers.hpp"
-#include "tools/report/printable.hpp"
 #include "tools/report/test_case.hpp"
+#include "tools/support/markup.hpp"
+#include "tools/support/numbers.hpp"
+#include "tools/support/printable.hpp"
 
 namespace ordeal::tools {
 namespace {

@@ -1,7 +1,7 @@
 #include <algorithm>
 
-#include "tools/picture/markup.hpp"
 #include "tools/report/test_case.hpp"
+#include "tools/support/markup.hpp"
 
 namespace ordeal::tools {
 namespace {

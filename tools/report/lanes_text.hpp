@@ -4,7 +4,7 @@
 #include <string>
 
 #include "checkers/history/history.hpp"
-#include "tools/report/style.hpp"
+#include "tools/support/style.hpp"
 
 namespace ordeal::tools {
 

@@ -3,8 +3,8 @@
 #include <nlohmann/json.hpp>
 #include <vector>
 
-#include "tools/report/style.hpp"
 #include "tools/scenario/fields.hpp"
+#include "tools/support/style.hpp"
 
 namespace ordeal::tools {
 namespace {

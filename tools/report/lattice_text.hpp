@@ -3,8 +3,8 @@
 
 #include <string>
 
-#include "checkers/verdict.hpp"
-#include "tools/report/run_record.hpp"
+#include "checkers/core/verdict.hpp"
+#include "tools/run/run_record.hpp"
 
 namespace ordeal::tools {
 

@@ -2,8 +2,8 @@
 
 #include <nlohmann/json.hpp>
 
-#include "checkers/atlas.hpp"
-#include "checkers/lattice.hpp"
+#include "checkers/registry/atlas.hpp"
+#include "checkers/transactions/lattice.hpp"
 #include "tools/report/lanes_text.hpp"
 
 namespace ordeal::tools {

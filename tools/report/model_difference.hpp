@@ -5,8 +5,8 @@
 #include <string>
 #include <string_view>
 
-#include "tools/report/run_record.hpp"
-#include "tools/report/style.hpp"
+#include "tools/run/run_record.hpp"
+#include "tools/support/style.hpp"
 
 namespace ordeal::tools {
 

@@ -4,9 +4,9 @@
 
 #include "tools/report/exhaustion_text.hpp"
 #include "tools/report/lattice_text.hpp"
-#include "tools/report/numbers.hpp"
 #include "tools/report/story.hpp"
 #include "tools/report/witness_table.hpp"
+#include "tools/support/numbers.hpp"
 
 namespace ordeal::tools {
 namespace {

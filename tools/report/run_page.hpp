@@ -6,9 +6,9 @@
 #include <string>
 #include <vector>
 
-#include "tools/report/run_record.hpp"
-#include "tools/report/style.hpp"
 #include "tools/run/run.hpp"
+#include "tools/run/run_record.hpp"
+#include "tools/support/style.hpp"
 
 namespace ordeal::tools {
 
@@ -23,7 +23,7 @@ struct RunReportInput {
   const Style& style;
   const Scenario& scenario;
   const RunResult& result;
-  const RunRecord& record;  ///< Record of `result`, with wall-clock time set.
+  const RunRecord& record;                      ///< Record of `result`, with wall-clock time set.
   const std::vector<FaultAttribution>& blames;  ///< Empty if fault necessity was not analyzed.
   const std::vector<NextCommand>& commands;
   std::string small;  ///< Description of the minimal counterexample; may be empty.

@@ -5,8 +5,8 @@
 #include <utility>
 
 #include "sim/faults/registry.hpp"
-#include "tools/report/numbers.hpp"
-#include "tools/report/operation_cells.hpp"
+#include "tools/run/operation_cells.hpp"
+#include "tools/support/numbers.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -44,7 +44,8 @@ std::string fault_words(const sim::FaultRecord& fault) {
   return text + ", " + heal_verb_of(fault.kind) + ' ' + clock_text(*fault.ended);
 }
 
-std::string fault_line(const Style& style, const sim::FaultRecord& fault, const FaultAttribution* blame) {
+std::string fault_line(const Style& style, const sim::FaultRecord& fault,
+                       const FaultAttribution* blame) {
   constexpr std::size_t kNeedColumns = 12;
   const std::string text = fault_words(fault);
   if (blame == nullptr) return hanging(time_cell(fault.began), text);
@@ -61,9 +62,10 @@ std::string fault_line(const Style& style, const sim::FaultRecord& fault, const 
   return out;
 }
 
-const FaultAttribution* blame_of(const std::vector<FaultAttribution>& blames, const std::string& id) {
-  const auto blame =
-      std::find_if(blames.begin(), blames.end(), [&](const FaultAttribution& each) { return each.id == id; });
+const FaultAttribution* blame_of(const std::vector<FaultAttribution>& blames,
+                                 const std::string& id) {
+  const auto blame = std::find_if(blames.begin(), blames.end(),
+                                  [&](const FaultAttribution& each) { return each.id == id; });
   return blame == blames.end() ? nullptr : &*blame;
 }
 
@@ -101,7 +103,8 @@ bool holds_at(const std::vector<RoleChange>& roles, std::size_t index, sim::Time
 
 // Returns the indices of the role changes worth printing: roles (such as leader) still held when
 // the window opened, and all changes within the window. Changes to the initial role are omitted.
-std::vector<std::size_t> relevant_roles(const std::vector<RoleChange>& roles, const Window& window) {
+std::vector<std::size_t> relevant_roles(const std::vector<RoleChange>& roles,
+                                        const Window& window) {
   std::vector<std::size_t> telling;
   for (std::size_t i = 0; i < roles.size() && roles[i].time <= window.end; ++i) {
     if (roles[i].role == roles.front().role) continue;

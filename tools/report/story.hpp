@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
-#include "tools/report/style.hpp"
 #include "tools/run/run.hpp"
+#include "tools/support/style.hpp"
 
 namespace ordeal::tools {
 

@@ -9,8 +9,8 @@
 
 #include "sim/core/hash.hpp"
 #include "sim/trace/trace.hpp"
-#include "tools/report/numbers.hpp"
 #include "tools/report/run_page.hpp"
+#include "tools/support/numbers.hpp"
 
 namespace ordeal::tools {
 namespace {

@@ -9,19 +9,13 @@
 #include <vector>
 
 #include "tools/report/evidence.hpp"
-#include "tools/report/run_record.hpp"
-#include "tools/report/style.hpp"
+#include "tools/run/run_record.hpp"
+#include "tools/support/style.hpp"
 
 namespace ordeal::tools {
 
 /// Returns "seed 17" or "seeds 1..200".
 std::string seeds_text(SeedRange seeds);
-
-/// Returns the number of seeds in the range, or UINT64_MAX for the range of all 2^64 seeds.
-inline std::uint64_t seed_count(SeedRange seeds) {
-  const std::uint64_t span = seeds.last - seeds.first;
-  return span == UINT64_MAX ? span : span + 1;
-}
 
 /// Counts the verdicts of a sweep and groups its failures.
 class Tally {
@@ -97,8 +91,8 @@ class Tally {
   std::string text(const Style& style, std::int64_t wall_ns, bool interrupted) const;
   /// Returns the statistical note printed below the summary. If all seeds passed, it gives an upper
   /// bound on the failure rate and the gaps in coverage. If some failed, it gives the number of
-  /// passing seeds needed to confirm a fix. `failpoints` lists the protocol's failpoints. Returns an
-  /// empty string for a search.
+  /// passing seeds needed to confirm a fix. `failpoints` lists the protocol's failpoints. Returns
+  /// an empty string for a search.
   std::string worth_text(const std::vector<std::string>& failpoints) const;
   /// Adds the data behind `worth_text()` to `json`.
   void add_worth(const std::vector<std::string>& failpoints, Json& json) const;

@@ -4,8 +4,8 @@
 
 #include "tools/report/causality.hpp"
 #include "tools/report/event_line.hpp"
-#include "tools/report/numbers.hpp"
-#include "tools/report/style.hpp"
+#include "tools/support/numbers.hpp"
+#include "tools/support/style.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -32,7 +32,8 @@ class TracePage {
                    [&](const sim::TraceEvent& event) { return is_requested_kind(event.kind); }) {}
 
   std::string text() const {
-    if (requested_.between) return between_text(requested_.between->first, requested_.between->second);
+    if (requested_.between)
+      return between_text(requested_.between->first, requested_.between->second);
     if (requested_.history) return history_text(*requested_.history);
     if (requested_.is_json) return json_lines();
     return legend() + events_text();
@@ -44,10 +45,12 @@ class TracePage {
   }
   bool is_shown(std::uint64_t index) const {
     const sim::TraceEvent& event = result_.events[index - 1];
-    if (index < requested_.first || index > requested_.last || !is_requested_kind(event.kind)) return false;
+    if (index < requested_.first || index > requested_.last || !is_requested_kind(event.kind))
+      return false;
     if (event.time < requested_.from || event.time > requested_.to) return false;
     if (requested_.nodes.empty()) return true;
-    return event.node != sim::kNoNode && has(requested_.nodes, result_.node_names[event.node.value]);
+    return event.node != sim::kNoNode &&
+           has(requested_.nodes, result_.node_names[event.node.value]);
   }
 
   std::string legend() const {

@@ -14,10 +14,10 @@ namespace ordeal::tools {
 
 /// Filters and output options for `trace_page()`.
 struct TraceViewOptions {
-  bool is_causal = false;  ///< Show Lamport timestamps and vector clocks.
+  bool is_causal = false;             ///< Show Lamport timestamps and vector clocks.
   std::vector<sim::EventKind> kinds;  ///< Empty selects all kinds.
-  std::vector<std::string> nodes;  ///< Empty selects all, even events without a node.
-  std::uint64_t first = 1;  ///< Inclusive range of event indices.
+  std::vector<std::string> nodes;     ///< Empty selects all, even events without a node.
+  std::uint64_t first = 1;            ///< Inclusive range of event indices.
   std::uint64_t last = ~std::uint64_t{0};
   sim::Time from{};  ///< Events outside [from, to] are omitted.
   sim::Time to = sim::kEndOfTime;

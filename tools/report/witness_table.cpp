@@ -5,16 +5,16 @@
 #include <tuple>
 #include <vector>
 
-#include "tools/report/numbers.hpp"
-#include "tools/report/operation_cells.hpp"
+#include "tools/run/operation_cells.hpp"
+#include "tools/support/numbers.hpp"
 
 namespace ordeal::tools {
 namespace {
 
 constexpr std::size_t kRowsMax = 16;  // Longer tables omit rows from the middle.
 constexpr std::size_t kIndent = 6;
-constexpr std::size_t kMarkColumns = 12;  // Width of the "impossible" marker.
-constexpr std::size_t kPartsIndent = 10;  // Indent of a transaction's micro-operations.
+constexpr std::size_t kMarkColumns = 12;      // Width of the "impossible" marker.
+constexpr std::size_t kPartsIndent = 10;      // Indent of a transaction's micro-operations.
 constexpr std::size_t kPartColumnsMax = 540;  // Their total width, over all lines.
 using Row = OperationCells;
 constexpr std::size_t kColumnCount = std::tuple_size_v<Row>;

@@ -4,9 +4,9 @@
 
 #include <string>
 
+#include "checkers/core/verdict.hpp"
 #include "checkers/history/history.hpp"
-#include "checkers/verdict.hpp"
-#include "tools/report/style.hpp"
+#include "tools/support/style.hpp"
 
 namespace ordeal::tools {
 

@@ -29,10 +29,10 @@ sim::Duration client_timeout_of(const std::vector<Waiting>& waits) {
   return std::max(kSettleTimeout, 3 * *median);
 }
 
-// Returns the gaps between responses that exceed `client_timeout`, in chronological order. The first gap
-// begins at the end of cluster startup and is included whatever its length.
+// Returns the gaps between responses that exceed `client_timeout`, in chronological order. The
+// first gap begins at the end of cluster startup and is included whatever its length.
 std::vector<UnavailablePeriod> silences_of(const std::vector<Waiting>& waits, sim::Time end,
-                                 sim::Duration client_timeout) {
+                                           sim::Duration client_timeout) {
   std::vector<sim::Time> answers;
   for (const Waiting& wait : waits) {
     if (wait.is_served && wait.ended < end) answers.push_back(wait.ended);
@@ -57,11 +57,14 @@ std::optional<Outage> Availability::longest() const {
 
 Availability availability_of(const std::vector<Waiting>& waits, sim::Time end,
                              std::optional<sim::Duration> allowed) {
-  const sim::Duration client_timeout = std::min(client_timeout_of(waits), allowed.value_or(kLongestWait));
+  const sim::Duration client_timeout =
+      std::min(client_timeout_of(waits), allowed.value_or(kLongestWait));
   std::vector<UnavailablePeriod> silences = silences_of(waits, end, client_timeout);
   for (const Waiting& wait : waits) {
     if (wait.is_served && wait.ended - wait.began <= client_timeout) continue;
-    const auto is_over = [&](const UnavailablePeriod& silence) { return silence.ended <= wait.began; };
+    const auto is_over = [&](const UnavailablePeriod& silence) {
+      return silence.ended <= wait.began;
+    };
     auto silence = std::partition_point(silences.begin(), silences.end(), is_over);
     for (; silence != silences.end() && silence->began < wait.ended; ++silence) {
       const Outage part{std::max(wait.began, silence->began), std::min(wait.ended, silence->ended)};
@@ -72,7 +75,9 @@ Availability availability_of(const std::vector<Waiting>& waits, sim::Time end,
   // A wait that began before the outage ended extends the outage until that wait ends, even if the
   // client was eventually served.
   for (const Waiting& wait : waits) {
-    const auto is_over = [&](const UnavailablePeriod& silence) { return silence.ended < wait.ended; };
+    const auto is_over = [&](const UnavailablePeriod& silence) {
+      return silence.ended < wait.ended;
+    };
     const auto silence = std::partition_point(silences.begin(), silences.end(), is_over);
     if (silence == silences.end() || !silence->waited) continue;
     Outage& all = *silence->waited;

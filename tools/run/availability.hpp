@@ -35,7 +35,7 @@ struct Outage {
 /// The availability of one run. `measured` is the length of the run, excluding startup.
 struct Availability {
   sim::Duration measured{};
-  sim::Duration down{};  ///< total length of the outages
+  sim::Duration down{};         ///< total length of the outages
   std::vector<Outage> outages;  ///< in chronological order
   /// Returns the longest outage, or nullopt if there was none.
   std::optional<Outage> longest() const;

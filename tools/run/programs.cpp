@@ -11,7 +11,8 @@ protocols::Settings draw_settings(const Scenario& scenario, sim::Decisions& deci
   return settings;
 }
 
-std::deque<protocols::Cluster> add_nodes(const Scenario& scenario, const protocols::ProtocolSpec& spec,
+std::deque<protocols::Cluster> add_nodes(const Scenario& scenario,
+                                         const protocols::ProtocolSpec& spec,
                                          protocols::Cluster& cluster) {
   sim::World& world = cluster.world;
   cluster.settings = draw_settings(scenario, world.decisions());

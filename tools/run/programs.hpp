@@ -4,7 +4,7 @@
 
 #include <deque>
 
-#include "protocols/common/room.hpp"
+#include "protocols/api/protocol_spec.hpp"
 #include "tools/scenario/scenario.hpp"
 
 namespace ordeal::tools {

@@ -10,7 +10,7 @@
 
 #include "sim/faults/random_plan.hpp"
 #include "sim/world.hpp"
-#include "tools/run/judge.hpp"
+#include "tools/run/check_run.hpp"
 #include "tools/run/programs.hpp"
 #include "tools/run/script.hpp"
 #include "tools/run/workload.hpp"
@@ -373,8 +373,9 @@ bool meets(const Expectation& expectation, const RunResult& result) {
   });
 }
 
-std::vector<FaultAttribution> blame_faults(const Scenario& scenario, const protocols::ProtocolSpec& spec,
-                                const RunResult& result, const RunOptions& options) {
+std::vector<FaultAttribution> blame_faults(const Scenario& scenario,
+                                           const protocols::ProtocolSpec& spec,
+                                           const RunResult& result, const RunOptions& options) {
   std::vector<FaultAttribution> blames;
   const CheckResult* found = result.leading_check();
   if (found == nullptr || result.verdict != RunVerdict::violation) return blames;

@@ -12,10 +12,10 @@
 #include <string_view>
 #include <vector>
 
+#include "checkers/core/verdict.hpp"
 #include "checkers/history/history.hpp"
-#include "checkers/verdict.hpp"
-#include "protocols/common/property.hpp"
-#include "protocols/common/room.hpp"
+#include "protocols/api/property.hpp"
+#include "protocols/api/protocol_spec.hpp"
 #include "sim/core/decision.hpp"
 #include "sim/core/failure.hpp"
 #include "sim/core/stack_pool.hpp"
@@ -49,18 +49,18 @@ using OnEvent =
 
 /// How much of a run to execute and evaluate.
 enum class RunPart : std::uint8_t {
-  all,  ///< the entire run, with checks and verdict
-  trace,  ///< events and digest only, without checks
+  all,        ///< the entire run, with checks and verdict
+  trace,      ///< events and digest only, without checks
   beginning,  ///< like `trace`, but only the first quarter of the run
 };
 
 /// The inputs of a run other than the scenario, and the optional outputs to collect.
 struct RunOptions {
   std::uint64_t seed = 1;
-  sim::Overrides overrides;  ///< take precedence over the scenario's overrides
+  sim::Overrides overrides;               ///< take precedence over the scenario's overrides
   std::span<const std::uint8_t> answers;  ///< see sim::Decisions::answer_by()
   bool keep_events = false;               ///< fill RunResult::events
-  OnEvent on_event;  ///< called for every event during the run
+  OnEvent on_event;                       ///< called for every event during the run
   bool list_decisions = false;            ///< fill RunResult::decisions, plan and asked
   RunPart part = RunPart::all;
   sim::StackPool* stacks = nullptr;
@@ -73,13 +73,13 @@ struct RunOptions {
 struct CheckResult {
   Check check;
   RunVerdict verdict = RunVerdict::pass;
-  std::string name;              ///< "linearizable", "election-safety", "available"
-  std::string code;  ///< violation code: LIN001, PRP001, AVL001
-  std::string title;  ///< one-line reason, unless the check passed
-  std::string summary;  ///< shown on a pass: "3 keys", "98.1% >= 90%"
-  std::optional<Outage> outage;  ///< the longest outage; `available` only
-  std::string certificate;  ///< if requested: "certificate verified: ..."
-  std::optional<checkers::Report> report;  ///< set for checkers
+  std::string name;                             ///< "linearizable", "election-safety", "available"
+  std::string code;                             ///< violation code: LIN001, PRP001, AVL001
+  std::string title;                            ///< one-line reason, unless the check passed
+  std::string summary;                          ///< shown on a pass: "3 keys", "98.1% >= 90%"
+  std::optional<Outage> outage;                 ///< the longest outage; `available` only
+  std::string certificate;                      ///< if requested: "certificate verified: ..."
+  std::optional<checkers::Report> report;       ///< set for checkers
   std::optional<protocols::Property> property;  ///< set for properties
 };
 
@@ -109,7 +109,7 @@ struct RunResult {
   std::uint64_t operations = 0;
   std::uint64_t operations_ok = 0;
   std::uint64_t operations_stated = 0;  ///< ended with the result stated in the script
-  bool has_asked = false;  ///< true if any client issued a request
+  bool has_asked = false;               ///< true if any client issued a request
   bool has_final_reads = false;         ///< some client completed its final reads
   bool had_time_to_converge = true;     ///< see Properties::had_time_to_converge()
   std::vector<Waiting> waits;
@@ -121,20 +121,20 @@ struct RunResult {
   std::set<std::string> failpoints;  ///< failpoints that were reached
   std::vector<CheckResult> checks;
   std::vector<protocols::Property> properties;  ///< all properties, even unchecked ones
-  std::vector<protocols::Finding> findings;  ///< diagnostics from the protocol
-  std::string role_number;  ///< name of a role's number, e.g. "term"
+  std::vector<protocols::Finding> findings;     ///< diagnostics from the protocol
+  std::string role_number;                      ///< name of a role's number, e.g. "term"
   protocols::Determinism determinism = protocols::Determinism::full;
   std::vector<protocols::NodeLog> logs;
   std::optional<sim::Failure> failure;  ///< set if the run is broken
-  std::vector<std::string> warnings;  ///< "EVD001: ...", unmet `sometimes` properties
+  std::vector<std::string> warnings;    ///< "EVD001: ...", unmet `sometimes` properties
 
   std::vector<std::string> node_names;
   std::vector<sim::TraceEvent> events;  ///< only with `keep_events`
   /// causal chain of a property violation, most recent event first
   std::vector<sim::TraceEvent> causes;
   std::vector<sim::DecisionRecord> decisions;  ///< only with `list_decisions`
-  std::vector<sim::PlannedFault> plan;  ///< likewise; includes random faults
-  std::vector<Step> asked;  ///< likewise; the workload's requests
+  std::vector<sim::PlannedFault> plan;         ///< likewise; includes random faults
+  std::vector<Step> asked;                     ///< likewise; the workload's requests
   std::vector<std::string> unused_overrides;
   std::vector<sim::BadOverride> bad_overrides;
 
@@ -148,7 +148,8 @@ struct RunResult {
 class OngoingRun {
  public:
   /// Starts a run. The arguments are as for run_scenario() and must outlive this object.
-  OngoingRun(const Scenario& scenario, const protocols::ProtocolSpec& spec, const RunOptions& options);
+  OngoingRun(const Scenario& scenario, const protocols::ProtocolSpec& spec,
+             const RunOptions& options);
   OngoingRun(const OngoingRun&) = delete;
   OngoingRun& operator=(const OngoingRun&) = delete;
   ~OngoingRun();
@@ -187,7 +188,8 @@ struct FaultAttribution {
 };
 /// Repeats the run once per fault in `result`, each time without that fault, to find the faults
 /// that the violation needs. Returns an empty list if `result` is not a violation.
-std::vector<FaultAttribution> blame_faults(const Scenario& scenario, const protocols::ProtocolSpec& spec,
-                                const RunResult& result, const RunOptions& options);
+std::vector<FaultAttribution> blame_faults(const Scenario& scenario,
+                                           const protocols::ProtocolSpec& spec,
+                                           const RunResult& result, const RunOptions& options);
 
 }  // namespace ordeal::tools

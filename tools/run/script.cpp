@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "tools/run/recording.hpp"
+#include "tools/workload/recording.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -95,7 +95,8 @@ void Script::watch() {
                                            sim::NodeId to) { on_message(moment, type, from, to); });
   }
   if (failpoints) {
-    world_.watch_failpoints([this](std::string_view failpoint, sim::NodeId node) { on_failpoint(failpoint, node); });
+    world_.watch_failpoints(
+        [this](std::string_view failpoint, sim::NodeId node) { on_failpoint(failpoint, node); });
   }
   if (roles) {
     world_.watch_roles([this](sim::Node&) {
@@ -292,8 +293,7 @@ void Script::on_message(sim::MessagePhase moment, std::string_view type, sim::No
     poke();
     return;
   }
-  const UntilKind kind =
-      moment == sim::MessagePhase::sent ? UntilKind::sent : UntilKind::delivered;
+  const UntilKind kind = moment == sim::MessagePhase::sent ? UntilKind::sent : UntilKind::delivered;
   if (is_held || !is_until(step, kind)) return;
   if (!pattern_of(step->message).matches(type, from, to)) return;
   if (++progress_.seen == step->nth) poke();
@@ -303,7 +303,8 @@ void Script::on_message(sim::MessagePhase moment, std::string_view type, sim::No
 // runs before the code after the failpoint.
 void Script::on_failpoint(std::string_view failpoint, sim::NodeId node) {
   const Step* step = present();
-  if (!is_until(step, UntilKind::failpoint) || !progress_.is_begun || failpoint != step->name) return;
+  if (!is_until(step, UntilKind::failpoint) || !progress_.is_begun || failpoint != step->name)
+    return;
   if (!step->node.empty() && step->node != world_.node(node).name()) return;
   if (++progress_.seen == step->nth) go_on(true);
 }

@@ -11,7 +11,7 @@
 #include <string_view>
 #include <vector>
 
-#include "protocols/common/room.hpp"
+#include "protocols/api/protocol_spec.hpp"
 #include "sim/faults/plan.hpp"
 #include "sim/world.hpp"
 #include "tools/run/workload.hpp"
@@ -25,8 +25,8 @@ class Script {
   /// Adds the operator (admin client) node if a step needs it. `workload` is null for a protocol
   /// without clients.
   /// REQUIRES: the nodes and clients exist, and all arguments outlive the run.
-  Script(const protocols::Cluster& cluster, const protocols::ProtocolSpec& spec, const Scenario& scenario,
-         WorkloadDriver* workload, sim::FaultDriver& faults);
+  Script(const protocols::Cluster& cluster, const protocols::ProtocolSpec& spec,
+         const Scenario& scenario, WorkloadDriver* workload, sim::FaultDriver& faults);
   Script(const Script&) = delete;
   Script& operator=(const Script&) = delete;
 
@@ -47,10 +47,10 @@ class Script {
   /// The progress of the current step.
   struct Progress {
     bool is_begun = false;
-    bool is_asked = false;  // `perform`, `begin`: the request was issued
+    bool is_asked = false;      // `perform`, `begin`: the request was issued
     bool is_delivered = false;  // `deliver`: the message was released
-    std::uint64_t seen = 0;  // `until`: occurrences so far
-    sim::Time due{};  // `wait`: the end of the wait
+    std::uint64_t seen = 0;     // `until`: occurrences so far
+    sim::Time due{};            // `wait`: the end of the wait
   };
   struct Ended {
     protocols::Operation operation;
@@ -92,7 +92,7 @@ class Script {
   std::size_t next_ = 0;
   std::uint64_t cause_ = 0;  // cause of the current action, when outside a node's event
   Progress progress_;
-  std::vector<sim::NodeId> clients_;  // the client nodes
+  std::vector<sim::NodeId> clients_;    // the client nodes
   std::map<std::string, Ended> asked_;  // last operation, by client name
   std::uint64_t stated_ = 0;
   bool is_operating_ = false;

@@ -4,7 +4,7 @@
 #include <optional>
 #include <utility>
 
-#include "tools/run/recording.hpp"
+#include "tools/workload/recording.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -33,8 +33,8 @@ bool marks_final_reads(const Scenario& scenario) {
 
 }  // namespace
 
-WorkloadDriver::WorkloadDriver(const protocols::Cluster& cluster, const protocols::ProtocolSpec& spec,
-                               const Scenario& scenario)
+WorkloadDriver::WorkloadDriver(const protocols::Cluster& cluster,
+                               const protocols::ProtocolSpec& spec, const Scenario& scenario)
     : cluster_(cluster), spec_(spec), scenario_(scenario), world_(cluster.world) {
   const WorkloadSpec* row = find_workload(scenario.workload.kind);
   sim::require(row != nullptr, "a scenario's workload is a row of the table");

@@ -1,6 +1,6 @@
 #pragma once
 // Runs the clients and records their history. Each client node runs one logical process, which
-// issues one operation at a time. The operations come from a generator (tools/run/workloads/).
+// issues one operation at a time. The operations come from a generator (tools/workload/).
 
 #include <memory>
 #include <optional>
@@ -8,12 +8,12 @@
 #include <vector>
 
 #include "checkers/history/history.hpp"
-#include "protocols/common/client.hpp"
-#include "protocols/common/room.hpp"
+#include "protocols/api/client.hpp"
+#include "protocols/api/protocol_spec.hpp"
 #include "sim/world.hpp"
 #include "tools/run/availability.hpp"
-#include "tools/run/workloads/workload_row.hpp"
 #include "tools/scenario/scenario.hpp"
+#include "tools/workload/workload_spec.hpp"
 
 namespace ordeal::tools {
 
@@ -88,7 +88,7 @@ class WorkloadDriver {
     bool is_down = false;
     bool is_held_back = false;
     bool is_at_final_reads = false;
-    bool has_seen_opening = false;         // an operation of this session has succeeded
+    bool has_seen_opening = false;  // an operation of this session has succeeded
     // start of the pending operation; cleared if the node pauses or crashes
     std::optional<sim::Time> waits_since;
   };

@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "protocols/common/room.hpp"
+#include "protocols/api/protocol_spec.hpp"
 #include "tools/scenario/scenario.hpp"
 
 namespace ordeal::tools {

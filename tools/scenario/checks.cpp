@@ -1,10 +1,10 @@
 #include <algorithm>
 
-#include "checkers/codes.hpp"
-#include "checkers/registry.hpp"
-#include "tools/run/sample.hpp"
+#include "checkers/core/codes.hpp"
+#include "checkers/registry/registry.hpp"
 #include "tools/scenario/codes.hpp"
 #include "tools/scenario/reading.hpp"
+#include "tools/scenario/sample.hpp"
 #include "tools/scenario/values.hpp"
 
 namespace ordeal::tools {
@@ -55,7 +55,8 @@ bool has_clients(const ParseContext& reading) {
          (reading.spec == nullptr || static_cast<bool>(reading.spec->client));
 }
 
-void read_checker(ParseContext& reading, const std::string& name, const Value* options, Check& check) {
+void read_checker(ParseContext& reading, const std::string& name, const Value* options,
+                  Check& check) {
   check.kind = Check::Kind::checker;
   check.name = name;
   if (options == nullptr) return;

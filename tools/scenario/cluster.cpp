@@ -2,7 +2,7 @@
 #include <filesystem>
 #include <map>
 
-#include "tools/exec/room.hpp"
+#include "tools/exec/exec_protocol.hpp"
 #include "tools/scenario/codes.hpp"
 #include "tools/scenario/reading.hpp"
 #include "tools/scenario/values.hpp"

@@ -9,8 +9,8 @@
 namespace ordeal::tools {
 namespace {
 
-using protocols::CommandSpec;
 using protocols::CommandArgSpec;
+using protocols::CommandSpec;
 using Words = std::vector<std::string>;
 
 // Returns the command's descriptor, or null after reporting that the protocol has no such command.

@@ -4,9 +4,9 @@
 #include <string_view>
 #include <tuple>
 
-#include "tools/report/printable.hpp"
-#include "tools/report/style.hpp"
 #include "tools/scenario/source_text.hpp"
+#include "tools/support/printable.hpp"
+#include "tools/support/style.hpp"
 
 namespace ordeal::tools {
 namespace {

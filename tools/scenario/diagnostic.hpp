@@ -22,13 +22,13 @@ enum class Severity : std::uint8_t { error, warning };
 
 struct Diagnostic {
   Severity severity = Severity::error;
-  std::string code;  ///< a code from codes.hpp
-  std::string message;  ///< one line, without a trailing period
-  SourcePlace place;  ///< for an option, line is 0 and file is "--set a.b=c"
+  std::string code;         ///< a code from codes.hpp
+  std::string message;      ///< one line, without a trailing period
+  SourcePlace place;        ///< for an option, line is 0 and file is "--set a.b=c"
   std::string source_line;  ///< the entire line at `place`; not shown if empty
   int caret_length = 1;     ///< in characters
-  std::string suggestion;  ///< the "did you mean" replacement; may be empty
-  std::string help;  ///< describes valid input; may be empty
+  std::string suggestion;   ///< the "did you mean" replacement; may be empty
+  std::string help;         ///< describes valid input; may be empty
 };
 
 /// Sorts by line and column. Diagnostics without a position in the file come last.

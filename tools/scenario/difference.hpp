@@ -11,7 +11,7 @@ namespace ordeal::tools {
 /// A key whose value differs between scenarios `a` and `b`.
 struct ScenarioDifference {
   std::string path;  ///< in --set syntax: "nodes.settings.heartbeat", "faults.2.at"
-  std::string a;  ///< e.g. "50ms"; empty if the key is absent
+  std::string a;     ///< e.g. "50ms"; empty if the key is absent
   std::string b;
 };
 

@@ -7,7 +7,7 @@
 
 #include "tools/scenario/codes.hpp"
 #include "tools/scenario/tree_builder.hpp"
-#include "tools/scenario/whole_number.hpp"
+#include "tools/support/parse_integer.hpp"
 
 namespace ordeal::tools {
 namespace {

@@ -25,10 +25,10 @@ bool read_set_option(std::string_view text, SetOption& option);
 
 /// The source location of a key or value.
 struct Place {
-  int line = 0;  ///< 1-based; 0 if it came from a --set option
+  int line = 0;    ///< 1-based; 0 if it came from a --set option
   int column = 0;  ///< 1-based, in characters
   int length = 1;  ///< in characters
-  int set = -1;  ///< index of the --set option, or -1
+  int set = -1;    ///< index of the --set option, or -1
 };
 
 struct Key {
@@ -40,11 +40,11 @@ struct Key {
 struct Value {
   enum class Kind { null, scalar, list, map };
   Kind kind = Kind::null;
-  std::string text;  ///< a scalar's text; "null" or "~" for an explicit null
-  bool is_quoted = false;  ///< distinguishes the string "no" from the boolean no
+  std::string text;          ///< a scalar's text; "null" or "~" for an explicit null
+  bool is_quoted = false;    ///< distinguishes the string "no" from the boolean no
   bool is_reported = false;  ///< already reported as invalid; suppresses further errors
   Place place;
-  std::vector<Key> keys;  ///< maps only; the value of keys[i] is items[i]
+  std::vector<Key> keys;     ///< maps only; the value of keys[i] is items[i]
   std::vector<Value> items;  ///< list elements or map values
 
   bool is_scalar() const { return kind == Kind::scalar; }

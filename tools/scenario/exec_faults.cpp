@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <array>
 
-#include "tools/exec/room.hpp"
+#include "tools/exec/exec_protocol.hpp"
 #include "tools/scenario/codes.hpp"
 #include "tools/scenario/reading.hpp"
 

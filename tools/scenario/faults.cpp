@@ -3,8 +3,8 @@
 #include "sim/faults/registry.hpp"
 #include "tools/scenario/codes.hpp"
 #include "tools/scenario/reading.hpp"
-#include "tools/scenario/suggest.hpp"
 #include "tools/scenario/values.hpp"
+#include "tools/support/suggest.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -197,7 +197,8 @@ void read_written(ParseContext& reading, const Value& item, const std::string& k
 
 }  // namespace
 
-std::string read_fault_id(ParseContext& reading, const Fields& fields, const std::string& default_value) {
+std::string read_fault_id(ParseContext& reading, const Fields& fields,
+                          const std::string& default_value) {
   const Value* value = fields.find("id");
   if (value == nullptr) return default_value;
   const auto id = read_text(reading.document, *value, "the id of a fault");

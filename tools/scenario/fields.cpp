@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "tools/scenario/codes.hpp"
-#include "tools/scenario/suggest.hpp"
+#include "tools/support/suggest.hpp"
 
 namespace ordeal::tools {
 

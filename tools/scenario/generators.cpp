@@ -176,8 +176,8 @@ void read_each(ParseContext& reading, const Value& item, std::size_t position) {
   }
   if (id.empty() || !is_new_fault(reading, fields, id)) return;
   if (!kinds || !times || !pairs || !lasts || reading.spec == nullptr) return;
-  const Words failpoints = names_enabled_by(*reading.spec, fullest_settings(reading.scenario, *reading.spec),
-                                 reading.spec->failpoints);
+  const Words failpoints = names_enabled_by(
+      *reading.spec, fullest_settings(reading.scenario, *reading.spec), reading.spec->failpoints);
   if (failpoints.empty()) {
     document.error(codes::kNoSuchFailpoint, item.place, reading.spec->name + " has no marks",
                    "write {every: 1s..2s, random: [crash]}");

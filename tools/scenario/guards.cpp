@@ -45,7 +45,8 @@ std::optional<FailureCondition> read_failure_condition(ParseContext& reading, co
   if (failpoint == nullptr && property == nullptr) return read_fault_met(reading, item);
   const std::string word = failpoint != nullptr ? "mark" : "property";
   const Fields fields(reading.document, item, "a circumstance with a " + word, {word});
-  const auto name = failpoint != nullptr ? read_failpoint(reading, *failpoint) : read_property(reading, *property);
+  const auto name = failpoint != nullptr ? read_failpoint(reading, *failpoint)
+                                         : read_property(reading, *property);
   if (!name) return std::nullopt;
   return FailureCondition{failpoint != nullptr ? Kind::failpoint : Kind::property, *name, "", ""};
 }

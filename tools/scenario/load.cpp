@@ -9,14 +9,14 @@
 #include <utility>
 
 #include "sim/core/hash.hpp"
-#include "tools/exec/room.hpp"
-#include "tools/report/style.hpp"
+#include "tools/exec/exec_protocol.hpp"
 #include "tools/scenario/codes.hpp"
 #include "tools/scenario/find_scenario.hpp"
 #include "tools/scenario/print.hpp"
 #include "tools/scenario/reading.hpp"
 #include "tools/scenario/values.hpp"
 #include "tools/support/log.hpp"
+#include "tools/support/style.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -141,7 +141,8 @@ LoadedScenario load_scenario_text(const std::string& name, const std::string& te
   return finished(document, std::move(scenario));
 }
 
-LoadedScenario load_scenario(const std::string& name, const std::vector<protocols::ProtocolSpec>& specs,
+LoadedScenario load_scenario(const std::string& name,
+                             const std::vector<protocols::ProtocolSpec>& specs,
                              const std::vector<SetOption>& sets,
                              const std::vector<std::string>& folders) {
   const std::filesystem::path found = find_scenario(name, folders);

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "protocols/common/room.hpp"
+#include "protocols/api/protocol_spec.hpp"
 #include "tools/scenario/diagnostic.hpp"
 #include "tools/scenario/document.hpp"
 #include "tools/scenario/scenario.hpp"
@@ -18,15 +18,16 @@ namespace ordeal::tools {
 struct LoadedScenario {
   std::optional<Scenario> scenario;
   std::vector<Diagnostic> diagnostics;  ///< in file order; at most kDiagnosticsMax
-  std::size_t left_out = 0;  ///< diagnostics dropped beyond that limit
-  bool is_unreadable = false;  ///< the file is missing or cannot be read
+  std::size_t left_out = 0;             ///< diagnostics dropped beyond that limit
+  bool is_unreadable = false;           ///< the file is missing or cannot be read
 };
 
 inline constexpr std::size_t kDiagnosticsMax = 20;
 
 /// Loads the file that find_scenario() finds for `name` and applies the `--set` options in `sets`.
 /// `specs` lists the available protocols. "-" does not mean standard input.
-LoadedScenario load_scenario(const std::string& name, const std::vector<protocols::ProtocolSpec>& specs,
+LoadedScenario load_scenario(const std::string& name,
+                             const std::vector<protocols::ProtocolSpec>& specs,
                              const std::vector<SetOption>& sets = {},
                              const std::vector<std::string>& folders = {});
 

@@ -42,8 +42,8 @@ void report_no_such_machine(ParseContext& reading, const Place& place, const std
 }
 
 // Parses a name that must be in `listed_words`. Accepts any name if the protocol lists none.
-std::optional<std::string> read_listed(ParseContext& reading, const Value& value, std::string_view code,
-                                       const std::string& what,
+std::optional<std::string> read_listed(ParseContext& reading, const Value& value,
+                                       std::string_view code, const std::string& what,
                                        const std::vector<std::string>& listed_words) {
   const auto name = read_text(reading.document, value, "the name of a " + what);
   if (!name || reading.spec == nullptr || listed_words.empty()) return name;
@@ -67,8 +67,9 @@ std::optional<std::string> read_message_type(ParseContext& reading, const Value&
 }
 
 std::optional<std::string> read_failpoint(ParseContext& reading, const Value& value) {
-  return read_listed(reading, value, codes::kNoSuchFailpoint, "mark",
-                     reading.spec == nullptr ? std::vector<std::string>{} : reading.spec->failpoints);
+  return read_listed(
+      reading, value, codes::kNoSuchFailpoint, "mark",
+      reading.spec == nullptr ? std::vector<std::string>{} : reading.spec->failpoints);
 }
 
 std::vector<std::string> ParseContext::client_names() const {

@@ -3,12 +3,12 @@
 #include <algorithm>
 #include <sstream>
 
-#include "tools/run/workloads/workload_row.hpp"
 #include "tools/scenario/codes.hpp"
 #include "tools/scenario/reading.hpp"
-#include "tools/scenario/suggest.hpp"
 #include "tools/scenario/values.hpp"
-#include "tools/scenario/whole_number.hpp"
+#include "tools/support/parse_integer.hpp"
+#include "tools/support/suggest.hpp"
+#include "tools/workload/workload_spec.hpp"
 
 namespace ordeal::tools {
 namespace {

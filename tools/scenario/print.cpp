@@ -4,7 +4,7 @@
 
 #include "sim/faults/registry.hpp"
 #include "sim/faults/words.hpp"
-#include "tools/exec/room.hpp"
+#include "tools/exec/exec_protocol.hpp"
 #include "tools/scenario/fields.hpp"
 
 namespace ordeal::tools {
@@ -129,7 +129,8 @@ std::string beginning_text(const sim::PlannedFault& planned) {
   }
   return text + "count: " + std::to_string(planned.moment->count) +
          (planned.at ? ", after: " + at : "") +
-         (planned.trigger_timeout ? ", within: " + duration_text(*planned.trigger_timeout) : "") + "}";
+         (planned.trigger_timeout ? ", within: " + duration_text(*planned.trigger_timeout) : "") +
+         "}";
 }
 
 // Formats the kind-specific keys, e.g. ", crash: n1, disk: random, restart_after: 2s".
@@ -217,7 +218,8 @@ std::string guards_section(const Scenario& scenario) {
   const Guards& guards = *scenario.guards;
   std::string text = "guards:\n  breaks: " + guards.breaks + "\n";
   if (!guards.reached.empty()) text += "  reached:\n";
-  for (const FailureCondition& one : guards.reached) text += "    - " + failure_condition_text(one) + "\n";
+  for (const FailureCondition& one : guards.reached)
+    text += "    - " + failure_condition_text(one) + "\n";
   return text + "  runs: " + std::to_string(guards.runs) + "\n";
 }
 

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "protocols/common/room.hpp"
+#include "protocols/api/protocol_spec.hpp"
 #include "sim/faults/fault.hpp"
 #include "tools/scenario/document.hpp"
 #include "tools/scenario/fields.hpp"
@@ -21,7 +21,7 @@ struct ParseContext {
   const std::vector<protocols::ProtocolSpec>& specs;
   Scenario& scenario;
   const protocols::ProtocolSpec* spec = nullptr;  ///< null until the protocol is known
-  bool nodes_are_known = false;  ///< if false, node names cannot be validated
+  bool nodes_are_known = false;                   ///< if false, node names cannot be validated
   bool workload_is_given = false;
 
   /// Returns the names of the client nodes.
@@ -71,9 +71,10 @@ void read_faults(ParseContext& reading, const Value& value);
 std::optional<sim::PlannedFault> read_unplanned_fault(ParseContext& reading, const Value& item,
                                                       const std::string& kind,
                                                       std::size_t position);
-/// Returns the fault's `id` ("7", "split", "3/4"), which names its decisions, or `default_value` if none
-/// is given. Returns an empty string after reporting an error.
-std::string read_fault_id(ParseContext& reading, const Fields& fields, const std::string& default_value);
+/// Returns the fault's `id` ("7", "split", "3/4"), which names its decisions, or `default_value` if
+/// none is given. Returns an empty string after reporting an error.
+std::string read_fault_id(ParseContext& reading, const Fields& fields,
+                          const std::string& default_value);
 /// Returns true if `id` is unused. Otherwise reports an error and returns false.
 bool is_new_fault(ParseContext& reading, const Fields& fields, const std::string& id);
 

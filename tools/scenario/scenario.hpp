@@ -10,7 +10,7 @@
 #include <utility>
 #include <vector>
 
-#include "protocols/common/room.hpp"
+#include "protocols/api/protocol_spec.hpp"
 #include "sim/core/decision.hpp"
 #include "sim/core/distribution.hpp"
 #include "sim/disk/disk.hpp"
@@ -18,8 +18,8 @@
 #include "sim/faults/plan.hpp"
 #include "sim/faults/random_plan.hpp"
 #include "sim/net/network.hpp"
-#include "tools/run/workloads/workload_row.hpp"
 #include "tools/scenario/step.hpp"
+#include "tools/workload/workload_spec.hpp"
 
 namespace ordeal::tools {
 
@@ -33,8 +33,8 @@ struct Clients {
 struct Check {
   enum class Kind : std::uint8_t { checker, properties, property, available };
   Kind kind = Kind::checker;
-  std::string name;  ///< a checker ("linearizable") or a property
-  std::string model;  ///< checker: consistency model; empty to fit the workload
+  std::string name;          ///< a checker ("linearizable") or a property
+  std::string model;         ///< checker: consistency model; empty to fit the workload
   std::uint64_t budget = 0;  ///< checker: search step limit; 0 for default
   int at_least_percent = 0;  ///< `available`: minimum uptime; 0 for none
   std::optional<sim::Duration> outage_at_most;  ///< `available`: longest outage allowed
@@ -56,9 +56,9 @@ struct Expectation {
 /// consequence of it.
 struct FailureCondition {
   enum class Kind : std::uint8_t {
-    fault,  ///< fault `name` affected a target or, for a message fault, matched a message
+    fault,      ///< fault `name` affected a target or, for a message fault, matched a message
     failpoint,  ///< a node reached the failpoint `name`
-    property,  ///< property `name` came true or was evaluated
+    property,   ///< property `name` came true or was evaluated
   };
   Kind kind = Kind::fault;
   std::string name;
@@ -83,6 +83,12 @@ struct SeedRange {
   std::uint64_t last = 1;
 };
 
+/// Returns the number of seeds in the range, or UINT64_MAX for the range of all 2^64 seeds.
+inline std::uint64_t seed_count(SeedRange seeds) {
+  const std::uint64_t span = seeds.last - seeds.first;
+  return span == UINT64_MAX ? span : span + 1;
+}
+
 /// The candidate values of each randomized setting. Every run chooses one value, through the
 /// decision `settings/<name>`.
 using DrawnSettings = std::map<std::string, std::vector<std::string>>;
@@ -92,8 +98,8 @@ using DrawnSettings = std::map<std::string, std::vector<std::string>>;
 struct NodeVersion {
   std::string name;
   std::optional<std::string> variant;  ///< if unset, the scenario's variant
-  protocols::Settings settings;  ///< only the settings that differ
-  std::vector<std::string> nodes;  ///< nodes that start with this version
+  protocols::Settings settings;        ///< only the settings that differ
+  std::vector<std::string> nodes;      ///< nodes that start with this version
 };
 
 /// A complete description of a simulation: cluster, environment, workload, faults and checks.
@@ -134,7 +140,7 @@ struct Scenario {
   sim::Limits limits;
   std::size_t stack_size = sim::StackPool::kDefaultSize;
   std::uint64_t hash = 0;  ///< hash of `resolved`; identifies the scenario
-  std::string resolved;  ///< runnable YAML with defaults and --set options applied
+  std::string resolved;    ///< runnable YAML with defaults and --set options applied
 };
 
 /// Returns the ids of the explicitly listed faults, followed by those of fault steps.

@@ -112,7 +112,8 @@ bool accept_settings(ParseContext& reading, const protocols::Settings& own, cons
   return false;
 }
 
-protocols::Settings fullest_settings(const Scenario& scenario, const protocols::ProtocolSpec& spec) {
+protocols::Settings fullest_settings(const Scenario& scenario,
+                                     const protocols::ProtocolSpec& spec) {
   protocols::Settings settings = scenario.settings;
   DrawnSettings others = scenario.drawn_settings;
   for (const NodeVersion& version : scenario.versions) {

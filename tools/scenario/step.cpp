@@ -18,30 +18,30 @@ using protocols::Outcome;
 
 constexpr std::array kSteps = {
     StepSpec{"perform",
-            "a client asks for an operation and waits for its end, which must be ok or as "
-            "stated",
-            "perform: write x = 1, client: c1, through: n1, result: ok"},
+             "a client asks for an operation and waits for its end, which must be ok or as "
+             "stated",
+             "perform: write x = 1, client: c1, through: n1, result: ok"},
     StepSpec{"begin",
-            "a client asks for an operation, as soon as its last one has ended; the script goes "
-            "on at once",
-            "at: 300ms, begin: [read x, append y 2], client: c2"},
+             "a client asks for an operation, as soon as its last one has ended; the script goes "
+             "on at once",
+             "at: 300ms, begin: [read x, append y 2], client: c2"},
     StepSpec{"await", "waits for the end of what a client, or the operator, has begun",
-            "await: c2, result: [[1], nil]"},
+             "await: c2, result: [[1], nil]"},
     StepSpec{"deliver",
-            "waits until such a message waits (hold), and lets the nth of them through, "
-            "or all; done when the receiver has begun with it",
-            "deliver: Prepare, from: n1, to: n2, nth: 1"},
+             "waits until such a message waits (hold), and lets the nth of them through, "
+             "or all; done when the receiver has begun with it",
+             "deliver: Prepare, from: n1, to: n2, nth: 1"},
     StepSpec{"until",
-            "waits until a message was sent, is held or was delivered, a mark is reached, a "
-            "role taken: the nth from now on",
-            "until: {delivered: Prepare, from: n1, to: n2, nth: 2}"},
+             "waits until a message was sent, is held or was delivered, a mark is reached, a "
+             "role taken: the nth from now on",
+             "until: {delivered: Prepare, from: n1, to: n2, nth: 2}"},
     StepSpec{"wait", "lets time go by", "wait: 100ms"},
     StepSpec{"end", "ends a fault that lasts: heals, restarts, resumes, releases what is held",
-            "end: s2"},
+             "end: s2"},
     StepSpec{"operator",
-            "gives the room's operator a command, with the room's own words, and waits "
-            "until it is carried out, or refused as stated",
-            "operator: delete, key: x, through: n1, await: true, result: ok"},
+             "gives the room's operator a command, with the room's own words, and waits "
+             "until it is carried out, or refused as stated",
+             "operator: delete, key: x, through: n1, await: true, result: ok"},
 };
 
 std::string number_text(std::int64_t number) { return std::to_string(number); }

@@ -8,8 +8,8 @@
 #include <string>
 #include <string_view>
 
-#include "protocols/common/operation.hpp"
-#include "protocols/common/room.hpp"
+#include "protocols/api/operation.hpp"
+#include "protocols/api/protocol_spec.hpp"
 #include "sim/core/time.hpp"
 #include "sim/faults/plan.hpp"
 
@@ -26,7 +26,7 @@ struct SourcePlace {
 struct StatedResult {
   bool is_any = false;
   protocols::Ending ending = protocols::Ending::ok;
-  std::optional<std::string> seen;  ///< for ok: "2", "nil", "[1, 2]"; unset matches any
+  std::optional<std::string> seen;   ///< for ok: "2", "nil", "[1, 2]"; unset matches any
   std::optional<std::string> error;  ///< for fail or info; unset matches any
 };
 
@@ -39,14 +39,14 @@ struct MessageSelector {
 
 enum class StepKind : std::uint8_t {
   perform,  ///< starts an operation and waits for its result
-  begin,  ///< starts an operation without waiting
-  await,  ///< waits for an operation or command started earlier
+  begin,    ///< starts an operation without waiting
+  await,    ///< waits for an operation or command started earlier
   deliver,  ///< releases a held message
-  until,  ///< waits for an event
-  wait,  ///< waits for a duration
-  end,  ///< heals a fault
+  until,    ///< waits for an event
+  wait,     ///< waits for a duration
+  end,      ///< heals a fault
   operate,  ///< runs an operator command
-  fault,  ///< injects a fault of any registered kind
+  fault,    ///< injects a fault of any registered kind
 };
 
 /// The event that an `until` step waits for.
@@ -57,15 +57,15 @@ struct Step {
   StepKind kind = StepKind::wait;
   SourcePlace place;
   std::optional<sim::Time> at;  ///< `perform`, `begin`: earliest start time
-  std::string client;  ///< `perform`, `begin`, `await`; `await` also accepts "operator"
+  std::string client;           ///< `perform`, `begin`, `await`; `await` also accepts "operator"
   protocols::Operation operation;
   StatedResult result;
   UntilKind until = UntilKind::held;
   MessageSelector message;  ///< `deliver`, and `until` on messages
-  std::string name;  ///< a failpoint, role or fault id
-  std::string node;  ///< for a failpoint or role; empty for any node
-  std::uint64_t nth = 1;  ///< 1-based occurrence; 0 for all
-  sim::Duration span{};  ///< `wait` only
+  std::string name;         ///< a failpoint, role or fault id
+  std::string node;         ///< for a failpoint or role; empty for any node
+  std::uint64_t nth = 1;    ///< 1-based occurrence; 0 for all
+  sim::Duration span{};     ///< `wait` only
   sim::PlannedFault fault;  ///< has no start time
   protocols::Command command;
   bool is_awaited = true;  ///< commands only

@@ -4,8 +4,8 @@
 #include "sim/faults/registry.hpp"
 #include "tools/scenario/codes.hpp"
 #include "tools/scenario/reading.hpp"
-#include "tools/scenario/suggest.hpp"
 #include "tools/scenario/values.hpp"
+#include "tools/support/suggest.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -299,7 +299,7 @@ class StepReader {
   Document& document_;
   // clients with an operation to await; true if it is a transaction
   std::map<std::string, bool> begun_;
-  Words fault_ids_;  // ids of the fault steps so far
+  Words fault_ids_;         // ids of the fault steps so far
   sim::Duration waited_{};  // sum of the `wait` steps so far
 };
 

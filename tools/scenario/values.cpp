@@ -7,7 +7,7 @@
 #include "sim/clock/clock.hpp"
 #include "tools/scenario/codes.hpp"
 #include "tools/scenario/fields.hpp"
-#include "tools/scenario/whole_number.hpp"
+#include "tools/support/parse_integer.hpp"
 
 namespace ordeal::tools {
 namespace {

@@ -1,9 +1,9 @@
 #include <algorithm>
 #include <utility>
 
-#include "tools/run/sample.hpp"
 #include "tools/scenario/codes.hpp"
 #include "tools/scenario/reading.hpp"
+#include "tools/scenario/sample.hpp"
 #include "tools/scenario/values.hpp"
 
 namespace ordeal::tools {

@@ -177,10 +177,11 @@ bool work_together(const Task& task) {
 
 }  // namespace
 
-std::vector<FailureRate> failing_shares(const Scenario& scenario, const protocols::ProtocolSpec& spec,
-                                         const RunOptions& options, const Expectation& claim,
-                                         const std::vector<sim::Time>& instants,
-                                         const ContinuationOptions& continuing) {
+std::vector<FailureRate> failing_shares(const Scenario& scenario,
+                                        const protocols::ProtocolSpec& spec,
+                                        const RunOptions& options, const Expectation& claim,
+                                        const std::vector<sim::Time>& instants,
+                                        const ContinuationOptions& continuing) {
   const auto tries = static_cast<std::size_t>(continuing.tries);
   const boost::interprocess::mapped_region memory =
       boost::interprocess::anonymous_shared_memory(instants.size() * tries);

@@ -9,7 +9,7 @@
 
 #include <vector>
 
-#include "protocols/common/room.hpp"
+#include "protocols/api/protocol_spec.hpp"
 #include "sim/core/time.hpp"
 #include "tools/run/run.hpp"
 #include "tools/scenario/scenario.hpp"
@@ -20,14 +20,14 @@ namespace ordeal::tools {
 struct FailureRate {
   sim::Time from{};
   int continued =
-      0;  ///< continuations started; fewer than requested after a timeout or an interrupt
+      0;           ///< continuations started; fewer than requested after a timeout or an interrupt
   int failed = 0;  ///< continuations that violated the property
   int broken = 0;  ///< continuations that crashed or timed out
 };
 
 /// Options for failing_shares().
 struct ContinuationOptions {
-  int tries = 100;  ///< continuations per instant
+  int tries = 100;    ///< continuations per instant
   int processes = 1;  ///< parallelism; does not affect the result
   /// CPU time limit per continuation. A continuation that exceeds it counts as broken, and no
   /// further ones are started, because they would take as long.
@@ -38,9 +38,10 @@ struct ContinuationOptions {
 /// arguments. All work is done in child processes, whose output (including that of the code under
 /// test) is discarded. Throws std::system_error if no process can be created.
 /// REQUIRES: `instants` is sorted, and `claim` is a violation that the scenario checks for.
-std::vector<FailureRate> failing_shares(const Scenario& scenario, const protocols::ProtocolSpec& spec,
-                                         const RunOptions& options, const Expectation& claim,
-                                         const std::vector<sim::Time>& instants,
-                                         const ContinuationOptions& continuing);
+std::vector<FailureRate> failing_shares(const Scenario& scenario,
+                                        const protocols::ProtocolSpec& spec,
+                                        const RunOptions& options, const Expectation& claim,
+                                        const std::vector<sim::Time>& instants,
+                                        const ContinuationOptions& continuing);
 
 }  // namespace ordeal::tools

@@ -79,15 +79,16 @@ class Look {
   }
 
   const sim::Duration usual_;
-  std::map<std::string, Names> named_;  // override names, by message
-  std::map<std::string, std::uint64_t> sent_;  // count per link and type
+  std::map<std::string, Names> named_;           // override names, by message
+  std::map<std::string, std::uint64_t> sent_;    // count per link and type
   std::map<std::uint64_t, Message> on_the_way_;  // by index of the send event
   std::vector<LateMessage> found_;
 };
 
 }  // namespace
 
-std::vector<LateMessage> late_messages(const Scenario& scenario, const protocols::ProtocolSpec& spec) {
+std::vector<LateMessage> late_messages(const Scenario& scenario,
+                                       const protocols::ProtocolSpec& spec) {
   Look look(scenario);
   if (!look.is_needed()) return {};
   RunOptions options;

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "protocols/common/room.hpp"
+#include "protocols/api/protocol_spec.hpp"
 #include "tools/scenario/scenario.hpp"
 
 namespace ordeal::tools {
@@ -24,6 +24,7 @@ struct LateMessage {
 
 /// Runs `scenario` once and returns the messages that its overrides delay or lose, in trace order.
 /// REQUIRES: `scenario` has `luck: none`.
-std::vector<LateMessage> late_messages(const Scenario& scenario, const protocols::ProtocolSpec& spec);
+std::vector<LateMessage> late_messages(const Scenario& scenario,
+                                       const protocols::ProtocolSpec& spec);
 
 }  // namespace ordeal::tools

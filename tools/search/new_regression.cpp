@@ -13,7 +13,7 @@ namespace {
 
 constexpr std::uint64_t kNeighboursMax = 300;
 constexpr std::uint64_t kEventsMax = 10'000'000;  // total over all variations
-constexpr std::size_t kFaultsMax = 4;  // with more faults, no single one is essential
+constexpr std::size_t kFaultsMax = 4;             // with more faults, no single one is essential
 // The number of required runs is chosen so that this many would fail if the bug were unchanged. If
 // an edit reduces the failure rate to a tenth, the chance of missing the bug is 1 in 7; at a
 // quarter, it is below 1 in 100.
@@ -31,7 +31,8 @@ std::vector<std::string> roles_of(const RunResult& result) {
 
 // Returns the candidate trigger conditions that held in `result`. For each fault, these are that
 // any node or a specific node had a given role when it began, and that it affected a target.
-std::vector<FailureCondition> failure_conditions_of(const Scenario& scenario, const RunResult& result) {
+std::vector<FailureCondition> failure_conditions_of(const Scenario& scenario,
+                                                    const RunResult& result) {
   std::vector<FailureCondition> all;
   const auto add = [&](FailureCondition one) {
     if (missing(one, result).empty()) all.push_back(std::move(one));
@@ -55,8 +56,9 @@ struct Neighbours {
   std::vector<std::set<std::size_t>> passed;
 };
 
-Neighbours probe_neighbours(const Scenario& kept, const std::vector<FailureCondition>& failure_conditions,
-                       const RunFirst& run) {
+Neighbours probe_neighbours(const Scenario& kept,
+                            const std::vector<FailureCondition>& failure_conditions,
+                            const RunFirst& run) {
   Neighbours neighbours;
   std::uint64_t events = 0;
   for (std::uint64_t k = 1; k <= kNeighboursMax && events < kEventsMax; ++k) {
@@ -73,7 +75,8 @@ Neighbours probe_neighbours(const Scenario& kept, const std::vector<FailureCondi
   return neighbours;
 }
 
-std::size_t count_with(std::size_t failure_condition, const std::vector<std::set<std::size_t>>& runs) {
+std::size_t count_with(std::size_t failure_condition,
+                       const std::vector<std::set<std::size_t>>& runs) {
   return static_cast<std::size_t>(std::ranges::count_if(
       runs, [&](const std::set<std::size_t>& had) { return had.contains(failure_condition); }));
 }
@@ -81,7 +84,7 @@ std::size_t count_with(std::size_t failure_condition, const std::vector<std::set
 // Returns the condition that held in all failing runs and in the fewest passing runs. Returns
 // nullopt if none held in fewer than `fewest` passing runs.
 std::optional<std::size_t> most_informative(const Neighbours& neighbours, std::size_t count,
-                                        std::size_t fewest) {
+                                            std::size_t fewest) {
   std::optional<std::size_t> best;
   for (std::size_t i = 0; i < count; ++i) {
     const std::size_t passed = count_with(i, neighbours.passed);
@@ -95,7 +98,8 @@ std::optional<std::size_t> most_informative(const Neighbours& neighbours, std::s
 // Selects the trigger conditions and removes from `neighbours` the passing runs that do not meet
 // them. It first takes the conditions that best separate passing from failing runs, then, if the
 // run has few faults, one condition for each remaining fault.
-std::vector<FailureCondition> choose(const std::vector<FailureCondition>& all, Neighbours& neighbours) {
+std::vector<FailureCondition> choose(const std::vector<FailureCondition>& all,
+                                     Neighbours& neighbours) {
   std::vector<FailureCondition> reached;
   const auto take = [&](std::size_t chosen) {
     reached.push_back(all[chosen]);
@@ -166,7 +170,8 @@ std::optional<Scenario> new_regression(const Scenario& run, const RunFirst& run_
   const RunResult result = run_first(regression);
   Guards& guards = *regression.guards;
   if (!breaks(result, guards.breaks)) return std::nullopt;
-  const std::vector<FailureCondition> failure_conditions = failure_conditions_of(regression, result);
+  const std::vector<FailureCondition> failure_conditions =
+      failure_conditions_of(regression, result);
   Neighbours neighbours = probe_neighbours(regression, failure_conditions, run_first);
   guards.reached = choose(failure_conditions, neighbours);
   const std::uint64_t failed = neighbours.failed.size() + 1;

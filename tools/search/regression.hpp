@@ -20,11 +20,11 @@ using RunFirst = std::function<RunResult(const Scenario&)>;
 /// The result of replaying a regression.
 struct Replay {
   Standing standing = Standing::stale;
-  Scenario scenario;  ///< the run that failed, or else the stored scenario
-  bool is_near = false;  ///< true if `scenario` is a variation
-  std::uint64_t runs = 0;  ///< runs executed
+  Scenario scenario;          ///< the run that failed, or else the stored scenario
+  bool is_near = false;       ///< true if `scenario` is a variation
+  std::uint64_t runs = 0;     ///< runs executed
   std::uint64_t reached = 0;  ///< runs that reached the trigger and passed
-  std::string missing;  ///< why the trigger was not reached, as text
+  std::string missing;        ///< why the trigger was not reached, as text
 };
 
 /// Runs `kept` and its variations, and classifies the regression as failing, fixed or stale.

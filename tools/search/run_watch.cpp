@@ -18,7 +18,7 @@ namespace {
 // State shared with the signal handlers. The main program writes it before and after each run.
 sim::World* volatile live_world = nullptr;
 volatile std::sig_atomic_t end_asked = 0;  // signal number, or 0
-volatile std::int64_t end_asked_at = 0;  // monotonic seconds; 0 if never
+volatile std::int64_t end_asked_at = 0;    // monotonic seconds; 0 if never
 volatile std::sig_atomic_t is_watching = 0;
 volatile std::sig_atomic_t exit_called = 0;
 volatile std::sig_atomic_t end_reported = 0;

@@ -61,7 +61,7 @@ class SavedMemory {
   int sizes_;
   void* heap_end_ = nullptr;
   std::size_t address_space_ = 0;
-  std::vector<Range> ranges_;  // is itself restored, so only save() may change it
+  std::vector<Range> ranges_;   // is itself restored, so only save() may change it
   std::byte* saved_ = nullptr;  // copies of all ranges, followed by space for written_
   std::size_t saved_size_ = 0;
   Page* written_ = nullptr;

@@ -5,9 +5,9 @@
 
 #include "tools/run/programs.hpp"
 #include "tools/search/explicit_run.hpp"
-#include "tools/search/few_things.hpp"
-#include "tools/search/plainer.hpp"
-#include "tools/search/smaller_run.hpp"
+#include "tools/search/reducer.hpp"
+#include "tools/search/simplify.hpp"
+#include "tools/search/small_cluster_search.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -15,8 +15,8 @@ namespace {
 constexpr std::uint64_t kFewTried = 5'000;
 constexpr std::uint64_t kSeedsTried = 3'000;
 constexpr std::size_t kFailures = 6;  // failures collected per round of a sweep
-constexpr std::size_t kBegins = 3;  // how many of the smallest are shrunk
-constexpr int kRounds = 4;  // maximum rounds per sweep
+constexpr std::size_t kBegins = 3;    // how many of the smallest are shrunk
+constexpr int kRounds = 4;            // maximum rounds per sweep
 
 Scenario with_seed(Scenario scenario, std::uint64_t seed) {
   scenario.seeds = {seed, seed};
@@ -124,8 +124,8 @@ class Search {
     RunMinimizer smaller(trials_, written[broken->number], broken->record);
     const bool is_minimal = smaller.shrink();
     if (best_ && size_of(best_->scenario) <= size_of(smaller.scenario())) return;
-    best_ =
-        ShrinkResult{smaller.scenario(), smaller.record(), is_minimal, trials_.runs(), trials_.events()};
+    best_ = ShrinkResult{smaller.scenario(), smaller.record(), is_minimal, trials_.runs(),
+                         trials_.events()};
     if (options_.on_smaller) options_.on_smaller(*best_);
   }
 
@@ -138,7 +138,7 @@ class Search {
 }  // namespace
 
 std::optional<ShrinkResult> shrink(const Scenario& run, const protocols::ProtocolSpec& spec,
-                             const RunRecord& failure, const ShrinkOptions& options) {
+                                   const RunRecord& failure, const ShrinkOptions& options) {
   const ViolatedProperty claim = ViolatedProperty::of(failure);
   Scenario expecting = run;  // expects only the shrunk violation; the original run may have more
   sim::Decisions decisions(run.seeds.first, run.overrides, run.randomness);

@@ -8,7 +8,7 @@ namespace ordeal::tools {
 /// A counterexample found by shrink(), and the cost of the search.
 struct ShrinkResult {
   Scenario scenario;  ///< has no randomness; independent of the seed
-  RunRecord record;  ///< the result of running `scenario`
+  RunRecord record;   ///< the result of running `scenario`
   /// True if removing any single fault, step or override was tried and eliminates the violation.
   bool is_minimal = false;
   std::uint64_t runs = 0;  ///< runs needed to find it
@@ -30,6 +30,6 @@ struct ShrinkOptions {
 /// depends on faults (see Trials::first()).
 /// REQUIRES: `failure` is the record of `run`, and its verdict is a violation.
 std::optional<ShrinkResult> shrink(const Scenario& run, const protocols::ProtocolSpec& spec,
-                             const RunRecord& failure, const ShrinkOptions& options);
+                                   const RunRecord& failure, const ShrinkOptions& options);
 
 }  // namespace ordeal::tools

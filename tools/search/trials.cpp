@@ -4,8 +4,8 @@
 
 #include <algorithm>
 
-#include "tools/search/many_seeds.hpp"
 #include "tools/search/run_watch.hpp"
+#include "tools/search/sweep.hpp"
 
 namespace ordeal::tools {
 namespace {

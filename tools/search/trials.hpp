@@ -9,8 +9,8 @@
 #include <set>
 #include <string>
 
-#include "tools/report/run_record.hpp"
-#include "tools/run/judge_availability.hpp"
+#include "tools/run/check_availability.hpp"
+#include "tools/run/run_record.hpp"
 
 namespace ordeal::tools {
 

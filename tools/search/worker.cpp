@@ -11,9 +11,9 @@
 #include <nlohmann/json.hpp>
 #include <system_error>
 
-#include "tools/report/printable.hpp"
 #include "tools/search/run_watch.hpp"
 #include "tools/support/log.hpp"
+#include "tools/support/printable.hpp"
 
 namespace ordeal::tools {
 namespace {

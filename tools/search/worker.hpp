@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-#include "tools/search/many_seeds.hpp"
+#include "tools/search/sweep.hpp"
 
 namespace ordeal::tools {
 

@@ -5,8 +5,8 @@
 #include <system_error>
 
 #include "sim/trace/trace.hpp"
-#include "tools/report/version.hpp"
 #include "tools/support/log.hpp"
+#include "tools/support/version.hpp"
 
 namespace ordeal::tools {
 namespace {

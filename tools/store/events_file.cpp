@@ -4,7 +4,7 @@
 
 #include "sim/core/time.hpp"
 #include "tools/report/event_line.hpp"
-#include "tools/report/run_record.hpp"
+#include "tools/run/run_record.hpp"
 
 namespace ordeal::tools {
 

@@ -34,7 +34,7 @@ class EventsWriter {
 struct EventDifference {
   std::uint64_t index = 0;
   std::string stored;  ///< as text; empty if the stored trace had ended
-  std::string now;  ///< as text; empty if the current run had ended
+  std::string now;     ///< as text; empty if the current run had ended
 };
 
 /// Compares a run, event by event, with a trace written by EventsWriter.

@@ -5,11 +5,11 @@
 #include <utility>
 #include <vector>
 
-#include "tools/report/style.hpp"
 #include "tools/scenario/find_scenario.hpp"
-#include "tools/scenario/suggest.hpp"
-#include "tools/scenario/whole_number.hpp"
 #include "tools/store/run_folder.hpp"
+#include "tools/support/parse_integer.hpp"
+#include "tools/support/style.hpp"
+#include "tools/support/suggest.hpp"
 
 namespace ordeal::tools {
 namespace {

@@ -12,8 +12,8 @@ namespace ordeal::tools {
 
 /// A resolved reference: either a stored run or a scenario file to run.
 struct RunReference {
-  std::filesystem::path folder;  ///< the stored run; empty if there is none
-  std::string scenario_file;  ///< set if `folder` is empty
+  std::filesystem::path folder;       ///< the stored run; empty if there is none
+  std::string scenario_file;          ///< set if `folder` is empty
   std::optional<std::uint64_t> seed;  ///< if unset, the scenario's first seed
   std::size_t namesakes = 0;  ///< stored runs with this scenario and seed, including this one
 };

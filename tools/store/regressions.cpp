@@ -3,13 +3,13 @@
 #include <system_error>
 #include <utility>
 
-#include "tools/report/style.hpp"
 #include "tools/scenario/brief.hpp"
 #include "tools/scenario/find_scenario.hpp"
 #include "tools/scenario/load.hpp"
 #include "tools/scenario/print.hpp"
 #include "tools/store/run_folder.hpp"
-#include "tools/store/whole_file.hpp"
+#include "tools/support/atomic_file.hpp"
+#include "tools/support/style.hpp"
 
 namespace ordeal::tools {
 namespace {

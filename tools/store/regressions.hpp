@@ -6,7 +6,7 @@
 #include <filesystem>
 #include <string>
 
-#include "protocols/common/room.hpp"
+#include "protocols/api/protocol_spec.hpp"
 #include "tools/scenario/scenario.hpp"
 
 namespace ordeal::tools {
@@ -15,7 +15,7 @@ namespace ordeal::tools {
 struct KeptRegression {
   std::filesystem::path file;
   bool was_there = false;  ///< `file` already contained the same run
-  std::string error;  ///< empty on success
+  std::string error;       ///< empty on success
 };
 
 /// Writes `regression` to `folder`, creating the directory if necessary. The file is named after

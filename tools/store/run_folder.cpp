@@ -9,9 +9,9 @@
 #include "checkers/formats/write_jsonl.hpp"
 #include "sim/core/hash.hpp"
 #include "sim/trace/trace.hpp"
-#include "tools/report/numbers.hpp"
-#include "tools/report/version.hpp"
 #include "tools/scenario/print.hpp"
+#include "tools/support/numbers.hpp"
+#include "tools/support/version.hpp"
 
 namespace ordeal::tools {
 namespace {

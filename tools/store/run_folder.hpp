@@ -22,10 +22,10 @@
 #include <string>
 #include <vector>
 
-#include "tools/report/run_record.hpp"
 #include "tools/run/run.hpp"
+#include "tools/run/run_record.hpp"
 #include "tools/store/events_file.hpp"
-#include "tools/store/folder_draft.hpp"
+#include "tools/support/folder_draft.hpp"
 
 namespace ordeal::tools {
 
@@ -46,7 +46,7 @@ struct KeptRun {
   /// Null if the run crashed its process or the history is not available yet.
   const checkers::History* history;
   const std::vector<std::string>& arguments;  ///< the command line; informational
-  std::string scenario_file;  ///< the path as the user gave it
+  std::string scenario_file;                  ///< the path as the user gave it
   std::string report;
 };
 

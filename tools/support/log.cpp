@@ -8,7 +8,7 @@
 #include <cstdio>
 #include <memory>
 
-#include "tools/report/printable.hpp"
+#include "tools/support/printable.hpp"
 
 namespace ordeal::tools {
 namespace {

@@ -9,7 +9,7 @@ file(GLOB_RECURSE sources CONFIGURE_DEPENDS src/*.cpp)
 add_executable(keeper ${sources})
 target_include_directories(keeper PRIVATE src)
 target_link_libraries(keeper PRIVATE ordeal::tools)
-target_precompile_headers(keeper PRIVATE <ordeal/protocols/common/room.hpp>)  # halves the rebuild time
+target_precompile_headers(keeper PRIVATE <ordeal/protocols/api/protocol_spec.hpp>)  # halves the rebuild time
 
 # ctest runs each scenario.
 enable_testing()

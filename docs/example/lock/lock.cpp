@@ -2,7 +2,7 @@
 // `./lock run` shows two simultaneous holders after a pause that outlasts a lease.
 #include <map>
 
-#include "ordeal/protocols/common/simple_room.hpp"
+#include "ordeal/protocols/api/simple_protocol.hpp"
 #include "ordeal/tools/cli/cli.hpp"
 
 namespace {

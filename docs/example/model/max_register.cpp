@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <array>
 
-#include "ordeal/checkers/linearizability/model_row.hpp"
+#include "ordeal/checkers/linearizability/model_spec.hpp"
 #include "ordeal/protocols/registry.hpp"
 #include "ordeal/tools/cli/cli.hpp"
 

@@ -5,11 +5,11 @@
 #include <map>
 #include <set>
 
-#include "ordeal/checkers/linearizability/model_row.hpp"
-#include "ordeal/protocols/common/record_file.hpp"
-#include "ordeal/protocols/common/simple_room.hpp"
+#include "ordeal/checkers/linearizability/model_spec.hpp"
+#include "ordeal/protocols/api/simple_protocol.hpp"
+#include "ordeal/protocols/lib/record_file.hpp"
 #include "ordeal/tools/cli/cli.hpp"
-#include "ordeal/tools/run/workloads/workload_row.hpp"
+#include "ordeal/tools/workload/workload_spec.hpp"
 
 namespace {
 

@@ -10,10 +10,10 @@
 namespace ordeal::protocols::chandy_lamport {
 
 struct Locker {
-  Place mine_is_with = 0;  ///< holder of the lock that this process manages; 0 if free
+  Place mine_is_with = 0;    ///< holder of the lock that this process manages; 0 if free
   std::vector<Place> queue;  ///< processes waiting for that lock
-  std::vector<Place> has;  ///< locks held, identified by their managers
-  Place waits_for = 0;  ///< manager of the awaited lock; 0 if none
+  std::vector<Place> has;    ///< locks held, identified by their managers
+  Place waits_for = 0;       ///< manager of the awaited lock; 0 if none
 };
 BOOST_DESCRIBE_STRUCT(Locker, (), (mine_is_with, queue, has, waits_for))
 

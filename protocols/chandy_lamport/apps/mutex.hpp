@@ -19,7 +19,7 @@ BOOST_DESCRIBE_STRUCT(Request, (), (time, by))
 
 struct Contender {
   std::uint64_t clock = 0;
-  std::vector<Request> queue;  ///< pending requests, sorted
+  std::vector<Request> queue;              ///< pending requests, sorted
   std::map<Place, std::uint64_t> heard{};  ///< latest timestamp from each process
   bool is_inside = false;
 };

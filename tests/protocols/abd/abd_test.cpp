@@ -2,7 +2,7 @@
 #include <doctest/doctest.h>
 
 #include "protocols/abd/replica.hpp"
-#include "protocols/abd/room.hpp"
+#include "protocols/abd/spec.hpp"
 #include "tests/protocols/quorums/cluster.hpp"
 
 namespace ordeal::tests::abd {

@@ -2,8 +2,8 @@
 // faults that it tolerates.
 #include <doctest/doctest.h>
 
-#include "protocols/atomic_commit/room.hpp"
 #include "protocols/atomic_commit/site.hpp"
+#include "protocols/atomic_commit/spec.hpp"
 #include "tests/protocols/quorums/cluster.hpp"
 #include "tests/protocols/quorums/transactions.hpp"
 

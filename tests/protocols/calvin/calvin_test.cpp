@@ -1,8 +1,8 @@
 // Tests Calvin, in which all nodes execute transactions in one agreed order.
 #include <doctest/doctest.h>
 
-#include "protocols/calvin/room.hpp"
 #include "protocols/calvin/scheduler.hpp"
+#include "protocols/calvin/spec.hpp"
 #include "tests/protocols/quorums/cluster.hpp"
 #include "tests/protocols/quorums/transactions.hpp"
 

@@ -4,7 +4,7 @@
 #include <stdexcept>
 #include <utility>
 
-#include "tests/protocols/complaint.hpp"
+#include "tests/protocols/violation_message.hpp"
 
 namespace ordeal::tests::chandy_lamport {
 namespace {

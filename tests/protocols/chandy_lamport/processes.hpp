@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "protocols/chandy_lamport/facts.hpp"
-#include "protocols/chandy_lamport/room.hpp"
+#include "protocols/chandy_lamport/spec.hpp"
 #include "sim/faults/plan.hpp"
 #include "sim/faults/random_plan.hpp"
 #include "sim/world.hpp"

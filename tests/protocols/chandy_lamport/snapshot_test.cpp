@@ -25,9 +25,9 @@ const std::string kS1 = "TokenState{state: s1}";
 // receives the marker.
 TEST_CASE("figure 48: the token is found in the channel back") {
   Processes processes(two_processes());
-  processes.tell(1, 10ms, kLatency, spec::Move{});  // token reaches q at 20 ms
+  processes.tell(1, 10ms, kLatency, spec::Move{});          // token reaches q at 20 ms
   processes.tell(1, 15ms, kLatency, spec::TakeSnapshot{});  // marker reaches q at 25 ms
-  processes.tell(2, 22ms, kLatency, spec::Move{});  // token reaches p at 32 ms
+  processes.tell(2, 22ms, kLatency, spec::Move{});          // token reaches p at 32 ms
   processes.world.run_for(100ms);
   REQUIRE(processes.assembled.size() == 1);
   CHECK(processes.states[processes.id(1)] == kS0);
@@ -84,7 +84,7 @@ TEST_CASE("where a marker overtakes the token the snapshot has none") {
   setup.network = links(10ms, 10ms, false);
   setup.overrides["net/n1>n2/Token/1/delay"] = "30ms";
   Processes processes(setup);
-  processes.tell(1, 10ms, kLatency, spec::Move{});  // token reaches q at 40 ms
+  processes.tell(1, 10ms, kLatency, spec::Move{});          // token reaches q at 40 ms
   processes.tell(1, 15ms, kLatency, spec::TakeSnapshot{});  // marker reaches q at 25 ms
   processes.world.run_for(100ms);
   REQUIRE(processes.assembled.size() == 1);

@@ -2,7 +2,7 @@
 // under faults, and the need for each rule.
 #include <doctest/doctest.h>
 
-#include "protocols/coordination/room.hpp"
+#include "protocols/coordination/spec.hpp"
 #include "tests/protocols/quorums/cluster.hpp"
 
 namespace ordeal::tests::coordination {

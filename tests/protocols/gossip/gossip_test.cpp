@@ -2,7 +2,7 @@
 #include <doctest/doctest.h>
 
 #include "protocols/gossip/peer.hpp"
-#include "protocols/gossip/room.hpp"
+#include "protocols/gossip/spec.hpp"
 #include "tests/protocols/quorums/cluster.hpp"
 
 namespace ordeal::tests::gossip {

@@ -2,7 +2,7 @@
 // its rules, variants and scenarios match.
 #include <doctest/doctest.h>
 
-#include "protocols/isolation/room.hpp"
+#include "protocols/isolation/spec.hpp"
 #include "protocols/isolation/store.hpp"
 #include "tests/protocols/quorums/cluster.hpp"
 #include "tests/protocols/quorums/transactions.hpp"

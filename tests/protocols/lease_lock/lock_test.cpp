@@ -1,7 +1,7 @@
 // Tests lease-based locks: acquisition, expiry and fencing tokens.
 #include <doctest/doctest.h>
 
-#include "protocols/lease_lock/room.hpp"
+#include "protocols/lease_lock/spec.hpp"
 #include "tests/protocols/quorums/cluster.hpp"
 
 namespace ordeal::tests::lease_lock {

@@ -2,7 +2,7 @@
 // not.
 #include <doctest/doctest.h>
 
-#include "protocols/lww_quorum/room.hpp"
+#include "protocols/lww_quorum/spec.hpp"
 #include "tests/protocols/quorums/cluster.hpp"
 
 namespace ordeal::tests::lww_quorum {

@@ -4,7 +4,7 @@
 
 #include "protocols/lww_quorum/facts.hpp"
 #include "protocols/lww_quorum/peer.hpp"
-#include "protocols/lww_quorum/room.hpp"
+#include "protocols/lww_quorum/spec.hpp"
 #include "tests/protocols/quorums/cluster.hpp"
 
 namespace ordeal::tests::lww_quorum {
@@ -154,7 +154,7 @@ TEST_CASE("keys stay with theirs: who is no replica of one is given none of it")
   cluster.client_machine(0).send(cluster.id(stranger), Keep{"x", written, Cause::handoff});
   cluster.world.run_for(100ms);
   CHECK(cluster.error_message() == "keys-stay-with-theirs: n" + std::to_string(stranger) +
-                                   " was given x, of which it is no replica");
+                                       " was given x, of which it is no replica");
 }
 
 // A hint may outlive the tombstone for which it was stored.

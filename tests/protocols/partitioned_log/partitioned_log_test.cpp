@@ -4,7 +4,7 @@
 
 #include "protocols/partitioned_log/broker.hpp"
 #include "protocols/partitioned_log/facts.hpp"
-#include "protocols/partitioned_log/room.hpp"
+#include "protocols/partitioned_log/spec.hpp"
 #include "tests/protocols/quorums/cluster.hpp"
 
 namespace ordeal::tests::partitioned_log {

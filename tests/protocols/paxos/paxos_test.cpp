@@ -1,7 +1,7 @@
 // Tests Paxos: the guarantees of its two phases under faults, and the need for each rule.
 #include <doctest/doctest.h>
 
-#include "protocols/paxos/room.hpp"
+#include "protocols/paxos/spec.hpp"
 #include "tests/protocols/quorums/cluster.hpp"
 
 namespace ordeal::tests::paxos {

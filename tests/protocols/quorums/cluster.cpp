@@ -5,7 +5,7 @@
 #include <cstdlib>
 #include <utility>
 
-#include "tests/protocols/complaint.hpp"
+#include "tests/protocols/violation_message.hpp"
 
 namespace ordeal::tests::quorums {
 namespace {

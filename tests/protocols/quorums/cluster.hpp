@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "protocols/common/room.hpp"
+#include "protocols/api/protocol_spec.hpp"
 #include "sim/faults/plan.hpp"
 #include "sim/faults/random_plan.hpp"
 #include "sim/world.hpp"

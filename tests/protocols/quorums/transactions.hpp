@@ -5,7 +5,7 @@
 #include <utility>
 #include <vector>
 
-#include "protocols/common/room.hpp"
+#include "protocols/api/protocol_spec.hpp"
 #include "sim/node.hpp"
 
 namespace ordeal::tests::quorums {

@@ -4,7 +4,7 @@
 #include <cstdlib>
 #include <map>
 
-#include "tests/protocols/complaint.hpp"
+#include "tests/protocols/violation_message.hpp"
 
 namespace ordeal::tests::raft {
 namespace {

@@ -9,10 +9,10 @@
 #include <string>
 #include <vector>
 
-#include "protocols/common/client.hpp"
+#include "protocols/api/client.hpp"
 #include "protocols/raft/properties.hpp"
 #include "protocols/raft/raft.hpp"
-#include "protocols/raft/room.hpp"
+#include "protocols/raft/spec.hpp"
 #include "sim/world.hpp"
 
 namespace ordeal::tests::raft {

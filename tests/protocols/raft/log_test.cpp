@@ -194,7 +194,7 @@ TEST_CASE("a log that forgets its beginning stays the same behind it, whatever a
   for (std::uint64_t seed = 1; seed <= 300; ++seed) {
     CAPTURE(seed);
     Machine machine(seed);
-    Prefix snapshot;  // durable; replaces the discarded entries
+    Prefix snapshot;                  // durable; replaces the discarded entries
     std::vector<Prefix> written{{}};  // indexed by log index
     LogIndex synced = 0;
     for (int incarnation = 0; incarnation < 4; ++incarnation) {

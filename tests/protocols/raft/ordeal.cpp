@@ -11,7 +11,8 @@ class Nemesis {
  public:
   Nemesis(Cluster& cluster, const Troubles& troubles) : cluster_(cluster), troubles_(troubles) {
     cluster_.world.watch_failpoints([this](std::string_view failpoint, sim::NodeId node) {
-      if (over_ || failpoint != troubles_.target_failpoint || draw(troubles_.aimed_one_in) != 0) return;
+      if (over_ || failpoint != troubles_.target_failpoint || draw(troubles_.aimed_one_in) != 0)
+        return;
       if (!troubles_.aimed_at_all) return crash(node, between(1ms, 6ms));
       for (std::size_t i = 1; i <= cluster_.size(); ++i) {
         crash(cluster_.id(i), between(1ms, 6ms), sim::UnsyncedWrites::lose);

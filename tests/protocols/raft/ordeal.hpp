@@ -18,7 +18,7 @@ struct Troubles {
   std::uint64_t isolate_leader = 2;
   std::uint64_t one_way = 1;  ///< cuts one direction between two servers
   std::uint64_t pause = 2;
-  std::uint64_t transfer = 0;  ///< transfers leadership to a random server
+  std::uint64_t transfer = 0;       ///< transfers leadership to a random server
   std::uint64_t change_member = 0;  ///< adds or removes a random server
   /// A server that reaches this failpoint crashes briefly, with probability 1 / `aimed_one_in`.
   std::string target_failpoint = {};
@@ -32,7 +32,7 @@ struct Troubles {
 
 /// The result of undergo().
 struct Ordeal {
-  std::string error_message;  ///< error message; empty on success
+  std::string error_message;          ///< error message; empty on success
   std::vector<std::string> violated;  ///< see Cluster::violated()
   std::uint64_t digest = 0;
   std::size_t operations = 0;

@@ -40,7 +40,8 @@ TEST_CASE("one vote per term") {
   node.note(Voted{8, sim::NodeId{2}});  // a late event
   CHECK(suspects.cluster.error_message() == "");
   node.note(Voted{9, sim::NodeId{2}});
-  CHECK(suspects.cluster.error_message() == "one-vote-per-term: n1 voted for n2 and for n3 in term 9");
+  CHECK(suspects.cluster.error_message() ==
+        "one-vote-per-term: n1 voted for n2 and for n3 in term 9");
 }
 
 TEST_CASE("election safety") {
@@ -48,8 +49,8 @@ TEST_CASE("election safety") {
   const std::string term = std::to_string(suspects.term);
   suspects.cluster.node(suspects.follower).note(BecameLeader{suspects.term, 2});
   CHECK(suspects.cluster.error_message() == "election-safety: n" + std::to_string(suspects.leader) +
-                                            " and n" + std::to_string(suspects.follower) +
-                                            " both lead term " + term);
+                                                " and n" + std::to_string(suspects.follower) +
+                                                " both lead term " + term);
 }
 
 TEST_CASE("leader append-only") {

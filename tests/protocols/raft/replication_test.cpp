@@ -22,12 +22,12 @@ TEST_CASE("whatever logs followers have, they come to hold the leader's (figure 
                                   {"election_timeout", "2s..3s"}},
                      .overrides = {{"n1/random/election_timeout/1", "10ms"}}});
     preload(cluster, 1, {1, 1, 1, 4, 4, 5, 5, 6, 6, 6}, 7);
-    preload(cluster, 2, {1, 1, 1, 4, 4, 5, 5, 6, 6}, 7);  // (a) one missing
-    preload(cluster, 3, {1, 1, 1, 4}, 7);  // (b) many missing
-    preload(cluster, 4, {1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 6}, 7);  // (c) one extra
+    preload(cluster, 2, {1, 1, 1, 4, 4, 5, 5, 6, 6}, 7);           // (a) one missing
+    preload(cluster, 3, {1, 1, 1, 4}, 7);                          // (b) many missing
+    preload(cluster, 4, {1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 6}, 7);     // (c) one extra
     preload(cluster, 5, {1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 7, 7}, 7);  // (d) two of a later term
-    preload(cluster, 6, {1, 1, 1, 4, 4, 4, 4}, 7);  // (e) missing and extra
-    preload(cluster, 7, {1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3}, 7);  // (f) both; led terms 2, 3
+    preload(cluster, 6, {1, 1, 1, 4, 4, 4, 4}, 7);                 // (e) missing and extra
+    preload(cluster, 7, {1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3}, 7);     // (f) both; led terms 2, 3
     cluster.start();
     REQUIRE(cluster.run_until_leader());
     REQUIRE(cluster.leader() == 1);

@@ -1,7 +1,7 @@
 // Tests primary-backup replication: its guarantees under faults, and the need for each rule.
 #include <doctest/doctest.h>
 
-#include "protocols/replication/room.hpp"
+#include "protocols/replication/spec.hpp"
 #include "tests/protocols/quorums/cluster.hpp"
 
 namespace ordeal::tests::replication {

@@ -1,8 +1,8 @@
 // Tests Spanner-style timestamps: commits in clock order, and snapshot reads.
 #include <doctest/doctest.h>
 
-#include "protocols/timestamps/room.hpp"
 #include "protocols/timestamps/shard.hpp"
+#include "protocols/timestamps/spec.hpp"
 #include "tests/protocols/quorums/cluster.hpp"
 #include "tests/protocols/quorums/transactions.hpp"
 

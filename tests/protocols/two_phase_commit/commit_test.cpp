@@ -4,8 +4,8 @@
 #include <optional>
 
 #include "protocols/two_phase_commit/blocking.hpp"
-#include "protocols/two_phase_commit/room.hpp"
 #include "protocols/two_phase_commit/site.hpp"
+#include "protocols/two_phase_commit/spec.hpp"
 #include "tests/protocols/quorums/cluster.hpp"
 
 namespace ordeal::tests::two_phase_commit {

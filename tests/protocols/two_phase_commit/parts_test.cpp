@@ -1,7 +1,7 @@
 // Unit tests for the lock table, deadlock detection and the write-ahead log.
 #include <doctest/doctest.h>
 
-#include "protocols/common/lock_table.hpp"
+#include "protocols/lib/lock_table.hpp"
 #include "protocols/two_phase_commit/options.hpp"
 #include "protocols/two_phase_commit/wal.hpp"
 #include "sim/world.hpp"

@@ -1,7 +1,7 @@
 // keeper: a single-node register to start from. It has a bug; ./build/keeper run finds it.
 #include <map>
 
-#include "ordeal/protocols/common/simple_room.hpp"
+#include "ordeal/protocols/api/simple_protocol.hpp"
 #include "ordeal/tools/cli/cli.hpp"
 
 namespace {

@@ -1,3 +1,3 @@
 #pragma once
 // Single-decree Paxos: Lamport 2001, Paxos Made Simple.
-#include "protocols/common/quorum.hpp"
+#include "protocols/lib/quorum.hpp"

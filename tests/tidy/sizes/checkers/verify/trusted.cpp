@@ -1,200 +1,200 @@
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
-// One line too many.
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);

@@ -1,401 +1,401 @@
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
-// line
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);
+static_assert(true);

@@ -1,0 +1,257 @@
+#include "checkers/formats/parsed_operation.hpp"
+
+#include <algorithm>
+
+#include "checkers/formats/function_renaming.hpp"
+#include "checkers/history/usual_words.hpp"
+
+namespace ordeal::checkers {
+namespace {
+
+// Returns the number of arguments of a known function, excluding the key, or nullopt for an unknown
+// function.
+std::optional<std::size_t> arguments_of(std::string_view function) {
+  if (is_one_of(" read dequeue pop acquire release ", function)) return 0;
+  if (function == "cas") return 2;
+  constexpr std::string_view kOfOne =
+      " write append add remove enqueue push txn increment decrement fetch-and-add ";
+  return is_one_of(kOfOne, function) ? std::optional<std::size_t>(1) : std::nullopt;
+}
+
+// Returns the canonical name for a function spelled, for example, SET, Put, compareAndSwap or
+// ReadRequest.
+std::string our_name_for(std::string_view written) {
+  written = renamed_function(written);
+  const std::string plain = plain_name(written);
+  if (plain == "del" || plain == "delete") return "delete";
+  const std::string_view usual = plain == "transaction" ? "txn" : usual_function_name(plain);
+  return std::string(arguments_of(usual) ? usual : written);
+}
+
+// Maps an HTTP status code to an outcome.
+Completion completion_by_status(std::int64_t status) {
+  constexpr std::int64_t kTimeout = 408;
+  if (status >= 200 && status < 300) return Completion::kOk;
+  const bool is_refusal = status >= 400 && status < 500 && status != kTimeout;
+  return is_refusal ? Completion::kFail : Completion::kInfo;
+}
+
+// The word lists here and below are normalized as by plain_name().
+std::optional<Completion> completion_by_word(std::string_view word) {
+  constexpr std::string_view kOk =
+      " ok okay true success succeeded successful done completed committed ";
+  constexpr std::string_view kFail = " fail failed failure false refused rejected aborted ";
+  constexpr std::string_view kInfo =
+      " info unknown indeterminate indefinite maybe timeout timedout pending error crashed ";
+  if (is_one_of(kOk, word)) return Completion::kOk;
+  if (is_one_of(kFail, word)) return Completion::kFail;
+  return is_one_of(kInfo, word) ? std::optional(Completion::kInfo) : std::nullopt;
+}
+
+std::optional<Phase> phase_by_word(std::string_view word) {
+  constexpr std::string_view kCalls =
+      " invoke invoked invocation call called begin start started request sent ";
+  constexpr std::string_view kReturns =
+      " return returned response reply complete completed completion end ended finish finished "
+      "received ";
+  if (is_one_of(kCalls, word)) return Phase::kCall;
+  return is_one_of(kReturns, word) ? std::optional(Phase::kReturn) : std::nullopt;
+}
+
+}  // namespace
+
+void ParsedOperation::begin(Place start) {
+  place = start;
+  members_.fill({.place = start});
+}
+
+std::string ParsedOperation::word_of(Value value) const {
+  return value.is_string() ? plain_name(forms_.text(value)) : forms_.pool.text(value);
+}
+
+void ParsedOperation::set_field(FieldName name, Value value, Place at, bool is_object) {
+  if (name.field_id == OperationField::kNothing) return;
+  const bool is_request =
+      name.field_id == OperationField::kFunction || name.field_id == OperationField::kInput;
+  if (is_object && is_request && set_member_fields(value, Side::kInput, at)) return;
+  if (is_object && name.field_id == OperationField::kOutput &&
+      set_member_fields(value, Side::kOutput, at))
+    return;
+  if (!has(name.field_id)) set(name.field_id) = {true, value, at, name.unit};
+}
+
+// Adds the members of a request or response, such as {"op":"put","key":"x","value":3}. Returns
+// false if none is recognized, in which case the object is itself a value.
+bool ParsedOperation::set_member_fields(Value object, Side side, Place at) {
+  bool is_known = false;
+  for (const Value entry : forms_.parts(object)) {
+    const auto pair = forms_.parts(entry);
+    FieldName name = field_named(forms_.text(pair[0]), side);
+    if (name.field_id == OperationField::kNothing && side == Side::kInput &&
+        forms_.parts(object).size() == 1) {
+      if (!arguments_of(our_name_for(forms_.text(pair[0])))) return false;
+      set_request_fields(pair[0], pair[1], at);
+      return true;
+    }
+    // Go's `ok` says whether a value was found, whereas Rust's `Ok` wraps the value.
+    if (side == Side::kOutput && name.field_id == OperationField::kOutcome) {
+      name.field_id = is_one_of(" true false ", word_of(pair[1])) ? OperationField::kFound
+                                                                  : OperationField::kOutput;
+    }
+    is_known = is_known || name.field_id != OperationField::kNothing;
+    set_field(name, pair[1], at);
+  }
+  return is_known;
+}
+
+// Adds a request serialized as a Rust enum: {"Write":{"key":"x","value":3}}, {"Write":["x",3]} or
+// {"Write":3}.
+void ParsedOperation::set_request_fields(Value name, Value arguments, Place at) {
+  const auto is_known = [&](Value part) {
+    return forms_.is_pair(part) &&
+           field_named(forms_.text(forms_.parts(part)[0]), Side::kInput).field_id !=
+               OperationField::kNothing;
+  };
+  const auto parts = forms_.parts(arguments);
+  set_field({OperationField::kFunction}, name, at);
+  if (parts.empty() || !std::ranges::all_of(parts, is_known) ||
+      !set_member_fields(arguments, Side::kInput, at)) {
+    set_field({parts.empty() ? OperationField::kInput : OperationField::kArguments}, arguments, at);
+  }
+}
+
+void ParsedOperation::settle() {
+  settle_type();
+  settle_function();
+  settle_arguments();
+  has_keys_ = has_keys_ || has(OperationField::kKey);
+  if (phase != Phase::kReturn) settle_input();
+  settle_completion();
+  settle_output();
+}
+
+// The `type` member may give the phase (call or return), the outcome or the function. The phase
+// member may also hold the outcome, as in {"event":"ok"}.
+void ParsedOperation::settle_type() {
+  phase.reset();
+  for (const OperationField field_id : {OperationField::kPhase, OperationField::kType}) {
+    const Field& type = member(field_id);
+    if (!has(field_id)) continue;
+    const std::string word = word_of(type.value);
+    const bool ends = completion_by_word(word).has_value();
+    if (ends || !phase) phase = ends ? Phase::kReturn : phase_by_word(word);
+    if (ends || !phase_by_word(word))
+      set_field({ends ? OperationField::kOutcome : OperationField::kFunction}, type.value,
+                type.place);
+  }
+  const bool has_end =
+      member(OperationField::kReturn).present || member(OperationField::kDuration).present;
+  if (has(OperationField::kCall) && has_end) phase.reset();
+}
+
+// Porcupine's key-value example, and recorders derived from it, identify functions by number.
+void ParsedOperation::settle_function() {
+  constexpr std::string_view kNumbered[] = {"read", "write", "append"};
+  const Field& field_id = member(OperationField::kFunction);
+  const std::int64_t number = field_id.value.is_integer() ? field_id.value.as_integer() : -1;
+  if (const std::string digits = number >= 0 ? std::to_string(number) : "";
+      renamed_function(digits) != digits) {
+    function = our_name_for(digits);
+  } else if (number >= 0 && number < std::ssize(kNumbered)) {
+    function = kNumbered[number];
+  } else if (field_id.value.is_string() || (phase == Phase::kReturn && field_id.value.is_nil())) {
+    function = our_name_for(forms_.text(field_id.value));
+  } else {
+    field_id.place.refuse(R"(expected what the operation does, such as "op":"write")");
+  }
+}
+
+// Interprets positional arguments, such as ["x", 3] for a write or ["x"] for a read. The first is
+// the key unless another member gives it.
+void ParsedOperation::settle_arguments() {
+  const Field& field_id = member(OperationField::kArguments);
+  if (!field_id.present) return;
+  auto arguments =
+      field_id.value.is_list() ? forms_.parts(field_id.value) : std::span(&field_id.value, 1);
+  const std::size_t wanted = arguments_of(function).value_or(1);
+  if (!has(OperationField::kKey) && arguments.size() == wanted + 1 && !arguments[0].is_nil()) {
+    set(OperationField::kKey) = {true, arguments[0], field_id.place};
+    arguments = arguments.subspan(1);
+  }
+  const bool is_from_to = wanted == 2 && arguments.size() == 2;
+  if (is_from_to) set_field({OperationField::kExpected}, arguments[0], field_id.place);
+  set_field({OperationField::kInput},
+            is_from_to || arguments.size() == 1 ? arguments.back() : field_id.value,
+            field_id.place);
+}
+
+void ParsedOperation::settle_input() {
+  const bool only_asks = arguments_of(function) == 0U;
+  const Field& field_id =
+      member(member(OperationField::kInput).present || only_asks ? OperationField::kInput
+                                                                 : OperationField::kValue);
+  input = field_id.value;
+  if (function == "delete" && !has(OperationField::kKey) && has_keys_)
+    set(OperationField::kKey) = field_id;
+  if (function == "delete" && field_id.present && !has(OperationField::kKey)) function = "remove";
+  if (function == "delete" ||
+      (function == "remove" && has(OperationField::kKey) && !field_id.present)) {
+    function = "write";
+    input = Value::nil();
+  } else if (only_asks) {
+    // The input of a read is its key or, beside a key, the element of a membership test.
+    const bool is_key = !has(OperationField::kKey) && !input.is_list();
+    if (is_key) set(OperationField::kKey) = field_id;
+    if (is_key || function != "read") input = Value::nil();
+  } else if (function == "write" && !field_id.present) {
+    place.refuse("a write needs its input: what it writes");
+  } else if (function == "cas" && member(OperationField::kExpected).present) {
+    input = forms_.pool.list(std::array{member(OperationField::kExpected).value, input});
+  } else if (function == "cas" && !forms_.is_pair(input)) {
+    field_id.place.refuse(R"(a cas needs its input [from, to], or an "expected" and a "new")");
+  }
+}
+
+void ParsedOperation::settle_completion() {
+  const Field& field_id = member(OperationField::kOutcome);
+  const std::string word = word_of(
+      has(OperationField::kOutcome) ? field_id.value : member(OperationField::kError).value);
+  if (is_one_of(" notfound keynotfound errnokey nosuchkey keyerror missing errversion ", word)) {
+    // For a read, this response means that the key is absent. Any other operation was rejected and
+    // had no effect.
+    completion = function == "read" ? Completion::kOk : Completion::kFail;
+    set(OperationField::kFound) = {true, forms_.pool.string("false"), place};
+  } else if (has(OperationField::kOutcome)) {
+    completion = field_id.value.is_integer() ? completion_by_status(field_id.value.as_integer())
+                                             : completion_by_word(word);
+    if (!completion)
+      field_id.place.refuse("expected how it ended, ok, fail or unknown, found ",
+                            forms_.pool.text(field_id.value));
+  } else {
+    const bool has_error =
+        has(OperationField::kError) && !word.empty() && !is_one_of(" false ok none 0 ", word);
+    completion = has_error || field_id.present ? std::optional(Completion::kInfo) : std::nullopt;
+  }
+}
+
+void ParsedOperation::settle_output() {
+  const auto arguments = arguments_of(function);
+  const bool is_answer = arguments ? *arguments == 0 : phase == Phase::kReturn;
+  output = member(is_answer && !member(OperationField::kOutput).present ? OperationField::kValue
+                                                                        : OperationField::kOutput)
+               .value;
+  if (function == "txn" && output.is_nil()) output = input;
+  const bool is_absent = word_of(member(OperationField::kFound).value) == "false";
+  const bool is_zero = function == "cas" && output == Value::integer(0);
+  const bool is_denied =
+      (is_absent || is_zero || word_of(output) == "false") && completion != Completion::kInfo;
+  is_refused = is_denied && function == "cas";
+  if (is_denied && is_one_of(" cas acquire write ", function)) completion = Completion::kFail;
+  if (function == "write" || function == "cas" || (function == "read" && is_absent))
+    output = Value::nil();
+  // The result is in a separate member, so it is not an echo of the input.
+  const bool counts = function == "increment" || function == "decrement";
+  if (!phase && counts && output.is_integer()) function += "-and-get";
+}
+
+}  // namespace ordeal::checkers

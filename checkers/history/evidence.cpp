@@ -1,0 +1,47 @@
+#include "checkers/history/evidence.hpp"
+
+#include <algorithm>
+#include <array>
+#include <map>
+
+#include "checkers/core/codes.hpp"
+
+namespace ordeal::checkers {
+
+bool shows_nothing(const History& history) {
+  return std::ranges::none_of(history.operations(), &Operation::is_ok);
+}
+
+void count_evidence(const History& history, Report& report, bool refusals_are_evidence) {
+  std::map<Function, std::array<std::uint64_t, 3>> counts;  // indexed by Completion
+  for (const Operation& operation : history.operations()) {
+    ++counts[operation.function][static_cast<std::size_t>(operation.completion)];
+  }
+  const bool is_empty = shows_nothing(history);
+  if (is_empty) {
+    report.warnings.push_back(
+        {std::string(kTooLittleEvidence), "no operation succeeded: there is nothing to judge"});
+  }
+  for (const auto& [function, count] : counts) {
+    const std::string name(history.function_name(function));
+    report.evidence.emplace_back(name + " ok", count[0]);
+    report.evidence.emplace_back(name + " fail", count[1]);
+    report.evidence.emplace_back(name + " info", count[2]);
+    const bool tells = refusals_are_evidence && function == Function::kCas && count[1] > 0;
+    if (count[0] > 0 || tells || is_empty) continue;
+    report.warnings.push_back({std::string(kTooLittleEvidence),
+                               "0 of " + std::to_string(count[1] + count[2]) + ' ' + name +
+                                   " succeeded; the history says nothing about " + name});
+  }
+}
+
+KeyReport whole_of(const History& history, const Report& report, std::string_view method) {
+  KeyReport whole;
+  whole.verdict = report.verdict;
+  whole.method = method;
+  whole.operations = history.operations().size();
+  for (const Operation& operation : history.operations()) whole.in_doubt += operation.is_info();
+  return whole;
+}
+
+}  // namespace ordeal::checkers

@@ -1,0 +1,118 @@
+#include "checkers/history/field_names.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace ordeal::checkers {
+namespace {
+
+struct FieldNamesSpec {
+  OperationField field_id;
+  std::string_view names;  // normalized as by plain_name()
+};
+
+constexpr FieldNamesSpec kNames[] = {
+    {OperationField::kClient,
+     " client clientid process processid proc thread threadid tid worker workerid session "
+     "sessionid actor goroutine user userid username connection conn connid "},
+    {OperationField::kCall,
+     " call called start started begin began invoke invoked invocation inv tstart tcall tinv "},
+    {OperationField::kReturn,
+     " return returned end ended complete completed completion finish finished stop stopped tend "
+     "treturn tres "},
+    {OperationField::kDuration, " duration latency elapsed took "},
+    {OperationField::kFunction,
+     " operation op f fn func function method action command cmd optype operationtype "},
+    {OperationField::kType, " type kind "},
+    {OperationField::kPhase, " event phase stage "},
+    {OperationField::kTime, " time ts timestamp at t "},
+    {OperationField::kKey, " key k register "},
+    {OperationField::kInput,
+     " input in argument arg written new newvalue desired update to request req "},
+    {OperationField::kArguments, " arguments args params parameters "},
+    {OperationField::kExpected, " expected expect old oldvalue from compare "},
+    {OperationField::kOutput,
+     " output out result res response resp reply answer ret returnvalue returnedvalue "},
+    {OperationField::kValue, " value val v "},
+    {OperationField::kFound, " found exists "},
+    {OperationField::kOutcome, " outcome status ok success succeeded committed "},
+    {OperationField::kError, " error err exception "}};
+
+// Splits off a unit suffix, as in start_ms, StartNs or end_us.
+std::pair<std::string_view, TimeUnit> without_unit(std::string_view name) {
+  constexpr std::pair<std::string_view, TimeUnit> kUnits[] = {
+      {"nanoseconds", TimeUnit::kNanoseconds},
+      {"nanos", TimeUnit::kNanoseconds},
+      {"ns", TimeUnit::kNanoseconds},
+      {"micros", TimeUnit::kMicroseconds},
+      {"us", TimeUnit::kMicroseconds},
+      {"millis", TimeUnit::kMilliseconds},
+      {"ms", TimeUnit::kMilliseconds},
+      {"seconds", TimeUnit::kSeconds},
+      {"sec", TimeUnit::kSeconds},
+      {"s", TimeUnit::kSeconds}};
+  for (const auto& [ending, unit] : kUnits) {
+    if (name.ends_with(ending)) return {name.substr(0, name.size() - ending.size()), unit};
+  }
+  return {name, TimeUnit::kUntold};
+}
+
+// Strips a time suffix, as in started_at, start_time or start_ts.
+std::string_view without_time(std::string_view name) {
+  for (const std::string_view ending : {"timestamp", "time", "ts", "at"}) {
+    if (name.ends_with(ending)) return name.substr(0, name.size() - ending.size());
+  }
+  return name;
+}
+
+OperationField field_named_plain(std::string_view name) {
+  const auto row = std::ranges::find_if(
+      kNames, [&](const FieldNamesSpec& names) { return is_one_of(names.names, name); });
+  return row == std::end(kNames) ? OperationField::kNothing : row->field_id;
+}
+
+bool is_time(OperationField field_id) {
+  return field_id == OperationField::kCall || field_id == OperationField::kReturn ||
+         field_id == OperationField::kDuration || field_id == OperationField::kTime;
+}
+
+}  // namespace
+
+std::string plain_name(std::string_view name) {
+  std::string plain;
+  for (const char c : name) {
+    if (c >= 'A' && c <= 'Z') plain += static_cast<char>(c - 'A' + 'a');
+    if ((c >= 'a' && c <= 'z') || (c >= '0' && c <= '9')) plain += c;
+  }
+  return plain;
+}
+
+bool is_one_of(std::string_view words, std::string_view word) {
+  if (word.empty()) return false;
+  for (std::size_t at = words.find(word, 1); at != words.npos; at = words.find(word, at + 1)) {
+    if (words[at - 1] == ' ' && words.substr(at + word.size()).starts_with(' ')) return true;
+  }
+  return false;
+}
+
+FieldName field_named(std::string_view name, Side side) {
+  const std::string plain = plain_name(name);
+  if (plain.empty()) return {};
+  const OperationField field_id = field_named_plain(plain);
+  if (side == Side::kWhole) {
+    if (field_id != OperationField::kNothing) return {field_id};
+    const auto [rest, unit] = without_unit(plain);
+    for (const std::string_view name_of_time : {rest, without_time(rest)}) {
+      const OperationField time = field_named_plain(name_of_time);
+      if (is_time(time)) return {time, unit};
+    }
+    return {};
+  }
+  // Fields nested in an input or output are never times or clients.
+  if (is_time(field_id) || field_id == OperationField::kClient) return {};
+  if (field_id == OperationField::kValue)
+    return {side == Side::kInput ? OperationField::kInput : OperationField::kOutput};
+  return {field_id};
+}
+
+}  // namespace ordeal::checkers

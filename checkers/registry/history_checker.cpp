@@ -1,0 +1,36 @@
+#include "checkers/registry/history_checker.hpp"
+
+#include <utility>
+
+#include "checkers/history/evidence.hpp"
+#include "checkers/transactions/check_level.hpp"
+
+namespace ordeal::checkers {
+
+HistoryChecker::HistoryChecker(const History& history, CheckOptions options)
+    : history_(history), options_(std::move(options)) {}
+
+HistoryChecker::~HistoryChecker() = default;
+
+Report HistoryChecker::ask(const CheckerSpec& checker, const CheckOptions& options) {
+  Report report = report_of(checker, options);
+  if (shows_nothing(history_)) report.verdict = worse(report.verdict, Verdict::kUnknown);
+  return report;
+}
+
+Report HistoryChecker::report_of(const CheckerSpec& checker, const CheckOptions& options) {
+  if (!checker.level || !history_.is_transactional()) return checker.check(history_, options);
+  const auto model =
+      options.model.empty() ? txn_model_of(history_) : txn_model_named(options.model);
+  if (!model) return checker.check(history_, options);
+  return check_level(transactions(*model), options, *checker.level);
+}
+
+TransactionExamination& HistoryChecker::transactions(TxnModel model) {
+  if (!transactions_ || transactions_->model() != model) {
+    transactions_ = std::make_unique<TransactionExamination>(history_, options_, model);
+  }
+  return *transactions_;
+}
+
+}  // namespace ordeal::checkers

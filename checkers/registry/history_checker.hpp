@@ -1,0 +1,46 @@
+#pragma once
+
+#include <cstdint>
+#include <memory>
+
+#include "checkers/registry/registry.hpp"
+
+namespace ordeal::checkers {
+
+enum class TxnModel : std::uint8_t;
+class TransactionExamination;
+
+// Runs several checkers on one history, and computes the analysis shared by the isolation levels
+// only once. Each report equals the one that the checker would produce alone, with the one
+// exception described at ask().
+class HistoryChecker {
+ public:
+  // REQUIRES: `history` outlives this object.
+  HistoryChecker(const History& history, CheckOptions options);
+  ~HistoryChecker();
+
+  const History& history() const { return history_; }
+  const CheckOptions& options() const { return options_; }
+
+  // Runs `checker` and returns its report. If no operation succeeded, a valid verdict becomes
+  // unknown, because such a history is vacuously valid under every model.
+  Report ask(const CheckerSpec& checker) { return ask(checker, options_); }
+  // As above, with different options. The shared analysis keeps the budget given to the
+  // constructor, so a larger budget here does not extend it.
+  // REQUIRES: `options` has the same semantics as options().
+  Report ask(const CheckerSpec& checker, const CheckOptions& options);
+
+  // Returns the shared analysis of the history as transactions of `model`. The reference is valid
+  // until a different model is requested.
+  // REQUIRES: all operations are transactions.
+  TransactionExamination& transactions(TxnModel model);
+
+ private:
+  Report report_of(const CheckerSpec& checker, const CheckOptions& options);
+
+  const History& history_;
+  CheckOptions options_;
+  std::unique_ptr<TransactionExamination> transactions_;
+};
+
+}  // namespace ordeal::checkers

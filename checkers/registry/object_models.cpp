@@ -1,0 +1,109 @@
+#include <algorithm>
+#include <array>
+#include <vector>
+
+#include "checkers/linearizability/explain.hpp"
+#include "checkers/linearizability/model_spec.hpp"
+#include "checkers/models/append_list.hpp"
+#include "checkers/models/container.hpp"
+#include "checkers/models/counter.hpp"
+#include "checkers/models/key_value.hpp"
+#include "checkers/models/multi_register.hpp"
+#include "checkers/models/mutex.hpp"
+#include "checkers/models/register.hpp"
+#include "checkers/models/set.hpp"
+#include "checkers/shortcuts/shortcuts.hpp"
+
+namespace ordeal::checkers {
+namespace {
+
+// The built-in object models, with their functions, specialized algorithms and explanation rules.
+namespace objects {
+
+using enum Function;
+using namespace object_rules;
+using namespace shortcuts;
+
+constexpr std::array kOfRegister = {kRead, kWrite};
+constexpr std::array kOfCasRegister = {kRead, kWrite, kCas};
+constexpr std::array kOfQueue = {kEnqueue, kDequeue};
+constexpr std::array kOfStack = {kPush, kPop};
+constexpr std::array kOfMutex = {kAcquire, kRelease};
+constexpr std::array kOfSet = {kRead, kAdd, kRemove};
+constexpr std::array kOfCounter = {kRead, kAdd, kIncrement, kDecrement, kFetchAdd};
+constexpr std::array kOfList = {kRead, kAppend};
+constexpr std::array kOfText = {kRead, kWrite, kAppend};
+constexpr std::array kOfRegisters = {kTxn};
+
+template <ObjectRule... kRule>
+constexpr std::array<ObjectRule, sizeof...(kRule)> kRules = {kRule...};
+
+constexpr ModelExtras kRegisterExtras = {ReadShape::kAnything, decide_register, search_register,
+                                         kRules<register_pattern, each_after_the_other>};
+
+// In order of preference: a history is checked against the first model that supports all its
+// functions.
+constexpr std::array kTable = {
+    model_row<Register>("register", "one value per key: read, write", kOfRegister, kRegisterExtras),
+    model_row<Register>("cas-register", "one value per key: read, write, compare and set",
+                        kOfCasRegister, kRegisterExtras),
+    model_row<Queue>("queue", "first in, first out: enqueue, dequeue", kOfQueue,
+                     {.decide = decide_queue,
+                      .search = search_queue,
+                      .rules = kRules<from_nowhere, seen_twice, never_empty, overtaken>}),
+    model_row<Stack>(
+        "stack", "last in, first out: push, pop", kOfStack,
+        {.decide = decide_stack, .rules = kRules<from_nowhere, seen_twice, never_empty, buried>}),
+    model_row<PriorityQueue>(
+        "priority-queue", "smallest first: enqueue, dequeue", kOfQueue,
+        {.decide = decide_priority_queue,
+         .rules = kRules<from_nowhere, seen_twice, never_empty, smaller_left>}),
+    model_row<Mutex>("mutex", "a lock, with or without fencing tokens: acquire, release", kOfMutex,
+                     {.rules = kRules<held_twice>}),
+    model_row<Set>("set", "values: add, remove, read (all, or whether one is inside)", kOfSet,
+                   {.reads = ReadShape::kList,
+                    .decide = decide_set,
+                    .rules = kRules<from_nowhere, seen_twice, missed, sets_disagree>}),
+    model_row<Counter>(
+        "counter", "a number: add, increment, decrement, fetch-and-add, read", kOfCounter,
+        {.reads = ReadShape::kInteger, .decide = decide_counter, .rules = kRules<impossible_sum>}),
+    model_row<AppendList>(
+        "append-list", "a list that grows: append, read", kOfList,
+        {.reads = ReadShape::kList,
+         .decide = decide_append_list,
+         .rules = kRules<from_nowhere, seen_twice, missed, listed_out_of_turn, lists_disagree>,
+         .fewer_states = read_prefixes_of_lists}),
+    model_row<KeyValue>("kv", "a string per key: read (get), write (put), append", kOfText,
+                        {.reads = ReadShape::kString,
+                         .decide = decide_text,
+                         .rules = kRules<impossible_text>,
+                         .fewer_states = read_prefixes_of_texts}),
+    model_row<MultiRegister>(
+        "multi-register", "many registers: txn, of reads and writes", kOfRegisters,
+        {.reads = ReadShape::kRegisters, .rules = kRules<impossible_read_in_transaction>}),
+};
+
+// Returns the built-in models followed by those from add_model().
+std::vector<ModelSpec>& all() {
+  static std::vector<ModelSpec> models(kTable.begin(), kTable.end());
+  return models;
+}
+
+}  // namespace objects
+}  // namespace
+
+std::span<const ModelSpec> linearizability_models() { return objects::all(); }
+
+bool add_model(const ModelSpec& model) {
+  if (find_model(model.name) != nullptr) return false;
+  objects::all().push_back(model);
+  return true;
+}
+
+const ModelSpec* find_model(std::string_view name) {
+  if (name == "fenced-lock") name = "mutex";  // one model; tokens in the history imply fencing
+  const auto row = std::ranges::find(objects::all(), name, &ModelSpec::name);
+  return row == objects::all().end() ? nullptr : &*row;
+}
+
+}  // namespace ordeal::checkers

@@ -1,0 +1,146 @@
+#include "checkers/transactions/lattice.hpp"
+
+#include <algorithm>
+#include <array>
+#include <iterator>
+#include <utility>
+
+#include "checkers/transactions/levels.hpp"
+
+namespace ordeal::checkers {
+namespace {
+
+LatticeSpec alone(std::string_view name, std::string_view about,
+                  std::vector<std::string_view> implies) {
+  return {name, about, Subject::kSingleObjects, std::move(implies)};
+}
+
+// Returns the single-operation models, each with its immediately weaker models.
+std::vector<LatticeSpec> single_object_rows() {
+  return {
+      alone("linearizable", "every operation takes effect at one moment while it runs",
+            {"sequential-consistency"}),
+      alone("sequential-consistency", "one order of all operations, keeping that of every process",
+            {"causal-convergence", "causal-memory"}),
+      alone("causal-convergence", "causal, and all see concurrent writes in one order",
+            {"causal", "monotonic-reads"}),
+      alone("causal-memory", "each process can order all it knows so that its reads fit",
+            {"causal", "pram"}),
+      alone("causal", "what is seen includes all that it depends on",
+            {"writes-follow-reads", "monotonic-writes", "read-your-writes"}),
+      alone("pram", "each process sees the writes of every other in their order",
+            {"read-your-writes", "monotonic-reads", "monotonic-writes"}),
+      alone("writes-follow-reads", "who sees a write sees what its writer had read", {}),
+      alone("monotonic-writes", "who sees a write sees what its writer wrote before", {}),
+      alone("monotonic-reads", "what a process has read does not become older", {}),
+      alone("read-your-writes", "a process sees what it wrote", {}),
+  };
+}
+
+bool has_between(Level level, Level weaker) {
+  return std::ranges::any_of(levels(), [&](const LevelSpec& middle) {
+    return middle.level != level && middle.level != weaker && implies(level, middle.level, false) &&
+           implies(middle.level, weaker, false);
+  });
+}
+
+LatticeSpec row_of_level(const LevelSpec& level) {
+  LatticeSpec row{level.name, level.about, Subject::kTransactions, {}};
+  for (const LevelSpec& weaker : levels()) {
+    if (weaker.level == level.level || !implies(level.level, weaker.level, false)) continue;
+    if (!has_between(level.level, weaker.level)) row.implies.push_back(weaker.name);
+  }
+  std::reverse(row.implies.begin(), row.implies.end());
+  // A single-operation transaction is equivalent to that operation.
+  if (level.level == Level::kStrictSerializable) row.implies.emplace_back("linearizable");
+  if (level.level == Level::kStrongSessionSerializable) {
+    row.implies.emplace_back("sequential-consistency");
+  }
+  if (level.level == Level::kCausal) row.implies.emplace_back("causal-convergence");
+  return row;
+}
+
+std::vector<LatticeSpec> all_rows() {
+  std::vector<LatticeSpec> rows;
+  for (const LevelSpec& level : levels()) rows.insert(rows.begin(), row_of_level(level));
+  std::ranges::move(single_object_rows(), std::back_inserter(rows));
+  return rows;
+}
+
+// A set of models, in which bit i represents entry i of the lattice.
+using Models = std::uint64_t;
+
+std::size_t index_of(std::string_view name) {
+  const auto row = std::ranges::find(lattice(), name, &LatticeSpec::name);
+  return static_cast<std::size_t>(row - lattice().begin());
+}
+
+// Returns, for each model, the set of models that it implies, including itself. Implied models
+// always come later in the lattice. An extra empty entry represents unknown names.
+std::vector<Models> transitive_closure(bool sessions) {
+  std::vector<Models> implied(lattice().size() + 1);
+  for (std::size_t row = lattice().size(); row-- > 0;) {
+    implied[row] = Models{1} << row;
+    for (const std::string_view next : lattice()[row].implies)
+      implied[row] |= implied[index_of(next)];
+    if (row >= kLevelCount) continue;
+    const Level level = levels()[kLevelCount - 1 - row].level;
+    for (const LevelSpec& other : levels()) {
+      if (implies(level, other.level, sessions)) implied[row] |= implied[index_of(other.name)];
+    }
+  }
+  return implied;
+}
+
+bool row_implies(std::size_t stronger, std::size_t weaker, bool sessions) {
+  static const std::array implied = {transitive_closure(false), transitive_closure(true)};
+  return (implied[sessions ? 1 : 0][stronger] >> weaker & 1) != 0;
+}
+
+// Returns the models in `some` that no other model in it makes redundant.
+template <class IsRedundantBeside>
+std::vector<std::string_view> without_redundant(std::span<const std::string_view> some,
+                                                const IsRedundantBeside& is_redundant_beside) {
+  std::vector<std::size_t> rows(some.size());
+  std::ranges::transform(some, rows.begin(), index_of);
+  std::vector<std::string_view> left;
+  for (std::size_t i = 0; i < rows.size(); ++i) {
+    const bool is_redundant = std::ranges::any_of(rows, [&](std::size_t other) {
+      return other != rows[i] && is_redundant_beside(rows[i], other);
+    });
+    if (!is_redundant) left.push_back(some[i]);
+  }
+  return left;
+}
+
+}  // namespace
+
+std::span<const LatticeSpec> lattice() {
+  static const std::vector<LatticeSpec> rows = all_rows();
+  return rows;
+}
+
+const LatticeSpec* find_in_lattice(std::string_view name) {
+  const std::size_t row = index_of(name);
+  return row == lattice().size() ? nullptr : &lattice()[row];
+}
+
+bool model_implies(std::string_view stronger, std::string_view weaker, bool sessions) {
+  return row_implies(index_of(stronger), index_of(weaker), sessions);
+}
+
+std::vector<std::string_view> weakest_models(std::span<const std::string_view> some,
+                                             bool sessions) {
+  return without_redundant(some, [&](std::size_t model, std::size_t other) {
+    return row_implies(model, other, sessions);
+  });
+}
+
+std::vector<std::string_view> strongest_models(std::span<const std::string_view> some,
+                                               bool sessions) {
+  return without_redundant(some, [&](std::size_t model, std::size_t other) {
+    return row_implies(other, model, sessions);
+  });
+}
+
+}  // namespace ordeal::checkers

@@ -1,0 +1,78 @@
+#include "protocols/abd/spec.hpp"
+
+#include <memory>
+
+#include "protocols/abd/properties.hpp"
+#include "protocols/api/settings.hpp"
+#include "protocols/api/variant.hpp"
+
+namespace ordeal::protocols::abd {
+namespace {
+
+const std::vector<Variant<Rules>>& variants() {
+  static const std::vector<Variant<Rules>> rows = {
+      {{"read_without_write_back",
+        "a read returns the newest value it found without storing it on a majority: the next read "
+        "may find an older one"},
+       &Rules::read_writes_back},
+      {{"write_without_read",
+        "a writer counts its own writes instead of asking what there is: its value is older than "
+        "one that was there before, and lost"},
+       &Rules::write_reads_first},
+      {{"half_is_enough",
+        "rounds end with the answers of half of the replicas: two quorums may have nobody in "
+        "common"},
+       &Rules::quorum_is_majority},
+      {{"older_replaces_newer",
+        "a replica stores whatever arrives: a late message undoes a newer write"},
+       &Rules::newer_is_kept},
+      {{"update_without_sync",
+        "a replica acknowledges what is not on its disk: after a crash it has forgotten it"},
+       &Rules::update_is_synced},
+  };
+  return rows;
+}
+
+}  // namespace
+
+Options options_of(const Cluster& cluster) {
+  const SettingsReader settings(cluster.settings);
+  Options options;
+  options.replicas = cluster.nodes;
+  options.round_timeout = settings.duration("round_timeout", options.round_timeout);
+  options.rules = rules_of(variants(), cluster.variant);
+  return options;
+}
+
+ProtocolSpec spec() {
+  ProtocolSpec spec;
+  spec.name = "abd";
+  spec.about = "an atomic register: two rounds to a majority for every read and write, no leader";
+  spec.paper =
+      "H. Attiya, A. Bar-Noy, D. Dolev: Sharing Memory Robustly in Message-Passing "
+      "Systems, 1995";
+  spec.variants = rows_of(variants());
+  spec.settings = {
+      {"round_timeout", "timeout", "100ms",
+       "a round that no majority answered for so long is asked again"},
+  };
+  spec.workloads = {"register"};
+  spec.unserved = {"cas", "delete"};
+  spec.roles.emplace();  // the protocol has no roles
+  spec.messages = {"Query", "Tagged", "Update", "Updated"};
+  spec.failpoints = {"update_unsynced"};
+  spec.serves_with = [](const Settings&, std::size_t nodes) { return nodes / 2 + 1; };
+  spec.boot = [](const Cluster& cluster, sim::NodeId) {
+    return sim::runs<Replica>(options_of(cluster).rules);
+  };
+  spec.client = [](const Cluster& cluster, sim::Node& machine, int process,
+                   const ClientOptions& client) -> std::unique_ptr<Client> {
+    return std::make_unique<Process>(machine, process, options_of(cluster), client);
+  };
+  spec.properties = [](const Cluster& cluster) -> std::unique_ptr<Properties> {
+    return std::make_unique<AbdProperties>(cluster);
+  };
+  return spec;
+}
+
+}  // namespace ordeal::protocols::abd

@@ -1,0 +1,19 @@
+#pragma once
+// Defines the client interface, which translates workload operations into a protocol's messages.
+// Each client serves one logical process. The harness gives it one operation at a time, on a fiber
+// of the client's own node.
+
+#include "protocols/api/operation.hpp"
+
+namespace ordeal::protocols {
+
+class Client {
+ public:
+  virtual ~Client() = default;
+  /// Performs `operation` and returns its outcome. Blocks the calling fiber for at most the
+  /// client's timeout plus one message round trip. May return Ending::fail only if the operation
+  /// certainly did not and never will take effect.
+  virtual Outcome perform(const Operation& operation) = 0;
+};
+
+}  // namespace ordeal::protocols

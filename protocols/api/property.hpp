@@ -1,0 +1,103 @@
+#pragma once
+// Defines properties, which are assertions about the internal state of nodes during a run.
+// Properties observe the events that programs emit with Node::note(), and may also inspect the
+// programs directly. The cost of one check must not grow with the length of the run.
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "sim/core/time.hpp"
+
+namespace ordeal::protocols {
+
+/// The kinds of property:
+/// - `always`: an invariant, which must never be false.
+/// - `sometimes`: a coverage condition. If it is never true, the run proves nothing, but it is not
+///   a violation.
+/// - `eventually`: a liveness condition, which must be true at the end of the run.
+enum class PropertyKind : std::uint8_t { always, sometimes, eventually };
+
+/// One property and its results in a run.
+struct Property {
+  std::string name;  ///< E.g. "election-safety".
+  PropertyKind kind = PropertyKind::always;
+  std::uint64_t looks = 0;   ///< Number of checks (always), or of times it held (sometimes).
+  std::uint64_t broken = 0;  ///< Number of times it was false (always, eventually).
+  std::string first_break;   ///< Describes the first violation, e.g. "n1 and n3 both lead term 4".
+  sim::Time first_break_at{};
+  std::uint64_t first_break_event = 0;  ///< Trace index of the first violation.
+
+  bool is_violated() const { return kind == PropertyKind::sometimes ? false : broken > 0; }
+};
+
+/// A protocol-specific diagnostic, shown in the run's report.
+struct Finding {
+  std::string title;               ///< E.g. "Who waits for whom, with the coordinator down".
+  std::vector<std::string> lines;  ///< E.g. "n2 holds x and y for n1.4, in doubt since 1.2 s".
+};
+
+/// The extent to which a run is determined by its scenario, seed and overrides.
+enum class Determinism : std::uint8_t {
+  full,  ///< Fully deterministic, on every machine.
+  /// Deterministic as far as its external programs are; they act only in response to messages.
+  lockstep,
+  unchecked,  ///< looks like lockstep, but the run was not repeated to confirm that
+  recorded,   ///< Timing is nondeterministic, because external programs run independently.
+};
+
+/// The log output of one node's program.
+struct NodeLog {
+  std::string node;
+  std::string text;
+};
+
+/// Base class for the properties of one protocol. The run owns one instance, which is created
+/// before the nodes start, observes the World, and is destroyed before the World.
+class Properties {
+ public:
+  virtual ~Properties() = default;
+  /// Checks the `eventually` properties at the end of the run. Not called if the run was cut short
+  /// by a limit or another failure.
+  virtual void finish() {}
+  /// Called just before all faults are healed. It is the last chance to inspect the cluster as the
+  /// faults left it.
+  virtual void before_healing() {}
+  /// Returns false if an eventually consistent protocol has had too little time since the faults
+  /// were healed. An update that the final reads missed then makes the run inconclusive.
+  virtual bool had_time_to_converge() const { return true; }
+  /// Returns additional diagnostics after the run. Most protocols have none.
+  virtual std::vector<Finding> findings() const { return {}; }
+  virtual Determinism determinism() const { return Determinism::full; }
+  /// Returns the logs of the programs that write any.
+  virtual std::vector<NodeLog> logs() const { return {}; }
+  /// Returns all declared properties with their results so far.
+  const std::vector<Property>& all() const { return properties_; }
+
+ protected:
+  /// Declares a property and returns its index for held() and broke().
+  std::size_t declare(std::string_view name, PropertyKind kind) {
+    Property property;
+    property.name = name;
+    property.kind = kind;
+    properties_.push_back(std::move(property));
+    return properties_.size() - 1;
+  }
+  /// Records that the property was checked and held.
+  void held(std::size_t property) { ++properties_[property].looks; }
+  /// Records a violation. The description, time and trace index are kept only for the first one.
+  void broke(std::size_t property, std::string what, sim::Time when, std::uint64_t event) {
+    Property& claim = properties_[property];
+    ++claim.looks;
+    if (claim.broken++ > 0) return;
+    claim.first_break = std::move(what);
+    claim.first_break_at = when;
+    claim.first_break_event = event;
+  }
+
+ private:
+  std::vector<Property> properties_;
+};
+
+}  // namespace ordeal::protocols

@@ -1,0 +1,215 @@
+#pragma once
+// Defines `ProtocolSpec`, the specification of a protocol: everything the harness needs in order to
+// run it. Built-in protocols are listed in protocols/registry.cpp; users can supply their own list
+// in their main().
+
+#include <functional>
+#include <map>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "protocols/api/client.hpp"
+#include "protocols/api/property.hpp"
+#include "sim/world.hpp"
+
+namespace ordeal::protocols {
+
+/// Protocol-specific settings from a scenario, as text, e.g. {"heartbeat", "50ms"}.
+/// ProtocolSpec::settings declares the valid names. The protocol parses and validates the values
+/// (see SettingsReader).
+using Settings = std::map<std::string, std::string>;
+
+/// Declares one setting of a protocol.
+struct SettingSpec {
+  std::string name;  ///< E.g. "election_timeout".
+  /// The type of the value, one of:
+  /// - "duration", or "durations" for a range such as 150ms..300ms;
+  /// - "timeout" or "timeouts", which are the same but must be positive;
+  /// - "count" (a positive integer) or "flag";
+  /// - a list of alternatives such as "wall|lamport".
+  std::string kind;
+  std::string default_value;  ///< The default value as text, e.g. "150ms..300ms".
+  std::string about;
+};
+
+/// Declares a broken variant: the protocol with one rule deliberately omitted.
+struct VariantSpec {
+  std::string name;   ///< E.g. "read_without_heartbeat".
+  std::string about;  ///< Describes the omitted rule and the consequence.
+};
+
+/// Declares one argument of an admin command.
+struct CommandArgSpec {
+  std::string name;  ///< E.g. "at".
+  /// The type of the value: "node" (a node name in the scenario), "text", or a list of alternatives
+  /// such as "commit|abort".
+  std::string kind = "text";
+  bool is_needed = true;
+};
+
+/// Declares an admin command that an operator can issue outside the client workload, e.g.
+/// "snapshot" or "decide".
+struct CommandSpec {
+  std::string name;
+  std::string about;
+  std::string example;  ///< In script syntax, e.g. "{operator: snapshot, at: n1}".
+  std::vector<CommandArgSpec> words = {};  ///< The arguments. If empty, they are not validated.
+  /// True if the command changes data visible to clients. Such changes are missing from the
+  /// history, so no checker can check it.
+  bool changes_data = false;
+};
+
+/// An invocation of an admin command. `words` holds its arguments, e.g. {"at", "n1"}, which are
+/// validated if CommandSpec::words declares them.
+struct Command {
+  std::string name;
+  std::map<std::string, std::string> words;
+};
+
+/// Message types and failpoints that occur only with a certain setting, or only after an admin
+/// command.
+struct ConditionalNames {
+  std::vector<std::string> words;
+  /// The enabling setting, e.g. "pre_vote"; empty if an admin command is needed.
+  std::string setting;
+  std::string value;  ///< The enabling value, e.g. "on"; empty means any non-default value.
+};
+
+/// A condition without which some settings or variants have no effect. If a name appears in several
+/// prerequisites, all of them must hold.
+struct Prerequisite {
+  std::vector<std::string> names;  ///< the settings and variants that depend on the condition
+  std::string key;                 ///< a setting's name, kNeedsWorkload or kNeedsCommand
+  /// The accepted values: "on", "set|sequence", "!0s" for any other value than 0s, or empty for any
+  /// other value than the setting's default.
+  std::string values;
+};
+/// Prerequisite::key for the kind of the workload.
+inline constexpr const char* kNeedsWorkload = "workload.kind";
+/// Prerequisite::key for an operator command that some step gives.
+inline constexpr const char* kNeedsCommand = "operator";
+
+/// The cluster of one run, as passed to the callbacks of `ProtocolSpec`.
+struct Cluster {
+  sim::World& world;
+  std::vector<sim::NodeId> nodes;  ///< The protocol's nodes: n1, n2, and so on.
+  std::string variant;             ///< The broken variant, or empty for the correct protocol.
+  Settings settings;               ///< Already validated against ProtocolSpec::settings.
+  /// Storage in which ProtocolSpec::boot may keep per-node state, other than the disk, that all
+  /// versions of the node's program share.
+  mutable std::map<sim::NodeId, std::shared_ptr<const void>> shared_by_versions = {};
+};
+
+/// One row of a node's state in a diagram, such as a log or a key.
+struct StateRow {
+  std::string name;  ///< E.g. "log".
+  /// E.g. the term of each log entry. Equal cells are drawn alike.
+  std::vector<std::string> cells;
+  std::size_t settled = 0;  ///< Number of leading cells that can no longer change.
+};
+/// A callback that reports the current state of a node for diagrams.
+using StateCallback = std::function<void(const sim::Node&, std::vector<StateRow>)>;
+
+/// A callback that adds the current event to the named cut. A cut is a set of events on different
+/// nodes that diagrams connect with a line, such as a global snapshot or the end of one transaction
+/// on all participants. `words` is an optional label for this event, e.g. "commits".
+using CutCallback = std::function<void(const std::string& cut, const std::string& words)>;
+
+/// The options with which a Client is created.
+struct ClientOptions {
+  sim::Duration timeout{};  ///< Time limit for one operation, including retries.
+  bool retries = true;      ///< Whether the client may resend an operation.
+  /// A client calls this whenever the service answers that a blocking operation must keep waiting,
+  /// for example for a lock that another client holds. The availability check counts it as service.
+  std::function<void()> on_blocked = [] {};
+};
+
+/// The extra liveness condition of a leader-based protocol. Timeouts replace a leader that has
+/// failed completely. A node with a gray failure (slow or lossy links, a slow processor, a stalled
+/// disk) may keep the leadership, or keep disrupting elections, without serving any request. No
+/// service is guaranteed while such a node has one of `roles`.
+struct LeaderCondition {
+  std::vector<std::string> roles;  ///< of a node that leads or tries to; empty: no condition
+  /// If false, partial connectivity (`one_way`, `ring`) counts as a gray failure.
+  bool tolerates_partial_cuts = false;
+};
+
+/// The specification of one protocol: its metadata, and the factories for its nodes, clients and
+/// properties. See simple_protocol.hpp for a shortcut.
+struct ProtocolSpec {
+  std::string name;   ///< The name used in scenarios, e.g. "raft".
+  std::string about;  ///< A one-line description.
+  std::string paper;  ///< Citation of the algorithm's source.
+  std::vector<VariantSpec> variants;
+  std::vector<SettingSpec> settings;
+  /// A scenario that uses a setting or variant without its prerequisite gets a warning.
+  std::vector<Prerequisite> prerequisites;
+  /// The workloads that the protocol's clients support, e.g. "register".
+  std::vector<std::string> workloads;
+  /// Functions of those workloads that the clients do not support, e.g. "cas".
+  std::vector<std::string> unserved;
+  /// Maps a workload to the checker used when a scenario has no `check` key, e.g. {"set", "set"}.
+  /// Needed if the protocol guarantees less than the workload's default checker requires. An empty
+  /// checker name means that only the protocol's properties are checked.
+  std::map<std::string, std::string> checkers;
+  std::vector<CommandSpec> commands;
+  /// The protocol's message types and failpoints (see Node::reached()), used to validate the names
+  /// in scripts and faults. If a list is empty, any name is accepted.
+  std::vector<std::string> messages;
+  std::vector<std::string> failpoints;
+  /// Message types and failpoints that random fault generators use as triggers only when they can
+  /// occur.
+  std::vector<ConditionalNames> rare;
+  /// The roles that nodes take (see Node::take_role()), used to validate the names in scripts and
+  /// faults. If unset, any name is accepted.
+  std::optional<std::vector<std::string>> roles;
+  /// The name of the number that accompanies a role, e.g. "term". Empty if the number is of no
+  /// interest to users.
+  std::string role_number;
+  /// True if the protocol requires FIFO links. Links are then FIFO unless the scenario specifies
+  /// otherwise.
+  bool needs_fifo = false;
+  /// Validates the combination of settings for a cluster of `nodes` nodes. Returns an error
+  /// message, or an empty string if it is valid. If null, all combinations are valid.
+  std::function<std::string(const Settings&, std::size_t nodes)> object;
+  /// Returns the number of healthy nodes that the protocol needs to stay available. The cluster
+  /// must serve requests as long as any set of that many nodes is up and connected to each other
+  /// and to the clients, regardless of faults on the other nodes. If null, all nodes are needed.
+  std::function<std::size_t(const Settings&, std::size_t nodes)> serves_with;
+  /// Restricts `serves_with` for these settings. Null: no restriction.
+  std::function<LeaderCondition(const Settings&)> leader_condition;
+  /// Returns the program factory for `node`. Called again for each version of the program, with
+  /// that version's variant and settings.
+  std::function<std::shared_ptr<const sim::Boot>(const Cluster&, sim::NodeId node)> boot;
+  /// Adds and starts auxiliary nodes, which faults do not target. Null if there are none.
+  std::function<void(const Cluster&)> add_auxiliary_nodes;
+  /// Creates the client for the logical process `process`, running on `machine`. Null if the
+  /// protocol has no clients.
+  std::function<std::unique_ptr<Client>(const Cluster&, sim::Node& machine, int process,
+                                        const ClientOptions&)>
+      client;
+  /// Executes an admin command on a fiber of `admin`, the admin client's node. Blocks until the
+  /// command has been answered or abandoned. Returns an empty string on success, or a message that
+  /// explains why the command is invalid or was refused. Null if the protocol has no commands.
+  std::function<std::string(const Cluster&, sim::Node& admin, const Command&)> operate;
+  /// Creates the properties to check during a run. May be null.
+  std::function<std::unique_ptr<Properties>(const Cluster&)> properties;
+  /// Installs observers that report a node's state whenever it changes. Used only for diagrams. If
+  /// null, diagrams show the events that nodes emit.
+  std::function<void(sim::World&, const StateCallback&)> watch_states;
+  /// Installs observers that report cuts (see CutCallback). Used only for diagrams. Null if there
+  /// are no cuts.
+  std::function<void(sim::World&, const CutCallback&)> watch_cuts;
+};
+
+/// Filters `words`, a list of message types or failpoints, to those that can occur with `settings`
+/// and without admin commands (see ProtocolSpec::rare).
+std::vector<std::string> names_enabled_by(const ProtocolSpec& spec, const Settings& settings,
+                                          std::vector<std::string> words);
+
+/// Returns the protocol named `name`, or null if there is none.
+const ProtocolSpec* find_protocol(const std::vector<ProtocolSpec>& specs, const std::string& name);
+
+}  // namespace ordeal::protocols

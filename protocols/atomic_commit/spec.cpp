@@ -1,0 +1,187 @@
+#include "protocols/atomic_commit/spec.hpp"
+
+#include <algorithm>
+#include <memory>
+
+#include "protocols/api/settings.hpp"
+#include "protocols/api/variant.hpp"
+#include "protocols/atomic_commit/coordinator.hpp"
+#include "protocols/atomic_commit/properties.hpp"
+#include "protocols/atomic_commit/site.hpp"
+#include "protocols/lib/state_cell.hpp"
+
+namespace ordeal::protocols::atomic_commit {
+namespace {
+
+const std::vector<Variant<Rules>>& variants() {
+  static const std::vector<Variant<Rules>> rows = {
+      {{"silence_is_yes",
+        "a coordinator takes a silent participant for one that has voted yes: it may have nothing "
+        "to commit"},
+       &Rules::silence_is_no},
+      {{"vote_after_no",
+        "a participant forgets that it has aborted a transaction, and votes yes when it is asked "
+        "again"},
+       &Rules::no_is_kept},
+      {{"tell_before_sync",
+        "a participant says how far it is before that is on its disk: after a crash it is "
+        "somewhere else"},
+       &Rules::state_is_synced},
+      {{"commit_at_once",
+        "a coordinator commits as soon as it has every yes: those who have not heard of it take "
+        "over, and abort"},
+       &Rules::all_prepare_first},
+      {{"trust_the_restarted",
+        "in three-phase commit a participant that was down says how the others end, and they have "
+        "ended otherwise"},
+       &Rules::survivors_decide},
+      {{"quorums_miss_each_other",
+        "an abort quorum is one participant too small: one side commits, and the other aborts"},
+       &Rules::quorums_meet},
+      {{"change_sides",
+        "a participant that is prepared to commit prepares to abort, and counts on both sides"},
+       &Rules::side_is_kept},
+      {{"abort_unprepared",
+        "whoever takes over aborts when enough participants wait, and does not ask them to "
+        "prepare: "
+        "another one has them commit"},
+       &Rules::abort_is_prepared},
+      {{"break_promises",
+        "an acceptor accepts what an old leader asks for, after it has promised a new one not to"},
+       &Rules::promise_is_kept},
+      {{"share_ballots",
+        "an acceptor promises one ballot to two leaders, and they have different votes chosen"},
+       &Rules::ballot_is_unique},
+      {{"abort_whatever_was_accepted",
+        "whoever takes over proposes an abort without a look at what was accepted"},
+       &Rules::accepted_is_taken},
+      {{"presume_yes", "whoever takes over counts a vote that nobody has heard of as a yes"},
+       &Rules::free_vote_is_no},
+      {{"forgetful_acceptor",
+        "an acceptor says that it has accepted votes before they are on its disk"},
+       &Rules::acceptor_is_synced},
+  };
+  return rows;
+}
+
+std::vector<SettingSpec> settings() {
+  return {
+      {"protocol", "three_phase|quorum|consensus|paxos_commit", "paxos_commit",
+       "what keeps participants from waiting for their coordinator"},
+      {"acceptors", "count", "3",
+       "so many of the nodes, the last ones, keep the votes of paxos_commit and the decisions of "
+       "consensus; 1: two-phase commit"},
+      {"commit_quorum", "one|majority|all", "majority",
+       "how many participants have to be prepared before a quorum commits; an abort needs as many "
+       "as meet each such quorum"},
+      {"answer_timeout", "timeout", "50ms",
+       "whoever does not answer for so long is silent; more than two round trips and two syncs"},
+      {"patience", "timeout", "200ms",
+       "the first participant takes over after so long without news, the second after twice as "
+       "long, and so on; more than three times answer_timeout"},
+  };
+}
+
+std::string object(const Settings& given, std::size_t nodes) {
+  const std::size_t acceptors =
+      SettingsReader(given).count("acceptors", std::min<std::size_t>(3, nodes));
+  if (acceptors <= nodes) return "";
+  return "acceptors is " + std::to_string(acceptors) + ", and there are " + std::to_string(nodes) +
+         (nodes == 1 ? " node" : " nodes");
+}
+
+std::vector<StateRow> state_of(const sim::World& world, const Site& site) {
+  StateRow stored{"stored", {}, site.store().size()};
+  for (const auto& [key, value] : site.store()) stored.cells.push_back(state_cell(key, value));
+  StateRow doubt{"in doubt", {}, 0};
+  for (const TransactionId& transaction : site.in_doubt()) {
+    doubt.cells.push_back(transaction_name(world, transaction));
+  }
+  return {stored, doubt};
+}
+
+void watch_states(sim::World& world, const StateCallback& report_state) {
+  const auto look = [report_state, &world](const auto&, sim::Node& node) {
+    if (const Site* site = node.program<Site>()) report_state(node, state_of(world, *site));
+  };
+  world.watch<VotedYes>(look);
+  world.watch<Concluded>(look);
+  world.watch<Recovered>(look);
+}
+
+// Groups the events that end one transaction on all nodes, for diagrams.
+void watch_cuts(sim::World& world, const CutCallback& report_state) {
+  const auto look = [report_state, &world](const auto& fact, const sim::Node&) {
+    report_state(transaction_name(world, fact.transaction), fact.commit ? "commits" : "aborts");
+  };
+  world.watch<Decided>(look);
+  world.watch<Concluded>(look);
+}
+
+std::vector<Prerequisite> prerequisites() {
+  return {
+      {{"acceptors", "break_promises", "share_ballots", "abort_whatever_was_accepted",
+        "presume_yes", "forgetful_acceptor"},
+       "protocol",
+       "consensus|paxos_commit"},
+      {{"commit_at_once"}, "protocol", "three_phase|quorum"},
+      {{"trust_the_restarted"}, "protocol", "three_phase"},
+      {{"commit_quorum", "quorums_miss_each_other", "change_sides", "abort_unprepared"},
+       "protocol",
+       "quorum"},
+  };
+}
+
+}  // namespace
+
+Options options_of(const Cluster& cluster) {
+  const SettingsReader settings(cluster.settings);
+  Options options;
+  options.nodes = cluster.nodes;
+  const std::string protocol = settings.word("protocol", "paxos_commit");
+  options.protocol = protocol == "three_phase" ? Protocol::three_phase
+                     : protocol == "quorum"    ? Protocol::quorum
+                     : protocol == "consensus" ? Protocol::consensus
+                                               : Protocol::paxos_commit;
+  const std::size_t acceptors = std::min(settings.count("acceptors", 3), cluster.nodes.size());
+  options.acceptors.assign(cluster.nodes.end() - static_cast<std::ptrdiff_t>(acceptors),
+                           cluster.nodes.end());
+  options.commit_quorum = settings.word("commit_quorum", options.commit_quorum);
+  options.answer_timeout = settings.duration("answer_timeout", options.answer_timeout);
+  options.response_timeout = settings.duration("patience", options.response_timeout);
+  options.rules = rules_of(variants(), cluster.variant);
+  return options;
+}
+
+ProtocolSpec spec() {
+  ProtocolSpec spec;
+  spec.name = "atomic_commit";
+  spec.about = "all commit or all abort, and nobody waits for a coordinator that is down";
+  spec.paper =
+      "D. Skeen: Nonblocking Commit Protocols, 1981, and A Quorum-Based Commit Protocol, 1982; "
+      "J. Gray, L. Lamport: Consensus on Transaction Commit, 2006";
+  spec.variants = rows_of(variants());
+  spec.prerequisites = prerequisites();
+  spec.settings = settings();
+  spec.workloads = {"list-append", "rw-register", "bank"};
+  spec.messages = {"Prepare", "Vote",  "Inquire", "Standing", "PrepareToCommit", "PrepareToAbort",
+                   "Commit",  "Abort", "Phase1a", "Phase1b",  "Phase2a",         "Phase2b"};
+  spec.roles = {{"participant"}};
+  spec.failpoints = {"voted_yes", "all_voted_yes"};
+  spec.object = object;
+  spec.boot = [](const Cluster& cluster, sim::NodeId) {
+    return sim::runs<Site>(options_of(cluster));
+  };
+  spec.client = [](const Cluster& cluster, sim::Node& machine, int process,
+                   const ClientOptions& client) -> std::unique_ptr<Client> {
+    return std::make_unique<Coordinator>(machine, process, client, options_of(cluster));
+  };
+  spec.properties = [](const Cluster& cluster) -> std::unique_ptr<Properties> {
+    return std::make_unique<CommitProperties>(cluster.world);
+  };
+  spec.watch_states = watch_states;
+  spec.watch_cuts = watch_cuts;
+  return spec;
+}
+
+}  // namespace ordeal::protocols::atomic_commit

@@ -1,0 +1,15 @@
+#pragma once
+// Registers the atomic commitment protocols with the test harness.
+
+#include "protocols/api/protocol_spec.hpp"
+#include "protocols/atomic_commit/options.hpp"
+
+namespace ordeal::protocols::atomic_commit {
+
+/// Returns the node options for the cluster's settings and variant.
+Options options_of(const Cluster& cluster);
+
+/// Returns the protocol descriptor for `atomic_commit`.
+ProtocolSpec spec();
+
+}  // namespace ordeal::protocols::atomic_commit

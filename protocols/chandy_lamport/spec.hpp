@@ -1,0 +1,15 @@
+#pragma once
+// Registers the Chandy-Lamport algorithm with the test harness.
+
+#include "protocols/api/protocol_spec.hpp"
+#include "protocols/chandy_lamport/layer.hpp"
+
+namespace ordeal::protocols::chandy_lamport {
+
+/// Returns the options for the cluster's settings and variant.
+Options options_of(const Cluster& cluster);
+
+/// Returns the protocol descriptor for `chandy_lamport`.
+ProtocolSpec spec();
+
+}  // namespace ordeal::protocols::chandy_lamport

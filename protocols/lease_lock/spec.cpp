@@ -1,0 +1,107 @@
+#include "protocols/lease_lock/spec.hpp"
+
+#include <memory>
+
+#include "protocols/api/settings.hpp"
+#include "protocols/api/variant.hpp"
+#include "protocols/lease_lock/client.hpp"
+#include "protocols/lease_lock/file_server.hpp"
+#include "protocols/lease_lock/properties.hpp"
+
+namespace ordeal::protocols::lease_lock {
+namespace {
+
+const std::vector<Variant<Rules>>& variants() {
+  static const std::vector<Variant<Rules>> rows = {
+      {{"restart_forgets_leases",
+        "a restarted lock server grants locks at once: who had one still writes"},
+       &Rules::restart_waits},
+      {{"token_without_sync",
+        "a token is told before it is on disk: after a crash it is given to somebody else"},
+       &Rules::token_is_synced},
+      {{"writes_without_fence",
+        "files ask for no token: a holder that was paused overwrites what its successor wrote"},
+       &Rules::writes_are_fenced},
+      {{"fence_without_sync",
+        "the greatest token of a file is only in memory: after a crash a stale holder gets in"},
+       &Rules::fence_is_synced},
+  };
+  return rows;
+}
+
+Options options_of(const Cluster& cluster) {
+  const SettingsReader settings(cluster.settings);
+  Options options;
+  options.lease = settings.duration("lease", options.lease);
+  options.rules = rules_of(variants(), cluster.variant);
+  return options;
+}
+
+// Reports each lock's holder and token, and each file's value and token, for display.
+void watch_states(sim::World& world, const StateCallback& report_state) {
+  using Holders = std::map<std::string, Granted>;
+  const auto holders = std::make_shared<Holders>();
+  const auto report_holders = [report_state, holders](const sim::Node& server) {
+    std::vector<StateRow> rows;
+    for (const auto& [lock, granted] : *holders) {
+      rows.push_back({lock + " held by process", {std::to_string(granted.holder)}});
+      rows.push_back({lock + " token", {std::to_string(granted.token)}});
+    }
+    report_state(server, rows);
+  };
+  world.watch<Granted>([=](const Granted& fact, sim::Node& server) {
+    (*holders)[fact.lock] = fact;
+    report_holders(server);
+  });
+  world.watch<GivenBack>([=](const GivenBack& fact, sim::Node& server) {
+    const auto held = holders->find(fact.lock);
+    if (held != holders->end() && held->second.token == fact.token) holders->erase(held);
+    report_holders(server);
+  });
+  world.watch<LetIn>([report_state](const LetIn&, sim::Node& node) {
+    const FileServer* keeper = node.program<FileServer>();
+    if (keeper == nullptr) return;
+    std::vector<StateRow> rows;
+    for (const auto& [file, last] : keeper->files()) {
+      rows.push_back({file, {std::to_string(last.value)}});
+      rows.push_back({file + " token", {std::to_string(last.token)}});
+    }
+    report_state(node, rows);
+  });
+}
+
+}  // namespace
+
+ProtocolSpec spec() {
+  ProtocolSpec spec;
+  spec.name = "lease_lock";
+  spec.about = "locks that end by themselves, and fencing tokens against holders that are late";
+  spec.paper =
+      "C. Gray, D. Cheriton: Leases: An Efficient Fault-Tolerant Mechanism for Distributed File "
+      "Cache Consistency, 1989";
+  spec.variants = rows_of(variants());
+  spec.settings = {{"lease", "duration", "1s", "after so long a lock is free again by itself"}};
+  spec.workloads = {"lock"};
+  spec.roles.emplace();  // the protocol has no roles
+  spec.messages = {"Acquire",  "Grant",   "Release",   "Released",
+                   "ReadFile", "Content", "WriteFile", "Written"};
+  spec.object = [](const Settings&, std::size_t nodes) {
+    return nodes >= 2 ? "" : "two nodes are needed: n1 grants the locks, the others keep the files";
+  };
+  spec.boot = [](const Cluster& cluster, sim::NodeId node) {
+    const Options options = options_of(cluster);
+    return node == cluster.nodes.front() ? sim::runs<LockServer>(options)
+                                         : sim::runs<FileServer>(options);
+  };
+  spec.client = [](const Cluster& cluster, sim::Node& machine, int process,
+                   const ClientOptions& client) -> std::unique_ptr<Client> {
+    return std::make_unique<LockClient>(cluster, machine, process, options_of(cluster), client);
+  };
+  spec.properties = [](const Cluster& cluster) -> std::unique_ptr<Properties> {
+    return std::make_unique<LockProperties>(cluster);
+  };
+  spec.watch_states = watch_states;
+  return spec;
+}
+
+}  // namespace ordeal::protocols::lease_lock

@@ -1,0 +1,228 @@
+#include "protocols/lww_quorum/spec.hpp"
+
+#include <algorithm>
+#include <array>
+#include <memory>
+#include <string_view>
+#include <utility>
+
+#include "protocols/api/settings.hpp"
+#include "protocols/api/variant.hpp"
+#include "protocols/lww_quorum/client.hpp"
+#include "protocols/lww_quorum/properties.hpp"
+
+namespace ordeal::protocols::lww_quorum {
+namespace {
+
+const std::vector<Variant<Rules>>& variants() {
+  static const std::vector<Variant<Rules>> rows = {
+      {{"per_server_vectors",
+        "a version has one vector with an entry for each server, and no dot of its own: of two "
+        "writes that did not see each other the second replaces the first (figure 44)"},
+       &Rules::dot_is_apart},
+      {{"repair_overwrites",
+        "read repair stores what it brings without looking at what is there: a newer version that "
+        "came meanwhile is gone"},
+       &Rules::repair_merges},
+      {{"acknowledge_at_once",
+        "a write is acknowledged when the coordinator has it, whatever W says"},
+       &Rules::acks_are_awaited},
+      {{"keep_without_sync",
+        "a replica says that it has what is not on its disk: after a crash it has not"},
+       &Rules::keep_is_synced},
+      {{"dot_without_sync",
+        "a coordinator tells others of a version before it is on its own disk: after a crash it "
+        "gives the dot to another write, which then passes for the first"},
+       &Rules::dot_is_synced},
+      {{"buried_too_soon",
+        "tombstones are forgotten after the grace, whether or not every replica has them: what was "
+        "deleted comes back from one that was away"},
+       &Rules::burial_asks_all},
+      {{"hints_never_delivered", "hints are taken and kept: who missed a write is never told"},
+       &Rules::hints_are_delivered},
+      {{"first_child_only",
+        "anti-entropy goes down only into the first child of what differs: most differences stay"},
+       &Rules::all_children_differ},
+      {{"stamp_ignores_read",
+        "a Lamport stamp is above those of the coordinator, not above those that the client read: "
+        "what the client wrote in answer is older than what it answers"},
+       &Rules::stamp_follows_read},
+      {{"too_few_is_failure",
+        "a client takes a write that reached fewer than W replicas for one that did not happen "
+        "(figure 61): it may well be read"},
+       &Rules::too_few_is_doubt},
+  };
+  return rows;
+}
+
+template <std::size_t n>
+std::size_t place_in(const std::array<std::string_view, n>& words, const std::string& word) {
+  std::size_t place = 0;
+  while (place + 1 < n && words[place] != word) ++place;
+  return place;
+}
+
+constexpr std::array<std::string_view, 4> kOrders{"wall", "lamport", "siblings", "clients"};
+constexpr std::array<std::string_view, 3> kReadRepairs{"none", "after", "before"};
+
+std::vector<SettingSpec> settings() {
+  return {
+      {"order", "wall|lamport|siblings|clients", "wall",
+       "which version replaces which: the one with the later stamp, by wall clock or by Lamport "
+       "clock; or only those that its writer had seen, by dotted version vectors of the servers or "
+       "by an entry for each client"},
+      {"n", "count", "3", "replicas of each key"},
+      {"r", "count", "2", "replicas that must answer a read"},
+      {"w", "count", "2", "replicas that must have a write before it is acknowledged"},
+      {"tokens", "count", "8", "places of each node on the ring"},
+      {"read_repair", "none|after|before", "after",
+       "whether a read tells replicas that are behind, after it has answered or before"},
+      {"answer_timeout", "timeout", "50ms",
+       "a replica that does not answer for so long is not waited for; more than a round trip and a "
+       "sync"},
+      {"handoff", "duration", "200ms", "how often hints are tried; 0s: none are taken"},
+      {"anti_entropy", "duration", "500ms",
+       "how often a node compares with every other, at most; 0s: never"},
+      {"grace", "timeout", "10s",
+       "how long tombstones are kept, at least; longer than a message may be under way"},
+  };
+}
+
+// Returns an error message if R or W exceeds the number of replicas, or an empty string otherwise.
+std::string object(const Settings& given, std::size_t nodes) {
+  const SettingsReader settings(given);
+  const Options defaults;
+  const std::uint64_t replicas =
+      std::min<std::uint64_t>(settings.count("n", defaults.replicas), nodes);
+  for (const auto& [name, quorum] : {std::pair{"r", settings.count("r", defaults.read_quorum)},
+                                     std::pair{"w", settings.count("w", defaults.write_quorum)}}) {
+    if (quorum <= replicas) continue;
+    return std::string(name) + " is " + std::to_string(quorum) + ", and a key has " +
+           std::to_string(replicas) + (replicas == 1 ? " replica" : " replicas");
+  }
+  return "";
+}
+
+// Runs `{operator: delete, key: x, through: n1}` with a temporary client, which reads the key and
+// then deletes it. Returns an error message, or an empty string on success.
+std::string operate(const Cluster& cluster, sim::Node& admin, const Command& command) {
+  const auto word = [&](const char* name) {
+    const auto found = command.words.find(name);
+    return found == command.words.end() ? std::string() : found->second;
+  };
+  if (word("key").empty()) return "delete needs a key: {operator: delete, key: x}";
+  // The writer id must differ from those of the workload's clients, which are all below this value.
+  static constexpr int kOperator = 1'000'000;
+  const int serial = static_cast<int>(admin.kernel().trace().count() % kOperator);
+  StoreClient client(cluster, admin, kOperator + serial, options_of(cluster),
+                     {std::chrono::seconds(1), true});
+  Operation look;
+  look.key = word("key");
+  look.through = word("through");
+  client.perform(look);
+  const Outcome outcome = client.remove(look.key, look.through);
+  return outcome.ending == Ending::ok ? "" : "not deleted: " + outcome.error;
+}
+
+// Returns one display row per key, listing its siblings.
+std::vector<StateRow> state_of(const Peer& peer) {
+  constexpr std::size_t kShown = 8;
+  std::vector<StateRow> rows;
+  for (const auto& [key, siblings] : peer.store().all()) {
+    StateRow& row = rows.emplace_back(StateRow{key, {}, siblings.size()});
+    for (const Version& version : siblings) {
+      std::string& cell = row.cells.emplace_back(version.deleted ? "deleted" : "");
+      for (const std::int64_t element : version.elements) {
+        cell += (cell.empty() ? "" : ",") + std::to_string(element);
+      }
+    }
+    if (rows.size() == kShown) break;
+  }
+  return rows;
+}
+
+void watch_states(sim::World& world, const StateCallback& report_state) {
+  const auto look = [report_state](const auto&, sim::Node& node) {
+    if (const Peer* peer = node.program<Peer>()) report_state(node, state_of(*peer));
+  };
+  world.watch<Gained>(look);
+  world.watch<Replaced>(look);
+  world.watch<Forgot>(look);
+}
+
+std::vector<Prerequisite> prerequisites() {
+  return {
+      {{"per_server_vectors"}, "order", "siblings|clients"},
+      {{"stamp_ignores_read"}, "order", "lamport"},
+      {{"repair_overwrites"}, "read_repair", "after|before"},
+      {{"hints_never_delivered"}, "handoff", "!0s"},
+      {{"first_child_only"}, "anti_entropy", "!0s"},
+      {{"acknowledge_at_once"}, "w", "!1"},
+  };
+}
+
+}  // namespace
+
+Options options_of(const Cluster& cluster) {
+  const SettingsReader settings(cluster.settings);
+  Options options;
+  options.nodes = cluster.nodes;
+  options.order = static_cast<Order>(place_in(kOrders, settings.word("order", "wall")));
+  options.replicas = settings.count("n", options.replicas);
+  options.read_quorum = settings.count("r", options.read_quorum);
+  options.write_quorum = settings.count("w", options.write_quorum);
+  options.tokens = settings.count("tokens", options.tokens);
+  options.read_repair =
+      static_cast<ReadRepair>(place_in(kReadRepairs, settings.word("read_repair", "after")));
+  options.answer_timeout = settings.duration("answer_timeout", options.answer_timeout);
+  options.handoff = settings.duration("handoff", options.handoff);
+  options.anti_entropy = settings.duration("anti_entropy", options.anti_entropy);
+  options.grace = settings.duration("grace", options.grace);
+  options.rules = rules_of(variants(), cluster.variant);
+  return options;
+}
+
+ProtocolSpec spec() {
+  ProtocolSpec spec;
+  spec.name = "lww_quorum";
+  spec.about = "a Dynamo-style store: any node takes any question, and asks N, R or W replicas";
+  spec.paper = "G. DeCandia and others: Dynamo: Amazon's Highly Available Key-value Store, 2007";
+  spec.variants = rows_of(variants());
+  spec.prerequisites = prerequisites();
+  spec.settings = settings();
+  spec.workloads = {"register", "set"};
+  spec.unserved = {"cas"};
+  spec.object = object;
+  spec.roles.emplace();  // the protocol has no roles
+  spec.messages = {"Put",  "PutReply", "Get",       "GetReply", "Fetch",      "Fetched",     "Keep",
+                   "Kept", "Forget",   "AskHashes", "Hashes",   "SyncRanges", "RangesSynced"};
+  spec.failpoints = {"write_unsynced"};
+  spec.commands = {{"delete",
+                    "deletes a key, after what is there",
+                    "{operator: delete, key: x}",
+                    {{"key"}, {"through", "node", false}},
+                    true}};
+  // The number of healthy nodes that guarantees max(R, W) healthy replicas for every key.
+  spec.serves_with = [](const Settings& given, std::size_t nodes) {
+    const SettingsReader settings(given);
+    const Options defaults;
+    const std::size_t quorum = std::max(settings.count("r", defaults.read_quorum),
+                                        settings.count("w", defaults.write_quorum));
+    return nodes + quorum - std::min(settings.count("n", defaults.replicas), nodes);
+  };
+  spec.boot = [](const Cluster& cluster, sim::NodeId) {
+    return sim::runs<Peer>(options_of(cluster));
+  };
+  spec.client = [](const Cluster& cluster, sim::Node& machine, int process,
+                   const ClientOptions& client) -> std::unique_ptr<Client> {
+    return std::make_unique<StoreClient>(cluster, machine, process, options_of(cluster), client);
+  };
+  spec.operate = operate;
+  spec.properties = [](const Cluster& cluster) -> std::unique_ptr<Properties> {
+    return std::make_unique<StoreProperties>(cluster, options_of(cluster));
+  };
+  spec.watch_states = watch_states;
+  return spec;
+}
+
+}  // namespace ordeal::protocols::lww_quorum

@@ -1,0 +1,15 @@
+#pragma once
+// Registers Paxos with the test harness.
+
+#include "protocols/api/protocol_spec.hpp"
+#include "protocols/paxos/paxos.hpp"
+
+namespace ordeal::protocols::paxos {
+
+/// Returns the server options for the cluster's settings and variant.
+Options options_of(const Cluster& cluster);
+
+/// Returns the protocol descriptor for Paxos.
+ProtocolSpec spec();
+
+}  // namespace ordeal::protocols::paxos

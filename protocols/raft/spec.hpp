@@ -1,0 +1,15 @@
+#pragma once
+// Registers Raft with the test harness.
+
+#include "protocols/api/protocol_spec.hpp"
+#include "protocols/raft/raft.hpp"
+
+namespace ordeal::protocols::raft {
+
+/// Returns the server options for the cluster's settings and variant.
+Options options_of(const Cluster& cluster);
+
+/// Returns the protocol descriptor for Raft.
+ProtocolSpec spec();
+
+}  // namespace ordeal::protocols::raft

@@ -1,0 +1,15 @@
+#pragma once
+// Registers two-phase commit with the test harness.
+
+#include "protocols/api/protocol_spec.hpp"
+#include "protocols/two_phase_commit/options.hpp"
+
+namespace ordeal::protocols::two_phase_commit {
+
+/// Returns the node options for the cluster's settings and variant.
+Options options_of(const Cluster& cluster);
+
+/// Returns the protocol descriptor for two-phase commit.
+ProtocolSpec spec();
+
+}  // namespace ordeal::protocols::two_phase_commit

@@ -1,0 +1,1 @@
+#include "tools/low/low.hpp"

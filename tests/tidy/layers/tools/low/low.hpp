@@ -1,0 +1,1 @@
+#include "tools/high/high.hpp"

@@ -1,0 +1,65 @@
+#pragma once
+// Defines stub protocols for the scenario tests. They have the metadata that the loader needs but
+// cannot run.
+
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "protocols/api/protocol_spec.hpp"
+
+namespace scenario_test {
+
+class Claims final : public ordeal::protocols::Properties {
+ public:
+  Claims() {
+    declare("election-safety", ordeal::protocols::PropertyKind::always);
+    declare("log-matching", ordeal::protocols::PropertyKind::always);
+    declare("a-leader-is-elected", ordeal::protocols::PropertyKind::sometimes);
+  }
+};
+
+/// Returns three stub protocols:
+/// - "raft" has clients, variants, properties and settings of every type.
+/// - "registers" declares its roles and does not support every operation of its workload.
+/// - "gossip" has only a name.
+inline std::vector<ordeal::protocols::ProtocolSpec> specs() {
+  namespace protocols = ordeal::protocols;
+  protocols::ProtocolSpec raft;
+  raft.name = "raft";
+  raft.variants = {{"read_without_heartbeat", ""}, {"vote_without_sync", ""}};
+  raft.settings = {{"election_timeout", "durations", "150ms..300ms", ""},
+                   {"heartbeat", "timeout", "50ms", ""},
+                   {"batch_max", "count", "64", ""},
+                   {"pre_vote", "flag", "false", ""}};
+  raft.workloads = {"register"};
+  raft.messages = {"RequestVote", "AppendEntries"};
+  raft.failpoints = {"vote: stored", "appended", "became_leader", "voted",
+                     "entry_appended_unsynced"};
+  raft.commands = {{"transfer", "", ""},
+                   {"demote",
+                    "",
+                    "{operator: demote, at: n1, how: gently}",
+                    {{"at", "node"}, {"how", "gently|at_once"}, {"by", "text", false}}}};
+  raft.client = [](const protocols::Cluster&, ordeal::sim::Node&, int,
+                   const protocols::ClientOptions&) { return nullptr; };
+  raft.properties = [](const protocols::Cluster&) { return std::make_unique<Claims>(); };
+  protocols::ProtocolSpec registers;
+  registers.name = "registers";
+  registers.settings = {{"copies", "count", "3", ""}};
+  registers.object = [](const protocols::Settings& settings, std::size_t nodes) {
+    const bool fits = std::stoul(settings.at("copies")) <= nodes;
+    return fits ? std::string() : "there are fewer nodes than copies";
+  };
+  registers.workloads = {"register"};
+  registers.unserved = {"cas"};
+  registers.roles = {{"keeper"}};
+  registers.client = raft.client;
+  registers.variants = {{"skip_a_copy", ""}};
+  registers.prerequisites = {{{"skip_a_copy"}, "copies", "!1"}};
+  protocols::ProtocolSpec gossip;
+  gossip.name = "gossip";
+  return {raft, registers, gossip};
+}
+
+}  // namespace scenario_test

@@ -1,0 +1,210 @@
+#include "tools/app/check_files.hpp"
+
+#include <algorithm>
+#include <chrono>
+#include <fstream>
+#include <set>
+#include <utility>
+
+#include "checkers/core/stop.hpp"
+#include "tools/app/check_readings.hpp"
+#include "tools/app/missing_value.hpp"
+#include "tools/support/log.hpp"
+#include "tools/support/shell_word.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+std::set<std::string> function_names_in(const checkers::History& history) {
+  std::set<std::string> names;
+  for (const checkers::Operation& operation : history.operations()) {
+    names.emplace(history.function_name(operation.function));
+  }
+  return names;
+}
+
+// Adds to a refusal the flags that would map the functions that no checker knows.
+void suggest_function_flags(const checkers::History& history, checkers::Report& report) {
+  if (report.refusal.empty()) return;
+  std::vector<std::string> ours = {"transfer", "generate", "echo", "insert", "drain",
+                                   "vote",     "decide",   "send", "poll"};
+  for (auto i = static_cast<int>(checkers::Function::kOther); i-- > 0;) {
+    ours.emplace(ours.begin(), checkers::known_function_name(static_cast<checkers::Function>(i)));
+  }
+  std::string flags;
+  for (const std::string& name : function_names_in(history)) {
+    if (std::ranges::find(ours, name) == ours.end())
+      flags += " --function " + shell_word(name + "=NAME");
+  }
+  if (flags.empty()) return;
+  report.refusal +=
+      ". If the file has its own names for our functions, add" + flags + ", where NAME is one of";
+  for (const std::string& name : ours)
+    report.refusal += (&name == &ours.front() ? " " : ", ") + name;
+}
+
+checkers::Report no_checker_fits(const checkers::History& history) {
+  std::string list;
+  for (const std::string& name : function_names_in(history))
+    list += (list.empty() ? "" : ", ") + name;
+  checkers::Report report;
+  report.verdict = checkers::Verdict::kUnknown;
+  report.refusal = "no checker fits a history of " + (list.empty() ? "nothing" : list) +
+                   "; choose one with --checker, see " + as_typed("list checkers");
+  return report;
+}
+
+// Computes an order of operations for the diagram of a valid history whose latest report has none.
+// This costs about as much as the check itself, so long histories are skipped; they need
+// `--verify`.
+std::optional<checkers::Certification> order_for_picture(
+    const CheckedFile& file, checkers::HistoryChecker& history_checker) {
+  constexpr std::size_t kOperationsMax = 10'000;
+  const checkers::Report& report = file.reports.back();
+  const bool has_order = std::ranges::any_of(
+      report.keys, [](const checkers::KeyReport& key) { return !key.order.empty(); });
+  if (report.verdict != checkers::Verdict::kValid || has_order ||
+      file.history->operations().size() > kOperationsMax) {
+    return std::nullopt;
+  }
+  return certify(history_checker, report);
+}
+
+// Returns `history` without its indeterminate (info) operations, as if they never took effect.
+checkers::History without_doubt(const checkers::History& history) {
+  std::vector<checkers::OperationId> certain;
+  for (checkers::OperationId id = 0; id < history.operations().size(); ++id) {
+    if (!history.operation(id).is_info()) certain.push_back(id);
+  }
+  return history.select(certain);
+}
+
+// Adds the `--info` setting to the switches that the checker listed in `report`.
+void record_info(const std::string& info, checkers::Report& report) {
+  if (!report.refusal.empty()) return;
+  auto& switches = report.switches;
+  const auto fail =
+      std::ranges::find_if(switches, [](const auto& row) { return row.first == "fail"; });
+  switches.insert(fail == switches.end() ? fail : fail + 1, {"info", info});
+}
+
+// Certifies `report` unless the time limit has expired, so that the certificate does not delay the
+// verdict.
+checkers::Certification certify_in_time(checkers::HistoryChecker& history_checker,
+                                        const checkers::Report& report) {
+  if (!checkers::is_stopped()) return certify(history_checker, report);
+  checkers::Certification none;
+  none.verification.why = "the time ran out";
+  return none;
+}
+
+void history_checker(CheckedFile& file, const CheckRequest& request,
+                     checkers::CheckOptions options) {
+  checkers::HistoryChecker history_checker(*file.history, std::move(options));
+  std::vector<const checkers::CheckerSpec*> rows;
+  for (const std::string& name : request.checkers) rows.push_back(checkers::find_checker(name));
+  if (rows.empty()) rows.push_back(checkers::checker_that_fits(*file.history));
+  for (const checkers::CheckerSpec* row : rows) {
+    if (row != nullptr) {
+      log_info("checking ", file.history->operations().size(), " operations with ", row->name);
+    }
+    file.reports.push_back(row == nullptr ? no_checker_fits(*file.history)
+                                          : history_checker.ask(*row));
+    suggest_function_flags(*file.history, file.reports.back());
+    if (row != nullptr && !request.missing)
+      suggest_missing_value(history_checker, *row, file.reports.back());
+    if (row != nullptr && file.format != "jsonl")
+      report_readings(history_checker, *row, file.reports.back());
+    if (file.format == "operations") report_missing_times(history_checker, file.reports.back());
+    const bool is_guess =
+        row != nullptr && withhold_guessed_verdict(history_checker, *row, file.reports.back());
+    record_info(request.info, file.reports.back());
+    if (request.verify) {
+      file.certifications.push_back(certify_in_time(history_checker, file.reports.back()));
+    }
+    if (request.picture) file.orders.push_back(order_for_picture(file, history_checker));
+    if (request.border && !is_guess)
+      complete_border(history_checker, *request.border, file.reports.back());
+  }
+}
+
+// `stream` is null if the input is a directory of logs.
+CheckedFile read_and_check(const CheckInput& input, const CheckRequest& request,
+                           std::istream* stream) {
+  std::optional<checkers::StopWhen> time_is_up;
+  if (request.time) {
+    const auto end = std::chrono::steady_clock::now() + *request.time;
+    time_is_up.emplace([end] { return std::chrono::steady_clock::now() >= end; });
+  }
+  std::string name = input.name == "-" ? "stdin" : input.name;
+  log_info("reading the history ", name);
+  checkers::FunctionRenaming renaming(request.functions);
+  CheckedFile file = check_read_file(
+      input, request,
+      stream == nullptr ? read_logs(input, name) : checkers::read_history(*stream, request.format));
+  file.name = std::move(name);
+  file.renamed_functions = renaming.used();
+  return file;
+}
+
+}  // namespace
+
+CheckedFile check_read_file(const CheckInput& input, const CheckRequest& request,
+                            checkers::HistoryFile read) {
+  CheckedFile file;
+  file.name = input.name;
+  file.format = read.format;
+  if (!read.history) {
+    file.error = read.error;
+    const bool is_other = read.format.empty() || !read.error.has_place();
+    file.outcome = input.is_found && !input.is_jepsen_run && input.logs.empty() && is_other
+                       ? CheckedFile::Outcome::passed_over
+                       : CheckedFile::Outcome::unreadable;
+    return file;
+  }
+  file.history = std::move(read.history);
+  file.faults = std::move(read.faults);
+  if (request.info == "never-happened") file.history = without_doubt(*file.history);
+  checkers::CheckOptions options = request.options;
+  options.semantics = read.semantics;
+  if (request.scales_budget) {
+    constexpr std::uint64_t kStepsPerOperation = 1000;
+    options.steps_max = std::max<std::uint64_t>(
+        options.steps_max, kStepsPerOperation * file.history->operations().size());
+  }
+  options.keep_order = request.verify || request.picture;
+  if (request.missing)
+    set_missing(parse_history_value(*request.missing, *file.history), *file.history,
+                options.semantics);
+  if (!request.initial.empty()) set_initial(request.initial, *file.history, options.semantics);
+  for (const auto& [name, value] : request.switches) {
+    checkers::set_switch(name, value, options.semantics);
+  }
+  history_checker(file, request, options);
+  return file;
+}
+
+checkers::Verdict CheckedFile::verdict() const {
+  auto worst = checkers::Verdict::kValid;
+  for (const checkers::Report& report : reports) worst = checkers::worse(worst, report.verdict);
+  return worst;
+}
+
+bool CheckedFile::has_refused_certificate() const {
+  return std::ranges::any_of(certifications, [](const checkers::Certification& each) {
+    return each.verification.outcome == checkers::Verification::Outcome::kRefused;
+  });
+}
+
+CheckedFile check_file(const CheckInput& input, const CheckRequest& request, Environment& env) {
+  if (input.name == "-") return read_and_check(input, request, &env.in);
+  if (!input.logs.empty()) return read_and_check(input, request, nullptr);
+  std::ifstream stream(input.name, std::ios::binary);
+  if (stream) return read_and_check(input, request, &stream);
+  CheckedFile file;
+  file.name = input.name;
+  file.outcome = CheckedFile::Outcome::absent;
+  return file;
+}
+
+}  // namespace ordeal::tools

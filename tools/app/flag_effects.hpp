@@ -1,0 +1,33 @@
+#pragma once
+// Finds the flags of `sim check` that cannot change any verdict.
+
+#include <optional>
+#include <set>
+#include <string>
+#include <utility>
+
+#include "tools/app/check_files.hpp"
+#include "tools/support/usage_error.hpp"
+
+namespace ordeal::tools {
+
+/// Collects the checkers that a command uses. A flag has an effect if at least one of them reads
+/// it, so one set of flags can serve a folder with histories of several workloads.
+class FlagEffects {
+ public:
+  /// Adds a registered checker. `model` is empty if it is not known yet.
+  void add_checker(const std::string& name, const std::string& model);
+  /// Adds the checkers that gave a verdict on the file, and the functions that were renamed in it.
+  void add_file(const CheckedFile& file);
+
+  /// Returns an error for the first flag without effect. Flags for checkers are tested only once a
+  /// checker has been added, and --function only once a history has.
+  std::optional<UsageError> error(const CheckRequest& request) const;
+
+ private:
+  std::set<std::pair<std::string, std::string>> checkers_;  // name and model
+  std::set<std::string> renamed_functions_;
+  bool has_history_ = false;
+};
+
+}  // namespace ordeal::tools

@@ -1,0 +1,23 @@
+#pragma once
+// The folders that Jepsen and Maelstrom write: store/TEST/TIME/ for each run, with the links
+// `latest` and `current` to some of them.
+
+#include <filesystem>
+#include <string>
+#include <vector>
+
+#include "tools/app/check_inputs.hpp"
+
+namespace ordeal::tools {
+
+/// Walks a folder, appends each run in it to `runs`, and returns the regular files that belong to
+/// no run. `format` is that of --format, or empty. It does not descend into linked folders.
+std::vector<std::filesystem::path> files_outside_jepsen_runs(const std::string& folder,
+                                                             const std::string& format,
+                                                             std::vector<CheckInput>& runs);
+
+/// Removes each run that is called `latest` or `current` and has the same history as another input.
+/// Such duplicates come from `store/*`, and from stores that were copied with their links followed.
+void remove_linked_jepsen_runs(std::vector<CheckInput>& inputs);
+
+}  // namespace ordeal::tools

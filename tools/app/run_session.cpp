@@ -1,0 +1,226 @@
+#include "tools/app/run_session.hpp"
+
+#include <algorithm>
+#include <filesystem>
+#include <fstream>
+#include <utility>
+
+#include "sim/trace/trace.hpp"
+#include "tools/app/referenced_run.hpp"
+#include "tools/store/run_folder.hpp"
+#include "tools/support/atomic_file.hpp"
+#include "tools/support/shell_word.hpp"
+#include "tools/support/version.hpp"
+
+namespace ordeal::tools {
+
+std::string counts_line(std::uint64_t passed, std::uint64_t failed, std::uint64_t skipped,
+                        std::uint64_t stale, std::uint64_t inconclusive) {
+  std::string line = std::to_string(passed) + " passed, " + std::to_string(failed) + " failed";
+  if (inconclusive != 0) line += ", " + std::to_string(inconclusive) + " inconclusive";
+  if (stale != 0) line += ", " + std::to_string(stale) + " stale";
+  if (skipped != 0) line += ", " + std::to_string(skipped) + " skipped";
+  return line + '\n';
+}
+
+RunSession::RunSession(const RunFlags& flags, std::vector<std::string> arguments, Environment& env)
+    : flags_(flags),
+      arguments_(std::move(arguments)),
+      env_(env),
+      style_(style_for(env, flags.color, env.out_is_terminal)) {
+  if (flags.keep == Keep::none) return;
+  campaign_ = std::make_unique<Campaign>(std::filesystem::path(flags.runs_dir) / kCampaignFile);
+}
+
+void RunSession::show(const std::string& page) {
+  const bool is_long = std::count(page.begin(), page.end(), '\n') > 3;
+  if (shown_anything_ && (is_long || last_was_long_)) env_.out << '\n';
+  env_.out << for_terminal(style_, page) << std::flush;
+  shown_anything_ = true;
+  last_was_long_ = is_long;
+}
+
+void RunSession::explain(const std::string& page) { page_ += (page_.empty() ? "" : "\n") + page; }
+
+void RunSession::warn(const std::string& text) {
+  if (!warned_.insert(text).second) return;
+  const Style style = style_for(env_, flags_.color, env_.err_is_terminal);
+  env_.err << listed_line(style.painted(Tint::doubt, "warning:") + ' ', text);
+}
+
+void RunSession::report_picture(const std::string& problem) {
+  has_picture_ = true;
+  if (!problem.empty()) return warn(problem + "; the verdict is not affected");
+  if (is_human()) env_.out << command_lines("  picture  ", *flags_.picture) << std::flush;
+}
+
+std::string RunSession::overrides_text() const {
+  std::string text;
+  for (const auto& [name, value] : flags_.overrides) {
+    text += (text.empty() ? "" : " ") + name + '=' + value;
+  }
+  return text;
+}
+
+std::string RunSession::find_results() {
+  for (const std::string& place : flags_.results) {
+    if (std::string problem = made_runs_.add(place); !problem.empty()) return problem;
+  }
+  return "";
+}
+
+RunOrigin RunSession::origin_of(const Scenario& scenario) const {
+  return {sim::digest_text(scenario.hash), overrides_text(), sim_version()};
+}
+
+std::string RunSession::again_command(const ReadyScenario& ready, SeedRange seeds) const {
+  std::string command = as_typed("run " + shell_word(ready.file) + " --" + seeds_text(seeds));
+  for (const std::string& set : flags_.sets) command += " --set " + shell_word(set);
+  for (const std::string& set : ready.sets) command += " --set " + shell_word(set);
+  for (const auto& [name, value] : flags_.overrides) {
+    command += " --override " + shell_word(name + '=' + value);
+  }
+  if (flags_.budget) command += " --budget " + std::to_string(*flags_.budget);
+  return command;
+}
+
+std::string RunSession::kept_command(const std::string& verb, const std::string& reference) const {
+  std::string command = as_typed(verb + ' ' + shell_word(reference));
+  if (flags_.runs_dir_source == "--runs-dir")
+    command += " --runs-dir " + shell_word(flags_.runs_dir);
+  return command;
+}
+
+void RunSession::note(const ReadyScenario& ready, const RunRecord& record, const Json& decisions) {
+  if (campaign_) campaign_->add(ready.scenario, record, overrides_text());
+  if (is_human()) return;
+  Json json = to_json(record);
+  if (!decisions.is_null()) json["decisions"] = decisions;
+  if (flags_.format == Format::jsonl) {
+    add_origin(origin_of(ready.scenario), json);
+    env_.out << on_one_line(json) << '\n';
+  } else {
+    runs_.push_back(std::move(json));
+  }
+}
+
+TestCase& RunSession::add_case(const ReadyScenario& ready, TestCase::Status status) {
+  const std::filesystem::path file = ready.scenario.place.file;
+  const std::string folder = file.lexically_normal().parent_path().filename().string();
+  const auto now = std::chrono::steady_clock::now();
+  TestCase& test = cases_.emplace_back();
+  test.folder = folder.empty() ? ready.scenario.protocol : folder;
+  test.name = ready.scenario.name;
+  test.file = file.string();
+  test.status = status;
+  test.wall_ns = std::chrono::duration_cast<std::chrono::nanoseconds>(now - opened_).count();
+  test.page = std::exchange(page_, {});
+  opened_ = now;
+  return test;
+}
+
+void RunSession::skip(const ReadyScenario& ready, std::uint64_t runs) {
+  skipped_ += std::min(runs, UINT64_MAX - skipped_);
+  add_case(ready, TestCase::Status::skipped);
+}
+
+void RunSession::close(const ReadyScenario& ready, const Tally& tally) {
+  using Status = TestCase::Status;
+  Status status = tally.has_violation() ? Status::failed : Status::unjudged;
+  if (tally.failed() == 0 && is_interrupted()) status = Status::skipped;
+  if (tally.failed() + tally.skipped() + tally.stale() + tally.vacuous() == 0)
+    status = Status::passed;
+  TestCase& test = add_case(ready, status);
+  test.seeds = tally.run();
+  for (const Tally::Kind& kind : tally.failures()) {
+    test.failures.push_back({kind, again_command(ready, {kind.first_seed, kind.first_seed})});
+  }
+  passed_ += tally.passed();
+  failed_ += tally.failed();
+  skipped_ += std::min(tally.skipped(), UINT64_MAX - skipped_);
+  stale_ += tally.stale();
+  vacuous_ += tally.vacuous();
+  if (tally.has_violation()) end_with(ExitCode::violation);
+  if (tally.has_broken()) end_with(ExitCode::broken);
+  if (tally.has_inconclusive()) end_with(ExitCode::inconclusive);
+  if (flags_.format != Format::json) return;
+  Json json = {
+      {"scenario", ready.scenario.name},
+      {"file", ready.file},
+      {"hash", sim::digest_text(ready.scenario.hash)},
+      {"seeds", std::to_string(tally.range().first) + ".." + std::to_string(tally.range().last)},
+      {"run", tally.run()},
+      {"digest_of_digests", sim::digest_text(tally.digest_of_digests())}};
+  tally.add_worth(ready.failpoints(), json);
+  scenarios_.push_back(std::move(json));
+}
+
+void RunSession::report_empty(const std::string& folder) {
+  const std::string text = empty_folder_text(folder);
+  warn(text);
+  end_with(ExitCode::inconclusive);
+  empty_folders_.push_back(folder);
+  TestCase& test = cases_.emplace_back();
+  test.folder = test.name = test.file = folder;
+  test.status = TestCase::Status::unjudged;
+  test.page = text;
+  const Tally::Kind kind = {RunVerdict::inconclusive, false, "", "", 0, text, 0, 0};
+  test.failures.push_back({kind, as_typed("run " + shell_word(folder))});
+}
+
+void RunSession::commit() {
+  if (!campaign_) return;
+  campaign_->commit();
+  if (!campaign_->error().empty()) warn(campaign_->error() + "; the verdict is not affected");
+}
+
+void RunSession::report_cases() {
+  if (flags_.junit) {
+    std::error_code ignored;  // the write below reports a clearer error
+    std::filesystem::create_directories(std::filesystem::path(*flags_.junit).parent_path(),
+                                        ignored);
+    const std::string problem = write_file_atomically(*flags_.junit, junit_xml(cases_));
+    if (!problem.empty()) {
+      warn(problem);
+      if (exit_ == ExitCode::ok) exit_ = ExitCode::output_lost;
+    }
+  }
+  if (!env_.has("GITHUB_ACTIONS")) return;
+  env_.err << github_annotations(cases_) << std::flush;
+  if (!env_.has("GITHUB_STEP_SUMMARY")) return;
+  std::ofstream(*env_.variable("GITHUB_STEP_SUMMARY"), std::ios::binary | std::ios::app)
+      << github_summary(cases_);
+}
+
+ExitCode RunSession::finish() {
+  commit();
+  report_cases();
+  if (flags_.picture && !has_picture_ && !is_interrupted()) {
+    warn("no run was shown, so there is no picture; --seed N shows one");
+  }
+  campaign_.reset();  // close the database so that SQLite removes its side files
+  const bool is_lesser = worse(exit_, ExitCode::violation) != exit_;
+  const ExitCode exit = is_interrupted() && is_lesser ? interrupted_by(interrupted_by_) : exit_;
+  if (is_human()) {
+    env_.out << counts_line(passed_, failed_, skipped_, stale_, vacuous_) << std::flush;
+  } else if (flags_.format == Format::json) {
+    Json document = {{"format", "sim-run"}, {"version", 1}, {"sim", sim_version()}};
+    document["runs"] = std::move(runs_);
+    document["scenarios"] = scenarios_;
+    document["passed"] = passed_;
+    document["failed"] = failed_;
+    document["skipped"] = skipped_;
+    if (vacuous_ != 0) document["inconclusive"] = vacuous_;
+    if (stale_ != 0) document["stale"] = stale_;
+    if (scenarios_.size() == 1) {
+      document["digest_of_digests"] = scenarios_[0]["digest_of_digests"];
+    }
+    if (!empty_folders_.empty()) document["empty_folders"] = empty_folders_;
+    document["exit"] = static_cast<int>(exit);
+    env_.out << document.dump(2, ' ', false, Json::error_handler_t::replace) << '\n';
+  }
+  env_.out << std::flush;
+  return exit;
+}
+
+}  // namespace ordeal::tools

@@ -1,0 +1,35 @@
+#pragma once
+// Defines and validates the command-line flags of `sim check`.
+
+#include <optional>
+#include <string>
+
+#include "tools/app/check_files.hpp"
+#include "tools/cli/command_line.hpp"
+#include "tools/cli/commands.hpp"
+#include "tools/cli/usage.hpp"
+
+namespace ordeal::tools {
+
+/// The arguments of `sim check` as typed, before validation.
+struct CheckArgs {
+  Args files, checkers, initial, functions;
+  std::optional<std::string> model, format, budget, memory, time, color, picture, runs_dir;
+  std::optional<std::string> fail, info, failed_cas, nil_read, negative_balance, total;
+  std::optional<std::string> failed_adds, duplicates, unseen_messages, missing;
+  std::optional<std::string> sessions, wfr_keys, sequential_keys, linearizable_keys;
+  bool border = false;
+  bool verify = false;
+  bool json = false;
+};
+
+/// Declares the flags that say what a history means, for other commands that check histories.
+void add_semantic_flags(CheckArgs& words, CommandLine& line);
+
+/// Returns the command-line definition. Parsing it stores the arguments in `words`.
+CommandLine check_command_line(CheckArgs& words);
+
+/// Validates `words` and fills `request`. Returns the first error, if any.
+std::optional<UsageError> read_check_words(const CheckArgs& words, CheckRequest& request);
+
+}  // namespace ordeal::tools

@@ -1,0 +1,281 @@
+#include "tools/cli/record_flags.hpp"
+
+#include <algorithm>
+#include <chrono>
+#include <ctime>
+
+#include "tools/cli/record_fault.hpp"
+#include "tools/cli/run_flags.hpp"
+#include "tools/scenario/fields.hpp"
+#include "tools/scenario/values.hpp"
+#include "tools/support/parse_integer.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+constexpr sim::Duration kDefaultSettle = std::chrono::seconds(15);
+
+// Returns the workloads whose responses fit on a single line of values.
+Args workloads_to_record() {
+  return {"set",   "register", "cas-register", "counter",    "list-append", "rw-register",
+          "queue", "lock",     "log",          "unique-ids", "bank"};
+}
+
+// The simulator's workload of that name. Its register is called cas-register here, so that a client
+// program need not implement cas. Whole sets are read only at the end, because they grow.
+Workload workload_to_record(const std::string& kind) {
+  Workload workload = Workload::default_value(kind == "cas-register" ? "register" : kind);
+  if (kind == "register") {
+    workload.mix["write"] += workload.mix["cas"];
+    workload.mix["cas"] = 0;
+  } else if (kind == "set") {
+    workload.mix = {{"read", 0}, {"add", 100}};
+    workload.numbers["keys"] = 3;
+  }
+  return workload;
+}
+
+std::string default_folder() {
+  const std::time_t now = std::chrono::system_clock::to_time_t(std::chrono::system_clock::now());
+  std::tm parts{};
+  ::gmtime_r(&now, &parts);
+  char text[32] = {};
+  const std::size_t size = std::strftime(text, sizeof text, "recorded/%Y%m%d-%H%M%S", &parts);
+  return {text, size};
+}
+
+// Sets `row` to the driver shared by all `stores`. Returns an error if they need different drivers
+// or the driver is unknown or unavailable.
+std::optional<UsageError> find_one_driver(const Args& stores, const DriverSpec*& row) {
+  for (const std::string& store : stores) {
+    const DriverSpec* its = find_driver(store);
+    if (its == nullptr) {
+      std::string known;
+      for (const DriverSpec& each : driver_table()) {
+        known += std::string(each.schemes.front()) + "://, ";
+      }
+      return UsageError{"CLI006", "no driver for " + store + "; there are " + known +
+                                      "and for any other system -- COMMAND"};
+    }
+    if (row != nullptr && row != its) {
+      return UsageError{"CLI006", "stores of one kind only: " + stores.front() + " and " + store};
+    }
+    row = its;
+  }
+  const std::string absence = row->absence();
+  if (absence.empty()) return std::nullopt;
+  return UsageError{"CLI006", absence};
+}
+
+std::optional<UsageError> read_stores(const RecordArgs& words, const std::string& workload,
+                                      DriverPlan& plan) {
+  const DriverSpec* row = nullptr;
+  if (auto error = find_one_driver(words.stores, row)) return error;
+  const auto known = driver_workloads();
+  if (std::ranges::find(known, workload) == known.end()) {
+    return UsageError{"CLI006", "the built-in drivers do not have the workload " + workload +
+                                    ": it needs a client program, -- COMMAND"};
+  }
+  if (words.isolation) {
+    const Args levels(row->isolations.begin(), row->isolations.end());
+    if (levels.empty()) {
+      return UsageError{"CLI006", std::string(row->name) + " has no levels of isolation"};
+    }
+    if (auto error = check_choice("--isolation", *words.isolation, levels)) return error;
+    plan.isolation = *words.isolation;
+    std::ranges::replace(plan.isolation, '-', ' ');
+  }
+  plan.addresses = words.stores;
+  plan.workload = workload;
+  return std::nullopt;
+}
+
+// Selects the system under test: either the named stores or the user's own client command.
+std::optional<UsageError> read_system(const RecordArgs& words, const std::string& workload,
+                                      RecordingPlan& plan) {
+  plan.command = words.command;
+  if (words.stores.empty() && words.command.empty()) {
+    return UsageError{"CLI008",
+                      "whom to ask? A store such as postgres://localhost/test, or -- COMMAND, "
+                      "which starts a client"};
+  }
+  if (words.command.empty()) return read_stores(words, workload, plan.stores);
+  if (!words.stores.empty()) {
+    return UsageError{"CLI008", "either stores or -- COMMAND, not both"};
+  }
+  if (!words.isolation) return std::nullopt;
+  return UsageError{"CLI008", "--isolation is for stores; a COMMAND decides by itself"};
+}
+
+// Reads a rate as scenarios have it. A bare number means operations per second.
+std::optional<UsageError> read_client_rate(const std::string& text, Workload& workload) {
+  Document document(SourceText("--rate", "{}"), {});
+  Value value;
+  value.kind = Value::Kind::scalar;
+  value.text = text + (text.find_first_not_of("0123456789.") == std::string::npos ? "/s" : "");
+  workload.operations_per_minute = read_rate(document, value).value_or(0);
+  return first_error_in("--rate", document);
+}
+
+std::optional<UsageError> read_up_to_1000(const char* flag, const std::string& text,
+                                          std::uint64_t least, std::uint64_t& number) {
+  if (parse_unsigned(text, number) && number >= least && number <= 1000) return std::nullopt;
+  return UsageError{"CLI006", std::string(flag) + " takes a number from " + std::to_string(least) +
+                                  " to 1000, not \"" + text + '"'};
+}
+
+std::optional<UsageError> read_client_flags(const RecordArgs& words, RecordRequest& request) {
+  RecordingPlan& plan = request.plan;
+  std::uint64_t clients = 0;
+  std::uint64_t retries = 0;
+  if (auto error = read_up_to_1000("--clients", words.clients.value_or("10"), 1, clients))
+    return error;
+  if (auto error = read_up_to_1000("--retries", words.retries.value_or("0"), 0, retries))
+    return error;
+  plan.clients = clients;
+  plan.retries = static_cast<int>(retries);
+  plan.stores.deduplicates = retries > 0;
+  if (auto error = read_client_rate(words.rate.value_or("unlimited"), plan.workload)) return error;
+  if (auto error = read_span("--for", words.length.value_or("10s"), plan.length)) return error;
+  const std::string client_timeout =
+      words.client_timeout.value_or(words.fault && clients > 1 ? "1s,10s"
+                                    : words.fault              ? "1s"
+                                                               : "5s");
+  if (auto error =
+          read_spans("--patience", client_timeout, request.timeout_count, plan.client_timeout))
+    return error;
+  if (plan.client_timeout.size() <= clients) return std::nullopt;
+  return UsageError{"CLI007", "--patience has more times than there are clients: raise --clients"};
+}
+
+bool uses_checker(const Args& names, std::string_view checker) {
+  return std::ranges::any_of(names, [&](const std::string& name) {
+    return checkers::find_checker(name) == checkers::find_checker(checker);
+  });
+}
+
+// The defaults are stricter than those for a foreign history, because we know the workload.
+std::optional<UsageError> read_checks(CheckArgs words, RecordRequest& request) {
+  const Workload& workload = request.plan.workload;
+  if (words.checkers.empty())
+    words.checkers = {std::string(find_workload(workload.kind)->checkers.front())};
+  if (workload.kind == "bank" && uses_checker(words.checkers, "bank")) {
+    const std::int64_t total = workload.number("accounts") * workload.number("balance");
+    words.total = words.total.value_or(std::to_string(total));
+    words.negative_balance = words.negative_balance.value_or("forbidden");
+  }
+  if (uses_checker(words.checkers, "kafka")) {
+    words.unseen_messages = words.unseen_messages.value_or("forbidden");
+  }
+  if (words.failed_cas && !(workload.mix.contains("cas") && workload.percent("cas") > 0)) {
+    return UsageError{"CLI007", "--failed-cas has no effect without --workload cas-register"};
+  }
+  request.plan.stores.failed_cas_is_evidence = words.failed_cas == "value-differed";
+  request.plan.marks_final_reads =
+      uses_checker(words.checkers, "convergence") ||
+      (uses_checker(words.checkers, "counter") && words.model == "eventual");
+  return read_check_words(words, request.check);
+}
+
+// The final reads of sets, queues and logs end as soon as they have found all elements. For other
+// workloads we cannot tell when replicas have converged, and wait before the final reads.
+std::optional<UsageError> read_settle(const RecordArgs& words, RecordingPlan& plan) {
+  const std::string& kind = plan.workload.kind;
+  plan.settle = kDefaultSettle;
+  if (words.settle) {
+    if (find_workload(kind)->make(plan.workload, 1)->final_reads().empty()) {
+      return UsageError{"CLI007", "--settle has no effect: " + kind + " has no final reads"};
+    }
+    if (auto error = read_span("--settle", *words.settle, plan.settle)) return error;
+  }
+  const bool has_elements = kind == "set" || kind == "queue" || kind == "log";
+  if (plan.marks_final_reads || (words.settle && !has_elements)) plan.quiet_period = plan.settle;
+  return std::nullopt;
+}
+
+void add_client_flags(CommandLine& line, RecordArgs& words) {
+  line.add({"--clients", "N", "how many work at once; default: 10"}, words.clients);
+  line.add({"--rate", "RATE", "the mean rate of each client: 20/s, 90/min; default: unlimited"},
+           words.rate);
+  line.add({"--for", "TIME", "how long, after a fault is healed where there is one; default: 10s"},
+           words.length);
+  line.add({"--patience", "TIME,...",
+            "how long clients wait for an answer: the first, the second, and so on, in turn; "
+            "default: 5s, and with a fault 1s,10s"},
+           words.client_timeout);
+  line.add({"--retries", "N",
+            "sends an operation with an unknown outcome up to N more times with the same id, and "
+            "expects it to take effect once; default: 0"},
+           words.retries);
+  line.add({"--settle", "TIME",
+            "how long the final reads wait for missing elements of a set, queue or log; default: "
+            "15s. For other workloads, a pause before the final reads"},
+           words.settle);
+}
+
+void add_report_flags(CommandLine& line, RecordArgs& words) {
+  line.add({"--checker", "NAME",
+            "see " + as_typed("list checkers") +
+                "; default: the workload's. May be given several times"},
+           words.check.checkers);
+  line.add({"--model", "NAME", "see " + as_typed("list models") + "; default: the first that fits"},
+           words.check.model);
+  add_semantic_flags(words.check, line);
+  line.add({"--output", "FOLDER", "for the histories; default: recorded/ and the time"},
+           words.output);
+  line.add({"--picture", "OUT.html", "draws the history, or the first that is a violation"},
+           words.picture);
+  line.add({"--color", "WHEN", "auto, always or never"}, words.color);
+}
+
+}  // namespace
+
+CommandLine record_command_line(RecordArgs& words) {
+  CommandLine line(
+      "record", "record [flags] STORE... | -- COMMAND",
+      "runs a workload against a real system, records the history and checks it. STORE is "
+      "postgres://..., mysql://... or redis://... (also a sentinel or a member of a cluster); "
+      "clients are spread over several, and write to one that accepts writes. For any other "
+      "system, COMMAND starts your client: it reads a line such as \"write x 17\" and prints "
+      "\"ok\", \"fail\", or anything else if the outcome is unknown; {client} in COMMAND is the "
+      "client's number. Each recording uses new keys.",
+      {{"record postgres://localhost/db --workload list-append", "transactions, for 10 s"},
+       {"record redis://localhost:26379 --fault pause:6379,6380",
+        "what a pause loses, by how long it is and how patient clients are"},
+       {"record --workload register -- ./client.sh {client}", "reads and writes by your client"}});
+  line.add({"--workload", "NAME", listed(workloads_to_record()) + "; default: set"},
+           words.workload);
+  line.add_positionals("STORE", words.stores, 0, 0);
+  line.add(
+      {"--isolation", "LEVEL",
+       "of a store's transactions: serializable, repeatable-read, ...; default: the store's own"},
+      words.isolation);
+  add_client_flags(line, words);
+  add_record_fault_flags(line, words);
+  add_report_flags(line, words);
+  return line;
+}
+
+std::optional<UsageError> read_record_words(const RecordArgs& words, RecordRequest& request) {
+  const std::string workload = words.workload.value_or("set");
+  if (auto error = check_choice("--workload", workload, workloads_to_record())) return error;
+  request.plan.workload = workload_to_record(workload);
+  if (auto error = read_system(words, request.plan.workload.kind, request.plan)) return error;
+  if (auto error = read_client_flags(words, request)) return error;
+  if (auto error = read_checks(words.check, request)) return error;
+  if (auto error = read_settle(words, request.plan)) return error;
+  if (auto error = read_record_fault(words, request)) return error;
+  request.folder = words.output.value_or(default_folder());
+  return check_color(words.color.value_or("auto"));
+}
+
+RecordingPlan RecordRequest::plan_of(std::size_t index) const {
+  RecordingPlan whole = plan;
+  const std::string name = holds[index].empty() ? "history" : "held-" + holds[index];
+  whole.file = folder + '/' + name + ".jsonl";
+  whole.seed = index + 1;
+  if (!holds[index].empty()) whole.fault->hold = held_for[index];
+  return whole;
+}
+
+}  // namespace ordeal::tools

@@ -1,0 +1,34 @@
+#pragma once
+// The arguments of the subcommands that operate on a single run.
+
+#include <functional>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "tools/app/referenced_run.hpp"
+#include "tools/cli/command_line.hpp"
+
+namespace ordeal::tools {
+
+/// The arguments common to all subcommands that operate on a single run.
+struct ReferenceArgs {
+  std::vector<std::string> references;  ///< exactly one after parsing
+  std::optional<std::string> runs_dir;
+  std::optional<std::string> color;
+
+  const std::string& reference() const { return references.front(); }
+};
+/// Registers the REF argument and the `--runs-dir` and `--color` flags.
+void add_reference(CommandLine& line, ReferenceArgs& words);
+
+/// Parses the arguments of a single-run subcommand and resolves its run. `check_words`, if set,
+/// validates the subcommand's own flags before the lookup. A saved nondeterministic run is
+/// rejected, because it cannot be repeated. If the result is nullopt, the caller should exit with
+/// `exit`.
+std::optional<ReferencedRun> read_reference(
+    CommandLine& line, const ReferenceArgs& words, const std::vector<std::string>& arguments,
+    const std::vector<protocols::ProtocolSpec>& specs, Environment& env, ExitCode& exit,
+    const std::function<std::optional<UsageError>()>& check_words = nullptr);
+
+}  // namespace ordeal::tools

@@ -1,0 +1,116 @@
+#include "tools/exec/exec_protocol.hpp"
+
+#include <filesystem>
+#include <memory>
+
+#include "tools/exec/exec_client.hpp"
+#include "tools/exec/exec_program.hpp"
+#include "tools/exec/services.hpp"
+#include "tools/exec/topology.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+// Tracks whether the programs stay in lockstep with simulated time, forwards pauses to them, and
+// collects their logs.
+class ExecProperties final : public protocols::Properties {
+ public:
+  explicit ExecProperties(const protocols::Cluster& cluster) : cluster_(cluster) {
+    cluster.world.watch<RunsByItself>([this](const RunsByItself&, sim::Node&) {
+      determinism_ = protocols::Determinism::recorded;
+    });
+    cluster.world.watch_machines([this](sim::NodeId id) {
+      const auto* program = cluster_.world.node(id).program<ExecProgram>();
+      if (program != nullptr) program->follow_pause(cluster_.world.is_paused(id));
+    });
+  }
+
+  protocols::Determinism determinism() const override { return determinism_; }
+
+  std::vector<protocols::NodeLog> logs() const override {
+    std::vector<protocols::NodeLog> logs;
+    for (const sim::NodeId id : cluster_.nodes) {
+      const sim::Node& node = cluster_.world.node(id);
+      const auto* program = node.program<ExecProgram>();
+      if (program != nullptr) logs.push_back({node.name(), program->log()});
+    }
+    return logs;
+  }
+
+ private:
+  const protocols::Cluster& cluster_;
+  protocols::Determinism determinism_ = protocols::Determinism::unchecked;
+};
+
+// Makes file arguments absolute, because each program starts in its own directory.
+std::vector<std::string> absolute_paths(std::vector<std::string> command) {
+  std::error_code ignored;
+  for (std::string& word : command) {
+    if (std::filesystem::is_regular_file(word, ignored)) word = std::filesystem::absolute(word);
+  }
+  return command;
+}
+
+ExecOptions options_of(const protocols::Cluster& cluster, sim::NodeId node) {
+  using enum ExecOptions::Pace;
+  std::shared_ptr<const void>& folder = cluster.shared_by_versions[node];
+  if (!folder) folder = std::make_shared<const NodeFolder>();
+  ExecOptions options{absolute_paths(command_of(cluster.settings)), cluster.nodes, "", watched,
+                      std::static_pointer_cast<const NodeFolder>(folder)};
+  const protocols::Settings& settings = cluster.settings;
+  if (settings.at(kWorkloadSetting) == "broadcast") options.topology = settings.at("topology");
+  const std::string& time = settings.at("time");
+  options.pace = time == "real"        ? real
+                 : time == "simulated" ? simulated
+                 : time == "lockstep"  ? lockstep
+                                       : watched;
+  return options;
+}
+
+}  // namespace
+
+std::string command_setting(const std::vector<std::string>& command) {
+  return on_one_line(Json(command));
+}
+
+std::vector<std::string> command_of(const protocols::Settings& settings) {
+  return Json::parse(settings.at(kCommandSetting)).get<std::vector<std::string>>();
+}
+
+protocols::ProtocolSpec exec_protocol() {
+  protocols::ProtocolSpec spec;
+  spec.name = kExec;
+  spec.about = "programs in any language that speak Maelstrom's protocol: nodes: {exec: [COMMAND]}";
+  for (const ExecWorkload& workload : exec_workloads()) {
+    const bool is_known =
+        // one workload can have two Maelstrom names
+        find_exec_workload(workload.name) != &workload;
+    if (!is_known) spec.workloads.emplace_back(workload.name);
+  }
+  spec.unserved = {"delete"};
+  spec.roles.emplace();  // no roles
+  spec.settings = {
+      {"time", "watched|lockstep|simulated|real", "watched",
+       "how it passes: as it likes while no program has a timer, and none may have one in "
+       "lockstep; "
+       "as it likes always; or as in reality"},
+      {"topology", std::string(kTopologies), "grid",
+       "the neighbours that broadcast nodes are told"},
+  };
+  spec.prerequisites = {{{"topology"}, protocols::kNeedsWorkload, "broadcast"}};
+  spec.boot = [](const protocols::Cluster& cluster, sim::NodeId node) {
+    return sim::runs<ExecProgram>(options_of(cluster, node));
+  };
+  spec.add_auxiliary_nodes = [](const protocols::Cluster& cluster) { add_services(cluster.world); };
+  spec.client = [](const protocols::Cluster& cluster, sim::Node& machine, int process,
+                   const protocols::ClientOptions& client) -> std::unique_ptr<protocols::Client> {
+    return std::make_unique<ExecClient>(cluster, machine, process, client);
+  };
+  spec.properties =
+      [](const protocols::Cluster& cluster) -> std::unique_ptr<protocols::Properties> {
+    return std::make_unique<ExecProperties>(cluster);
+  };
+  return spec;
+}
+
+}  // namespace ordeal::tools

@@ -1,0 +1,27 @@
+#pragma once
+// Defines the `exec` protocol, in which each node runs an external program, written in any
+// language, that uses the Maelstrom protocol.
+
+#include <string>
+#include <vector>
+
+#include "protocols/api/protocol_spec.hpp"
+
+namespace ordeal::tools {
+
+/// The protocol's name, and the key that scenarios use instead of `run: NAME`.
+inline constexpr const char* kExec = "exec";
+
+// These settings are derived from other keys of the scenario.
+/// The nodes' command, as a JSON array of strings (which is also valid YAML).
+inline constexpr const char* kCommandSetting = "command";
+/// The workload name, which determines the message format.
+inline constexpr const char* kWorkloadSetting = "workload";
+
+/// Encodes `command` as the value of `kCommandSetting`. `command_of()` decodes it.
+std::string command_setting(const std::vector<std::string>& command);
+std::vector<std::string> command_of(const protocols::Settings& settings);
+
+protocols::ProtocolSpec exec_protocol();
+
+}  // namespace ordeal::tools

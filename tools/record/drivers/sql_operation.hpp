@@ -1,0 +1,51 @@
+#pragma once
+// The SQL statements of each operation of the workloads.
+
+#include <span>
+#include <string>
+
+#include "tools/record/drivers/sql.hpp"
+
+namespace ordeal::tools {
+
+/// The `create table if not exists` statements of all workloads.
+std::span<const char* const> sql_tables();
+
+/// Whether the operation needs a transaction because it has several statements.
+bool has_several_statements(const protocols::Operation& operation);
+
+/// Executes the statements of one operation in turn, as an application would, and stops at the
+/// first error. The caller begins and ends the transaction.
+class SqlOperation {
+ public:
+  /// REQUIRES: all arguments outlive the object.
+  SqlOperation(SqlLink& link, const SqlDialect& dialect, const std::string& workload)
+      : link_(link), dialect_(dialect), workload_(workload) {}
+
+  /// Returns an ok outcome, or a refusal, after which the caller must roll back. The outcome is
+  /// meaningless if last_answer() is an error.
+  protocols::Outcome run(const protocols::Operation& operation, const std::string& id);
+  /// Like run(), and saves the result under `id`. If there is a saved result, only returns that.
+  protocols::Outcome run_once(const protocols::Operation& operation, const std::string& id);
+  /// The answer to the last statement that was sent.
+  const SqlAnswer& last_answer() const { return answer_; }
+
+ private:
+  using Numbers = std::vector<std::int64_t>;
+
+  Numbers query(const std::string& statement);
+  bool change(const std::string& statement);
+  void upsert(const std::string& table, const std::string& key, std::int64_t value,
+              const std::string& existing);
+  Numbers read(const std::string& key);
+  protocols::Outcome run_parts(const protocols::Operation& transaction);
+  protocols::Outcome send(const protocols::Operation& operation);
+  protocols::Outcome poll(const protocols::Operation& operation);
+
+  SqlLink& link_;
+  const SqlDialect& dialect_;
+  const std::string& workload_;
+  SqlAnswer answer_{SqlAnswer::End::done};
+};
+
+}  // namespace ordeal::tools

@@ -1,0 +1,40 @@
+#pragma once
+// What is said to a client, and what it says: one line each way.
+//
+//   read x           ok 17          a value, or `nil` where nothing is
+//   write x 17       ok
+//   cas x 17 23      ok             or `fail` if the value was not 17
+//   read s           ok [17 23]     of a set: all its elements
+//   txn r x w y 17   ok 23          what the reads saw, in their order: values, `nil` or [lists]
+//   enqueue q 17     ok
+//   dequeue q        ok 17          or `nil` from an empty queue
+//   acquire l        ok 5           with the lock's fencing token, if it has one
+//   release l        ok
+//   send k 17        ok 4           with the message's offset in log k, if it is known
+//   poll k 4         ok 4 17 5 23   the offset and value of messages from offset 4 on; `ok []`
+//   generate id      ok 17          a number, or any other single token
+//   transfer a b 5   ok             or `fail` if account a has less than 5
+//   read a b c       ok 95 105 100  the balances of these accounts
+//
+// `fail` says that it did not happen and never will; whatever else comes, and silence, says that
+// nobody knows. After ` @` may stand which node served: `ok 17 @n2`.
+
+#include <string>
+#include <string_view>
+
+#include "checkers/history/history.hpp"
+#include "protocols/api/operation.hpp"
+
+namespace ordeal::tools {
+
+/// Returns the request line without a newline. `mark` is a suffix added to every key, so that
+/// different recordings do not share keys.
+std::string request_line(checkers::HistoryBuilder& history, const checkers::Invocation& invocation,
+                         const protocols::Operation& operation, std::string_view mark);
+
+/// How it ended. An answer that makes no sense is an ending in doubt, with the answer as its error.
+/// A generated id that is not a number is returned in `error` of an ok outcome without a value.
+protocols::Outcome read_answer(const protocols::Operation& operation, checkers::Function function,
+                               std::string_view line);
+
+}  // namespace ordeal::tools

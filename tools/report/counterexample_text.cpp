@@ -1,0 +1,63 @@
+#include "tools/report/counterexample_text.hpp"
+
+#include <algorithm>
+#include <utility>
+#include <vector>
+
+#include "tools/scenario/print.hpp"
+#include "tools/support/numbers.hpp"
+#include "tools/support/style.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+bool asks(const Step& step) {
+  return step.kind == StepKind::perform || step.kind == StepKind::begin;
+}
+
+std::string without_braces(const std::string& text) { return text.substr(1, text.size() - 2); }
+
+}  // namespace
+
+std::string small_run_text(const Scenario& small, bool is_minimal) {
+  const std::string need = is_minimal ? "; without any one of them it does not break"
+                                      : "; some may not be needed: not all was tried";
+  return hanging("  ", "The same breaks with " + size_text(small) + need + ":") +
+         elements_text(small);
+}
+
+std::string size_text(const Scenario& small) {
+  const auto operations = static_cast<std::uint64_t>(std::ranges::count_if(small.steps, &asks));
+  std::vector<std::string> parts;
+  const auto add = [&](std::uint64_t count, const std::string& noun) {
+    if (count != 0) parts.push_back(counted(count, noun));
+  };
+  add(small.faults.size(), "fault");
+  add(operations, "operation");
+  add(small.steps.size() - operations, "other step");
+  add(small.overrides.size(), "decision");
+  return (parts.empty() ? "nothing but time" : enumerated(parts)) + " on " +
+         counted(small.nodes.size(), "node");
+}
+
+std::string elements_text(const Scenario& small) {
+  std::vector<std::pair<sim::Time, std::string>> lines;
+  sim::Time last{};
+  for (const Step& step : small.steps) {
+    last = std::max(last, step.at.value_or(last));
+    lines.emplace_back(last, without_braces(step_text(step)));
+  }
+  for (const sim::PlannedFault& fault : small.faults) {
+    const std::string text = without_braces(fault_text(fault));
+    lines.emplace_back(fault.at.value_or(sim::Time{}), text.substr(text.find(", ") + 2));
+  }
+  std::ranges::stable_sort(lines, {}, &std::pair<sim::Time, std::string>::first);
+  std::string out;
+  for (const auto& [time, line] : lines) out += hanging("      ", line);
+  for (const auto& [name, value] : small.overrides) {
+    out += hanging("      ", name + " = " + value);
+  }
+  return out;
+}
+
+}  // namespace ordeal::tools

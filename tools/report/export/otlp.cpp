@@ -1,0 +1,214 @@
+// Writes OpenTelemetry spans (OTLP 1) as JSON lines, in the format of OpenTelemetry's file
+// exporter.
+//
+// Each client operation is one trace and one line. The root span is the operation. Every message
+// that the operation causes to be delivered starts a child span, which lasts until the last
+// resulting event on that machine. Events after the client has received its response are omitted,
+// because they add no latency.
+//
+// A response may be triggered by another client's request, for example when a leader answers all
+// requests that waited for the same round of heartbeats. The operation then has a link to the
+// triggering span.
+//
+// Trace and span IDs are derived from the run's digest and the event indices.
+
+#include <nlohmann/json.hpp>
+#include <optional>
+#include <string>
+#include <unordered_map>
+#include <vector>
+
+#include "sim/clock/clock.hpp"
+#include "sim/core/hash.hpp"
+#include "tools/report/export/formats.hpp"
+#include "tools/run/run_record.hpp"
+#include "tools/run/workload.hpp"
+#include "tools/support/version.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+enum SpanKind { kServer = 2, kClient = 3 };  // Values defined by OTLP.
+constexpr int kStatusError = 2;
+
+struct Span {
+  std::uint64_t event = 0;  // The event that starts the span.
+  std::optional<std::size_t> parent;
+  std::uint32_t machine = 0;
+  sim::Time begin, end;
+  Json members;  // Additional JSON fields.
+};
+
+struct OperationTrace {
+  std::vector<Span> spans;            // The first is the root span.
+  std::vector<std::uint64_t> led_to;  // Events caused by the operation.
+};
+
+/// Identifies a span of the operation that is in progress on `client`.
+struct SpanPlace {
+  std::uint32_t client = 0;
+  std::size_t span = 0;
+};
+
+std::string unix_nanoseconds(sim::Time time) {
+  return std::to_string((sim::Clock::kWallStart + time.time_since_epoch()).count());
+}
+
+Json attribute(const char* key, std::string_view text) {
+  return {{"key", key}, {"value", {{"stringValue", text}}}};
+}
+
+class OperationTraces {
+ public:
+  OperationTraces(const ExportedRun& run, std::ostream& output)
+      : run_(run), output_(output), open_(run.result.node_names.size()) {}
+
+  void add(std::uint64_t index, const sim::TraceEvent& event, sim::NodeNames names) {
+    if (event.node == sim::kNoNode) return;
+    if (event.payload && event.payload.holds<Invoked>()) return begin(index, event);
+    if (event.payload && event.payload.holds<Completed>()) {
+      return end(event.node.value, event.time, event.payload.get<Completed>().ending);
+    }
+    const auto cause = led_to_.find(event.cause);
+    const bool has_cause = cause != led_to_.end();
+    const bool is_lost = event.kind == sim::EventKind::drop;
+    if (open_[event.node.value] && !is_lost) {
+      const SpanPlace own{event.node.value, 0};
+      if (event.kind == sim::EventKind::deliver && has_cause) link(own, cause->second);
+      happen(index, event, own, names);
+    } else if (has_cause && event.kind == sim::EventKind::deliver) {
+      arrive(index, event, cause->second, names);
+    } else if (has_cause) {
+      happen(index, event, SpanPlace(cause->second), names);
+    }
+  }
+
+  void finish(sim::Time time) {
+    for (std::uint32_t client = 0; client < open_.size(); ++client) {
+      if (open_[client]) end(client, time, "no answer before the run's end");
+    }
+  }
+
+ private:
+  Span& at(SpanPlace place) { return open_[place.client]->spans[place.span]; }
+  void remember(std::uint64_t index, SpanPlace place) {
+    led_to_.emplace(index, place);
+    open_[place.client]->led_to.push_back(index);
+  }
+
+  void begin(std::uint64_t index, const sim::TraceEvent& event) {
+    const std::string& operation = event.payload.get<Invoked>().operation;
+    Span span{index, {}, event.node.value, event.time, event.time, {}};
+    span.members = {{"name", operation.substr(0, operation.find(' '))},
+                    {"kind", kClient},
+                    {"attributes", Json::array({attribute("operation", operation)})}};
+    open_[event.node.value] = {{std::move(span)}, {}};
+  }
+
+  void arrive(std::uint64_t index, const sim::TraceEvent& event, SpanPlace sender,
+              sim::NodeNames names) {
+    std::vector<Span>& spans = open_[sender.client]->spans;
+    Span span{index, sender.span, event.node.value, event.time, event.time, {}};
+    span.members = {{"name", event.payload.type().name},
+                    {"kind", kServer},
+                    {"attributes",
+                     {attribute("message", event.payload.text(names)),
+                      attribute("from", names.of(event.peer))}}};
+    spans.push_back(std::move(span));
+    remember(index, {sender.client, spans.size() - 1});
+  }
+
+  // Attributes an event to the span at `place`. Timers and wake-ups only propagate causality.
+  // `note` events and message drops are recorded as span events.
+  void happen(std::uint64_t index, const sim::TraceEvent& event, SpanPlace place,
+              sim::NodeNames names) {
+    using enum sim::EventKind;
+    if (event.kind == hold) return;
+    if (event.kind != drop) remember(index, place);
+    if (event.kind == timer || event.kind == wake) return;
+    Span& span = at(place);
+    span.end = std::max(span.end, event.time);
+    if (event.kind != note && event.kind != drop) return;
+    std::string name(event.payload.type().name);
+    if (event.kind == drop) name += " to " + names.of(event.node) + ": " + event.label;
+    span.members["events"].push_back(
+        {{"timeUnixNano", unix_nanoseconds(event.time)},
+         {"name", name},
+         {"attributes", Json::array({attribute("text", event.payload.text(names))})}});
+  }
+
+  // Links `own` to the span that triggered its response, if that span belongs to another client's
+  // operation.
+  void link(SpanPlace own, SpanPlace other) {
+    if (other.client == own.client) return;
+    at(own).members["links"].push_back(
+        {{"traceId", trace_id(*open_[other.client])}, {"spanId", span_id(at(other).event)}});
+  }
+
+  void end(std::uint32_t client, sim::Time time, const std::string& ending) {
+    if (!open_[client]) return;
+    OperationTrace& trace = *open_[client];
+    Span& operation = trace.spans.front();
+    operation.end = time;
+    operation.members["attributes"].push_back(attribute("ending", ending));
+    if (!ending.starts_with("ok")) {
+      operation.members["status"] = {{"code", kStatusError}, {"message", ending}};
+    }
+    write(trace);
+    for (const std::uint64_t event : trace.led_to) led_to_.erase(event);
+    open_[client].reset();
+  }
+
+  std::string trace_id(const OperationTrace& trace) const {
+    return sim::digest_text(run_.result.digest) + span_id(trace.spans.front().event);
+  }
+  std::string span_id(std::uint64_t event) const {
+    return sim::digest_text(sim::fold(run_.result.digest, event));
+  }
+
+  Json span_json(const OperationTrace& trace, const Span& span) const {
+    Json json = {{"traceId", trace_id(trace)}, {"spanId", span_id(span.event)}};
+    if (span.parent) json["parentSpanId"] = span_id(trace.spans[*span.parent].event);
+    json["startTimeUnixNano"] = unix_nanoseconds(span.begin);
+    json["endTimeUnixNano"] = unix_nanoseconds(span.end);
+    json.update(span.members);
+    return json;
+  }
+
+  // Writes one trace. Each machine is a service, and spans are grouped by service.
+  void write(const OperationTrace& trace) {
+    Json resources = Json::array();
+    for (std::uint32_t machine = 0; machine < open_.size(); ++machine) {
+      Json spans = Json::array();
+      for (const Span& span : trace.spans) {
+        if (span.machine == machine) spans.push_back(span_json(trace, span));
+      }
+      if (spans.empty()) continue;
+      const Json attributes =
+          Json::array({attribute("service.name", run_.result.node_names[machine]),
+                       attribute("service.namespace", run_.scenario.name)});
+      const Json scope = {{"scope", {{"name", "sim"}, {"version", sim_version()}}},
+                          {"spans", std::move(spans)}};
+      resources.push_back(
+          {{"resource", {{"attributes", attributes}}}, {"scopeSpans", Json::array({scope})}});
+    }
+    output_ << on_one_line(Json{{"resourceSpans", resources}}) << '\n';
+  }
+
+  const ExportedRun& run_;
+  std::ostream& output_;
+  // Indexed by machine. A client has at most one operation in progress.
+  std::vector<std::optional<OperationTrace>> open_;
+  // Maps events to their spans, for open traces only.
+  std::unordered_map<std::uint64_t, SpanPlace> led_to_;
+};
+
+}  // namespace
+
+void write_otlp(const ExportedRun& run, std::ostream& output) {
+  OperationTraces traces(run, output);
+  run.retell(std::bind_front(&OperationTraces::add, &traces));
+  traces.finish(sim::Time(run.result.simulated));
+}
+
+}  // namespace ordeal::tools

@@ -1,0 +1,87 @@
+#include "tools/report/failure_probability_text.hpp"
+
+#include <algorithm>
+#include <utility>
+#include <vector>
+
+#include "tools/report/story.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+constexpr std::size_t kBarColumns = 20;
+constexpr std::size_t kBarsMax = 12;
+constexpr std::size_t kLinesMax = 8;
+
+std::string seconds(sim::Time time) {
+  const std::string text = sim::seconds_text(time.time_since_epoch());
+  return std::string(text.size() < 12 ? 12 - text.size() : 0, ' ') + text + "  ";
+}
+
+std::string bar_line(const Style& style, const FailureRate& share) {
+  const auto failed = static_cast<std::size_t>(share.failed);
+  const auto all = static_cast<std::size_t>(std::max(share.continued, 1));
+  const std::string percent = std::to_string(100 * failed / all) + "%";
+  std::string bar;
+  for (std::size_t i = 0; i < kBarColumns * failed / all; ++i) bar += style.unicode ? "▓" : "#";
+  return seconds(share.from) + std::string(4 - percent.size(), ' ') + percent + "  " + bar + '\n';
+}
+
+// Selects the bars to print: both ends of the decisive interval, plus an evenly spaced sample of
+// about `kBarsMax` points.
+std::vector<FailureRate> told(const FailureProbability& bound) {
+  std::vector<FailureRate> shares;
+  const std::size_t step = (bound.shares.size() + kBarsMax - 1) / kBarsMax;
+  for (std::size_t i = 0; i < bound.shares.size(); ++i) {
+    const sim::Time from = bound.shares[i].from;
+    if (i % step == 0 || from == bound.open.from || from == bound.bound.from) {
+      shares.push_back(bound.shares[i]);
+    }
+  }
+  return shares;
+}
+
+// Lists the last `kLinesMax` fault events and role changes in [begin, end], in time order.
+std::string between(const RunResult& result, sim::Time begin, sim::Time end) {
+  std::vector<std::pair<sim::Time, std::string>> lines;
+  const auto add = [&](sim::Time time, const std::string& text) {
+    if (time >= begin && time <= end) lines.emplace_back(time, text);
+  };
+  for (const sim::FaultRecord& fault : result.faults) {
+    add(fault.began, fault.text);
+    if (fault.ended) add(*fault.ended, fault.text + ": " + fault.heal_verb);
+  }
+  for (const RoleChange& change : result.roles) {
+    add(change.time, change.node + " becomes " + role_text(change, result.role_number));
+  }
+  std::ranges::stable_sort(lines, {}, &std::pair<sim::Time, std::string>::first);
+  if (lines.size() > kLinesMax) lines.erase(lines.begin(), lines.end() - kLinesMax);
+  std::string out;
+  for (const auto& [time, text] : lines) out += hanging(seconds(time), text);
+  return out;
+}
+
+}  // namespace
+
+std::string bound_text(const Style& style, const FailureProbability& bound,
+                       const RunResult& result) {
+  const std::string run = "seed " + std::to_string(result.seed);
+  const std::string tries = std::to_string(bound.open.continued);
+  if (bound.open.from == bound.bound.from) {
+    return hanging("  ", "Whatever the luck, " + run +
+                             " fails: look at what the scenario says, not at times.");
+  }
+  std::string out =
+      hanging("  ", "Since when was " + run + " bound to fail? Continued " + tries +
+                        " times with fresh luck from each of these instants, it fails "
+                        "in so many:");
+  for (const FailureRate& share : told(bound)) out += bar_line(style, share);
+  const auto instant = [](sim::Time time) { return sim::seconds_text(time.time_since_epoch()); };
+  const std::string happened = between(result, bound.open.from, bound.bound.from);
+  return out +
+         hanging("  ", "It was settled between " + instant(bound.open.from) + " and " +
+                           instant(bound.bound.from) + (happened.empty() ? "." : ", when")) +
+         happened;
+}
+
+}  // namespace ordeal::tools

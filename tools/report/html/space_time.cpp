@@ -1,0 +1,356 @@
+#include "tools/report/html/space_time.hpp"
+
+#include <algorithm>
+#include <nlohmann/json.hpp>
+#include <set>
+#include <unordered_map>
+
+#include "checkers/history/describe.hpp"
+#include "tools/run/operation_cells.hpp"
+#include "tools/run/run_record.hpp"
+#include "tools/support/printable.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+constexpr std::size_t kKeptMax = 50'000;
+constexpr std::size_t kKeptBeforeMax = 40'000;  // Events kept before the focus point.
+
+std::int64_t nanoseconds(sim::Time time) { return time.time_since_epoch().count(); }
+
+// Timer, wake, disk, failpoint and operation events are not drawn; they only propagate causality.
+bool is_drawn(sim::EventKind kind) {
+  using enum sim::EventKind;
+  return kind != timer && kind != wake && kind != disk && kind != failpoint && kind != operation;
+}
+
+bool is_node(const Scenario& scenario, const std::string& name) {
+  return std::ranges::find(scenario.nodes, name) != scenario.nodes.end();
+}
+
+std::string role_text(const sim::TraceEvent& event, const std::string& number) {
+  const std::string of = number.empty() ? "" : " of " + number + ' ' + std::to_string(event.detail);
+  return event.label + of;
+}
+
+// Returns true if the delivered payload differs from the payload that was sent.
+bool differ(const sim::TraceEvent& arrival, const sim::TraceEvent& sending) {
+  return arrival.kind == sim::EventKind::deliver && sending.kind == sim::EventKind::send &&
+         arrival.payload && sending.payload &&
+         arrival.payload.content_hash() != sending.payload.content_hash();
+}
+
+// Returns the maximum latency of a healthy link or, for an unbounded distribution, a latency that
+// few messages exceed.
+sim::Duration usual_latency(const sim::Distribution& latency) {
+  if (latency.kind == sim::Distribution::Kind::constant) return latency.low;
+  if (latency.kind == sim::Distribution::Kind::uniform) return latency.high;
+  return latency.low + 5 * latency.high;
+}
+
+// Builds the event table in columnar form. Repeated strings are stored once.
+class Columns {
+ public:
+  Columns(const RunResult& result, std::int64_t from)
+      : names_{&result.node_names}, role_number_(result.role_number), last_(from) {}
+
+  void add(std::uint64_t index, const sim::TraceEvent& event, std::size_t cause, bool is_damaged) {
+    number_.push_back(index - last_index_);
+    last_index_ = index;
+    at_.push_back(nanoseconds(event.time) - last_);
+    last_ = nanoseconds(event.time);
+    kind_.push_back(static_cast<int>(event.kind));
+    node_.push_back(lane_of(event.node));
+    peer_.push_back(lane_of(event.peer));
+    cause_.push_back(cause);
+    text_.push_back(number_of(text_of(event, is_damaged)));
+    if (is_damaged) damaged_.push_back(text_.size() - 1);
+  }
+
+  /// Interns `text` and returns its 1-based index, or 0 if it is empty.
+  std::size_t number_of(std::string text) {
+    if (text.empty()) return 0;
+    const auto [known, is_new] = known_.emplace(text, texts_.size() + 1);
+    if (is_new) texts_.push_back(std::move(text));
+    return known->second;
+  }
+
+  void write(Json& out) {
+    out["number"] = std::move(number_);
+    out["at"] = std::move(at_);
+    out["kind"] = std::move(kind_);
+    out["node"] = std::move(node_);
+    out["peer"] = std::move(peer_);
+    out["cause"] = std::move(cause_);
+    out["text"] = std::move(text_);
+    out["damaged"] = std::move(damaged_);
+    out["texts"] = std::move(texts_);
+  }
+
+ private:
+  static std::int64_t lane_of(sim::NodeId node) {
+    return node == sim::kNoNode ? -1 : static_cast<std::int64_t>(node.value);
+  }
+
+  // Returns the event's text. A delivery omits the payload, which its send event already has,
+  // unless the payload was corrupted.
+  std::string text_of(const sim::TraceEvent& event, bool is_damaged) const {
+    if (event.kind == sim::EventKind::role) return role_text(event, role_number_);
+    const bool is_known = event.kind == sim::EventKind::deliver && event.cause != 0 && !is_damaged;
+    std::string text = event.label;
+    if (!event.payload || is_known) return text;
+    return text + (text.empty() ? "" : " ") + event.payload.text(names_);
+  }
+
+  const sim::NodeNames names_;
+  const std::string& role_number_;
+  std::int64_t last_;
+  std::uint64_t last_index_ = 0;
+  std::vector<std::uint64_t> number_;
+  std::vector<std::int64_t> at_, node_, peer_;
+  std::vector<int> kind_;
+  std::vector<std::size_t> cause_, text_, damaged_;
+  std::vector<std::string> texts_;
+  std::unordered_map<std::string, std::size_t> known_;
+};
+
+Json operations_of(const RunResult& result, std::int64_t from, std::int64_t to) {
+  std::vector<checkers::OperationId> culprits;
+  for (const CheckResult& check : result.checks) {
+    if (check.report && check.report->culprit) culprits.push_back(*check.report->culprit);
+  }
+  Json all = Json::array();
+  const auto operations = result.history.operations();
+  for (std::size_t id = 0; id < operations.size(); ++id) {
+    const checkers::Operation& operation = operations[id];
+    const bool is_open = operation.is_info() || operation.is_pending();
+    if (operation.invoked_ns > to || (!is_open && operation.completed_ns < from)) continue;
+    const OperationCells cells = operation_cells(Style{}, result.history, operation);
+    const auto lane = std::ranges::find(result.node_names, cells[0]);
+    if (lane == result.node_names.end()) continue;
+    const std::string what =
+        is_transaction(operation) ? parts_text(Style{}, result.history, operation) : cells[3];
+    all.push_back({{"lane", lane - result.node_names.begin()},
+                   {"from", operation.invoked_ns},
+                   {"to", is_open ? Json() : Json(operation.completed_ns)},
+                   {"text", what + ' ' + cells[4]},
+                   {"culprit", std::ranges::find(culprits, id) != culprits.end()}});
+  }
+  return all;
+}
+
+// Returns the side of each lane and the affected pairs of sides. See `LinkSet`.
+Json links_of(const sim::LinkSet& links) {
+  Json hit = Json::array();
+  for (std::size_t from = 0; from < sim::LinkSet::kSidesMax; ++from) {
+    for (std::size_t to = 0; to < sim::LinkSet::kSidesMax; ++to) {
+      if (links.affected[from][to]) hit.push_back({from, to});
+    }
+  }
+  return {{"side", links.side}, {"hit", hit}};
+}
+
+Json faults_of(const RunResult& result, std::int64_t from, std::int64_t to) {
+  Json all = Json::array();
+  for (const sim::FaultRecord& fault : result.faults) {
+    const std::int64_t ended = fault.ended ? nanoseconds(*fault.ended) : to;
+    if (!fault.affected_any_node || nanoseconds(fault.began) > to || ended < from) continue;
+    all.push_back({{"from", nanoseconds(fault.began)},
+                   {"to", fault.ended ? Json(ended) : Json()},
+                   {"text", fault.text},
+                   {"nodes", Json::array()},
+                   {"links", Json::array()}});
+    for (const sim::NodeId node : fault.victims.nodes) all.back()["nodes"].push_back(node.value);
+    for (const sim::LinkSet& links : fault.victims.links) {
+      all.back()["links"].push_back(links_of(links));
+    }
+  }
+  return all;
+}
+
+}  // namespace
+
+bool SpaceTime::is_full() const { return is_over_ && events_.size() >= kKeptMax; }
+
+void SpaceTime::add(std::uint64_t index, const sim::TraceEvent& event) {
+  all_ = index;
+  is_over_ = event.time > moment_.time;
+  if (is_full()) return;
+  events_.push_back({index, event});
+  if (!is_over_ && events_.size() > kKeptBeforeMax) forget_first();
+}
+
+// Encodes each row as one line with tab-separated fields: name, settled cells, unsettled cells.
+void SpaceTime::add_state(std::uint64_t index, const sim::Node& node,
+                          const std::vector<protocols::StateRow>& rows) {
+  std::string text;
+  for (const protocols::StateRow& row : rows) {
+    text += (text.empty() ? "" : "\n") + row.name + '\t';
+    for (std::size_t i = 0; i < row.cells.size(); ++i) {
+      if (i == row.settled) text += '\t';
+      text += (text.back() == '\t' ? "" : " ") + row.cells[i];
+    }
+  }
+  if (states_.size() <= node.id().value) states_.resize(node.id().value + 1);
+  std::deque<State>& states = states_[node.id().value];
+  if (is_full() || (!states.empty() && states.back().text == text)) return;
+  states.push_back({index, std::move(text)});
+}
+
+void SpaceTime::add_clock(sim::Time now, const sim::Node& node) {
+  const sim::Clock& clock = node.clock();
+  const sim::Duration shown = clock.wall().time_since_epoch() - sim::Clock::kWallStart;
+  clocks_.push_back({node.id(), now, shown, clock.is_frozen() ? -1'000'000 : clock.drift_ppm()});
+}
+
+void SpaceTime::add_cut(std::uint64_t index, const std::string& cut, const std::string& words) {
+  if (!is_full()) cuts_.push_back({index, cut, words});
+}
+
+void SpaceTime::forget_first() {
+  using enum sim::EventKind;
+  const sim::TraceEvent& event = events_.front().event;
+  if (event.node != sim::kNoNode) {
+    if (before_.size() <= event.node.value) before_.resize(event.node.value + 1);
+    Before& before = before_[event.node.value];
+    if (event.kind == role) before.role = event.label;
+    if (event.kind == start || event.kind == resume) before.up = "";
+    if (event.kind == crash) before = {"", "down"};
+    if (event.kind == pause) before.up = "paused";
+  }
+  events_.pop_front();
+  while (!cuts_.empty() && cuts_.front().index < events_.front().index) cuts_.pop_front();
+  for (std::deque<State>& states : states_) {
+    while (states.size() > 1 && states[1].index <= events_.front().index) states.pop_front();
+  }
+}
+
+// Returns the index in `events_` of the last drawn event up to the focus point. A client that
+// records a response may send its next request at the same instant, so if a node is given, its
+// first `note` event at that instant is chosen.
+std::size_t SpaceTime::key_event_index() const {
+  std::size_t place = 0;
+  bool is_noted = false;
+  for (std::size_t i = 0; i < events_.size() && events_[i].event.time <= moment_.time; ++i) {
+    const auto& [index, event] = events_[i];
+    if (!is_drawn(event.kind)) continue;
+    const bool is_there = moment_.node == sim::kNoNode || event.node == moment_.node;
+    if (moment_.event != 0 ? index > moment_.event : !is_there || is_noted) continue;
+    place = i;
+    is_noted = moment_.node != sim::kNoNode && event.time == moment_.time &&
+               event.kind == sim::EventKind::note;
+  }
+  return place;
+}
+
+const sim::TraceEvent* SpaceTime::key_event() const {
+  return events_.empty() ? nullptr : &events_[key_event_index()].event;
+}
+
+std::vector<SpaceTime::Arrow> SpaceTime::last_arrows(std::size_t most) const {
+  if (events_.empty()) return {};
+  const std::uint64_t first = events_.front().index;
+  std::set<std::size_t> causes;  // Indices into `events_`, including the focus event.
+  std::set<sim::NodeId> lanes;
+  for (std::size_t place = key_event_index(); causes.insert(place).second;) {
+    const sim::TraceEvent& event = events_[place].event;
+    lanes.insert(event.node);
+    if (event.cause >= first) place = event.cause - first;
+  }
+  std::vector<Arrow> arrows;
+  std::size_t others = 0;
+  for (std::size_t i = *causes.rbegin() + 1; i-- > 0 && arrows.size() < most;) {
+    const std::optional<Arrow> arrow = arrow_to(i);
+    if (!arrow || !lanes.contains(arrow->from)) continue;
+    if (!arrow->is_lost && !lanes.contains(arrow->to)) continue;
+    if (causes.contains(i) || ++others <= (most + 1) / 2) arrows.push_back(*arrow);
+  }
+  std::ranges::reverse(arrows);
+  if (!arrows.empty()) return arrows;
+  for (std::size_t i = 0; i < events_.size() && arrows.size() < most; ++i) {
+    if (const std::optional<Arrow> arrow = arrow_to(i)) arrows.push_back(*arrow);
+  }
+  return arrows;
+}
+
+// Returns the message delivered or dropped at `events_[place]`, if any. Messages from a node to
+// itself are ignored.
+std::optional<SpaceTime::Arrow> SpaceTime::arrow_to(std::size_t place) const {
+  const sim::TraceEvent& event = events_[place].event;
+  const std::uint64_t first = events_.front().index;
+  const bool is_lost = event.kind == sim::EventKind::drop;
+  const bool is_end = is_lost || event.kind == sim::EventKind::deliver;
+  if (!is_end || event.cause < first || event.node == event.peer) return {};
+  return Arrow{events_[event.cause - first].event.time,
+               event.time,
+               event.peer,
+               event.node,
+               std::string(event.payload ? event.payload.type().name : ""),
+               is_lost};
+}
+
+std::string SpaceTime::data(const Scenario& scenario, const protocols::ProtocolSpec& spec,
+                            const RunResult& result) const {
+  const sim::Time end = events_.empty() ? sim::Time{} : events_.back().event.time;
+  const std::int64_t from = all_ == kept() ? 0 : nanoseconds(events_.front().event.time);
+  Columns columns(result, from);
+  // For each kept event, its 1-based row in the output or, if it is not drawn, the row of its
+  // nearest drawn cause.
+  std::vector<std::size_t> shown(events_.size());
+  const std::size_t telling = events_.empty() ? 0 : key_event_index();
+  std::size_t count = 0, moment = 0;
+  for (std::size_t i = 0; i < events_.size(); ++i) {
+    const auto& [index, event] = events_[i];
+    const std::uint64_t first = events_.front().index;
+    const std::size_t cause = event.cause < first ? 0 : shown[event.cause - first];
+    shown[i] = cause;
+    if (!is_drawn(event.kind)) continue;
+    const bool is_damaged =
+        event.cause >= first && differ(event, events_[event.cause - first].event);
+    columns.add(index, event, cause == 0 ? 0 : count + 1 - cause, is_damaged);
+    shown[i] = ++count;
+    if (i <= telling) moment = count - 1;
+  }
+  Json out = {{"from", from}, {"to", nanoseconds(end)}, {"moment", moment}};
+  out["tells"] = moment_.time != sim::Time{};
+  out["usual"] = usual_latency(scenario.network.latency).count();
+  out["roles"] = spec.roles.value_or(std::vector<std::string>());
+  out["lanes"] = Json::array();
+  for (std::size_t i = 0; i < result.node_names.size(); ++i) {
+    const Before before = i < before_.size() ? before_[i] : Before{};
+    const std::string& name = result.node_names[i];
+    out["lanes"].push_back({{"name", name},
+                            {"client", !is_node(scenario, name)},
+                            {"role", before.role},
+                            {"up", before.up}});
+  }
+  for (int kind = 0; kind <= static_cast<int>(sim::EventKind::step); ++kind) {
+    out["kinds"].push_back(sim::kind_text(static_cast<sim::EventKind>(kind)));
+  }
+  out["operations"] = operations_of(result, from, nanoseconds(end));
+  out["faults"] = faults_of(result, from, nanoseconds(end));
+  out["states"] = Json::array();
+  for (std::size_t node = 0; node < states_.size(); ++node) {
+    for (const State& state : states_[node]) {
+      out["states"].push_back({node, state.index, columns.number_of(state.text)});
+    }
+  }
+  out["clocks"] = Json::array();
+  for (const ClockReading& clock : clocks_) {
+    out["clocks"].push_back(
+        {clock.node.value, nanoseconds(clock.at), clock.shown.count(), clock.drift_ppm});
+  }
+  out["cuts"] = Json::array();
+  for (const CutPart& part : cuts_) {
+    if (part.index > events_.back().index) break;
+    out["cuts"].push_back({part.index, columns.number_of(part.cut), columns.number_of(part.words)});
+  }
+  columns.write(out);
+  std::string text = Escaper().escape(out.dump(-1, ' ', false, Json::error_handler_t::replace));
+  for (std::size_t at = 0; (at = text.find('<', at)) != std::string::npos;) {
+    text.replace(at, 1, "\\u003c");
+  }
+  return text;
+}
+
+}  // namespace ordeal::tools

@@ -1,0 +1,96 @@
+#include "tools/report/wait_graph.hpp"
+
+#include <algorithm>
+#include <vector>
+
+#include "tools/report/story.hpp"
+#include "tools/support/numbers.hpp"
+
+namespace ordeal::tools {
+
+void WhoWaits::add(const sim::TraceEvent& event) {
+  using enum sim::EventKind;
+  const bool is_message = event.kind == send || event.kind == deliver || event.kind == drop;
+  if (!is_message || event.node == event.peer) return;
+  if (event.time < outage_.began || event.time > outage_.ended) return;
+  const bool leaves = event.kind == send;
+  const auto link = leaves ? std::pair(event.node, event.peer) : std::pair(event.peer, event.node);
+  Traffic& traffic = traffic_[link];
+  if (leaves) {
+    ++traffic.sent;
+    traffic.type = std::string(event.payload.type().name);
+  } else if (event.kind == drop) {
+    traffic.lost = event.label;
+  } else {
+    ++traffic.arrived;
+    traffic.heard = event.payload;
+  }
+}
+
+const WhoWaits::Traffic& WhoWaits::between(sim::NodeId from, sim::NodeId to) const {
+  static const Traffic none;
+  const auto found = traffic_.find({from, to});
+  return found == traffic_.end() ? none : found->second;
+}
+
+// Returns the reason why `asker` is still waiting for `asked`. Returns an empty string if `asker`
+// is a protocol node that receives messages from `asked`.
+std::string WhoWaits::fate(sim::NodeId asker, sim::NodeId asked) const {
+  const Traffic& there = between(asker, asked);
+  const Traffic& back = between(asked, asker);
+  const auto why = [](const Traffic& traffic) {
+    return traffic.lost.empty() ? "" : " (" + traffic.lost + ")";
+  };
+  if (back.arrived > 0) {
+    const bool is_client = asker.value >= nodes_;
+    return is_client ? "the last answer was " + back.heard.text({&result_.node_names}) : "";
+  }
+  if (there.arrived == 0) return there.type + " does not arrive" + why(there);
+  if (back.sent == 0) return there.type + " arrives, and nothing comes back";
+  return there.type + " arrives, and what comes back is lost" + why(back);
+}
+
+// Returns text such as ", leader of term 2,", or an empty string if the node has no role.
+std::string WhoWaits::role_of(sim::NodeId node) const {
+  std::string text;
+  for (const RoleChange& change : result_.roles) {
+    if (change.time > outage_.ended) break;
+    if (change.node != result_.node_names[node.value]) continue;
+    text = ", " + role_text(change, result_.role_number) + ',';
+  }
+  return text;
+}
+
+protocols::Finding WhoWaits::finding() const {
+  protocols::Finding finding{"Who waits for whom, from " +
+                                 sim::seconds_text(outage_.began.time_since_epoch()) + " to " +
+                                 sim::seconds_text(outage_.ended.time_since_epoch()),
+                             {}};
+  std::vector<sim::NodeId> askers;
+  for (const auto& [link, traffic] : traffic_) {
+    if (traffic.sent > 0 && (askers.empty() || askers.back() != link.first)) {
+      askers.push_back(link.first);
+    }
+  }
+  std::stable_partition(askers.begin(), askers.end(),
+                        [&](sim::NodeId id) { return id.value >= nodes_; });
+  for (const sim::NodeId asker : askers) {
+    // Each reason, with the peers to which it applies.
+    std::vector<std::pair<std::string, std::vector<std::string>>> waits;
+    for (std::uint32_t id = 0; id < result_.node_names.size(); ++id) {
+      if (between(asker, {id}).sent == 0) continue;
+      const std::string words = fate(asker, {id});
+      if (words.empty()) continue;
+      auto same = std::ranges::find(waits, words, [](const auto& wait) { return wait.first; });
+      if (same == waits.end()) same = waits.insert(waits.end(), {words, {}});
+      same->second.push_back(result_.node_names[id]);
+    }
+    for (const auto& [words, others] : waits) {
+      finding.lines.push_back(result_.node_names[asker.value] + role_of(asker) + " waits for " +
+                              enumerated(others) + ": " + words);
+    }
+  }
+  return finding;
+}
+
+}  // namespace ordeal::tools

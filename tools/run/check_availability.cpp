@@ -1,0 +1,145 @@
+#include "tools/run/check_availability.hpp"
+
+#include <algorithm>
+#include <string>
+#include <vector>
+
+#include "tools/run/healthy_nodes.hpp"
+#include "tools/support/numbers.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+std::uint64_t microseconds(sim::Duration span) {
+  return static_cast<std::uint64_t>(span / std::chrono::microseconds(1));
+}
+
+std::string instant_text(sim::Time instant) {
+  return sim::seconds_text(instant.time_since_epoch());
+}
+
+// Checks the uptime share and the longest outage against their limits. Returns a description of the
+// violation, or fills in `summary` and returns an empty string.
+std::string describe_slow_recovery(const Check& check, const Availability& found,
+                                   std::string& summary) {
+  const std::uint64_t served = microseconds(found.measured - found.down);
+  const std::uint64_t measured = microseconds(found.measured);
+  const std::string share = measured == 0 ? "100.0%" : percent_text(served, measured);
+  const std::string wanted = std::to_string(check.at_least_percent) + "%";
+  const std::optional<Outage> outage = found.longest();
+  const sim::Duration longest = outage ? outage->length() : sim::Duration{};
+  const std::string lasted = sim::seconds_text(longest);
+  const auto at_least = static_cast<std::uint64_t>(check.at_least_percent);
+  const bool is_too_seldom = served * 100 < at_least * measured;
+  const bool is_too_long = check.outage_at_most && longest > *check.outage_at_most;
+  if (!is_too_seldom && !is_too_long) {
+    if (at_least > 0) summary = share + " >= " + wanted;
+    if (!check.outage_at_most) return "";
+    summary += (at_least > 0 ? ", " : "") + ("longest outage " + lasted) +
+               " <= " + sim::duration_text(*check.outage_at_most);
+    return "";
+  }
+  std::string text = "not available: somebody was served " + share + " of the time";
+  if (is_too_seldom) text += ", " + wanted + " are demanded";
+  text += "; the longest outage lasted " + lasted + ", from " + instant_text(outage->began) + " on";
+  if (is_too_long) {
+    text += ", and " + sim::duration_text(*check.outage_at_most) + " are allowed";
+  }
+  return text;
+}
+
+// A liveness violation: enough nodes were healthy for the whole time bound of the check, yet no
+// client was served during that time.
+struct BrokenPromise {
+  Outage outage;  // the part since the nodes in `healthy` became healthy
+  std::vector<sim::NodeId> healthy;
+};
+
+std::optional<BrokenPromise> broken_promise(const std::vector<Outage>& outages,
+                                            sim::Duration within, const Machines& machines,
+                                            const RunResult& result) {
+  for (const Outage& outage : outages) {
+    std::vector<sim::Time> beginnings = {outage.began};
+    for (const sim::FaultRecord& fault : result.faults) {
+      if (fault.ended && *fault.ended > outage.began) beginnings.push_back(*fault.ended);
+    }
+    for (const RoleChange& change : result.roles) {
+      if (change.time > outage.began && change.time < outage.ended)
+        beginnings.push_back(change.time);
+    }
+    std::ranges::sort(beginnings);
+    for (const sim::Time begin : beginnings) {
+      if (outage.ended - begin <= within) break;
+      std::vector<sim::NodeId> healthy =
+          healthy_nodes(result.faults, machines, begin, begin + within);
+      if (healthy.size() < result.nodes_needed) continue;
+      if (gray_failure_of_leader(result, begin, begin + within) != nullptr) continue;
+      return {{{begin, outage.ended}, std::move(healthy)}};
+    }
+  }
+  return std::nullopt;
+}
+
+void check_promise(const Scenario& scenario, sim::Duration within, const RunResult& result,
+                   CheckResult& outcome) {
+  const Machines machines{scenario.nodes.size(), result.node_names.size()};
+  const sim::Time end = sim::Time{} + result.simulated;
+  const Availability found = availability_of(result.waits, end, within);
+  const std::string needed =
+      std::to_string(result.nodes_needed) + " of " + counted(machines.nodes, "node");
+  const auto broken = broken_promise(found.outages, within, machines, result);
+  if (!broken) {
+    outcome.summary += (outcome.summary.empty() ? "" : ", ") +
+                       ("served within " + sim::duration_text(within)) + " while " + needed +
+                       " were whole";
+    const std::optional<Outage> longest = found.longest();
+    if (!longest || longest->length() <= within) return;
+    outcome.summary += "; an outage of " + sim::seconds_text(longest->length()) +
+                       " nobody had promised to prevent";
+    if (const auto* fault = gray_failure_of_leader(result, longest->began, longest->ended)) {
+      outcome.summary += " (gray failure of a leader or candidate: " + fault->text + ")";
+    }
+    return;
+  }
+  std::vector<std::string> healthy;
+  for (const sim::NodeId node : broken->healthy) healthy.push_back(result.node_names[node.value]);
+  outcome.verdict = RunVerdict::violation;
+  outcome.code = kPromiseCode;
+  outcome.outage = broken->outage;
+  outcome.title = "nobody was served for " + sim::seconds_text(broken->outage.length()) +
+                  ", from " + instant_text(broken->outage.began) + " on, though " +
+                  enumerated(healthy) + " were whole: " + scenario.protocol +
+                  " promises to serve with " + needed + ", and " + sim::duration_text(within) +
+                  " are allowed";
+}
+
+}  // namespace
+
+CheckResult check_availability(const Scenario& scenario, const Check& check,
+                               const RunResult& result) {
+  CheckResult outcome;
+  outcome.check = check;
+  outcome.name = "available";
+  if (result.waits.empty()) {
+    outcome.verdict = RunVerdict::inconclusive;
+    outcome.code = kNothingCode;
+    outcome.title = "nobody asked for anything: whether the cluster would have answered is unknown";
+    return outcome;
+  }
+  const sim::Time end = sim::Time{} + std::min(scenario.run_time, result.simulated);
+  const Availability found = availability_of(result.waits, end, check.outage_at_most);
+  outcome.outage = found.longest();
+  // The share applies to all of time.run, so it is unknown if the run ended earlier.
+  Check applicable = check;
+  if (result.simulated < scenario.run_time) applicable.at_least_percent = 0;
+  outcome.title = describe_slow_recovery(applicable, found, outcome.summary);
+  if (!outcome.title.empty()) {
+    outcome.verdict = RunVerdict::violation;
+    outcome.code = kOutageCode;
+  } else if (check.served_within) {
+    check_promise(scenario, *check.served_within, result, outcome);
+  }
+  return outcome;
+}
+
+}  // namespace ordeal::tools

@@ -1,0 +1,243 @@
+#include "tools/run/check_run.hpp"
+
+#include <algorithm>
+#include <array>
+#include <cstdint>
+#include <set>
+#include <string>
+#include <string_view>
+#include <utility>
+
+#include "checkers/core/codes.hpp"
+#include "checkers/registry/border.hpp"
+#include "checkers/registry/certify.hpp"
+#include "checkers/registry/registry.hpp"
+#include "tools/run/certificate_text.hpp"
+#include "tools/run/check_availability.hpp"
+#include "tools/scenario/sample.hpp"
+#include "tools/support/numbers.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+constexpr const char* kPropertyCode = "PRP001";
+constexpr const char* kVacuousCode = "EVD002";
+constexpr const char* kNoFinalStateCode = "EVD012";
+
+RunVerdict run_verdict(checkers::Verdict verdict) {
+  switch (verdict) {
+    case checkers::Verdict::kValid:
+      return RunVerdict::pass;
+    case checkers::Verdict::kUnknown:
+      return RunVerdict::inconclusive;
+    case checkers::Verdict::kInvalid:
+      return RunVerdict::violation;
+  }
+  return RunVerdict::inconclusive;
+}
+
+// Verifies the verdict's certificate. If the verifier rejects it, the verdict becomes `broken`.
+void certify_verdict(checkers::HistoryChecker& history_checker, const checkers::Report& report,
+                     CheckResult& outcome) {
+  const checkers::Certification proof = certify(history_checker, report);
+  outcome.certificate = certificate_text(proof);
+  if (proof.verification.outcome != checkers::Verification::Outcome::kRefused) return;
+  outcome.verdict = RunVerdict::broken;
+  outcome.code.clear();
+  outcome.title = outcome.name + ": " + outcome.certificate;
+}
+
+// Returns true if the checker takes the last reads of the history for the final state.
+bool relies_on_final_reads(const checkers::Report& report) {
+  constexpr std::array<std::string_view, 3> kCheckers = {"set", "total-queue", "convergence"};
+  return report.model == "eventual" || std::ranges::count(kCheckers, report.checker) != 0;
+}
+
+// Returns true if the history is invalid only because of missing updates, which a later read might
+// have seen.
+bool finds_only_missing_updates(const checkers::Report& report) {
+  constexpr std::array<std::string_view, 5> kCodes = {
+      checkers::kSetLostElement, checkers::kQueueLostElement, checkers::kDiverged,
+      checkers::kCounterTooLow, checkers::kCounterNoSum};
+  if (report.verdict != checkers::Verdict::kInvalid) return false;
+  return std::ranges::all_of(report.anomalies, [&](const checkers::AnomalyReport& anomaly) {
+    return !anomaly.is_forbidden || std::ranges::count(kCodes, anomaly.code) != 0;
+  });
+}
+
+// Returns true if the run ended before it could read the final state. With `final_reads: none`, the
+// scenario chooses its last reads itself.
+bool lacks_final_state(const Scenario& scenario, const RunResult& result) {
+  if (scenario.workload.final_reads == FinalReads::none) return result.failure.has_value();
+  return !result.has_final_reads || !result.had_time_to_converge;
+}
+
+// Returns an inconclusive result that says why the final state is unknown.
+CheckResult unknown_final_state(const Check& check, const Scenario& scenario,
+                                const RunResult& result) {
+  CheckResult outcome;
+  outcome.check = check;
+  outcome.name = check.name;
+  outcome.verdict = RunVerdict::inconclusive;
+  outcome.code = kNoFinalStateCode;
+  outcome.title = "the final state is unknown: ";
+  if (result.failure) {
+    outcome.title += "the run was cut short";
+    return outcome;
+  }
+  outcome.title += result.has_final_reads ? "the cluster had no time to converge"
+                                          : "the final reads did not succeed";
+  outcome.title +=
+      " within time.recover (" + sim::duration_text(scenario.recovery_time) + "); increase it";
+  return outcome;
+}
+
+// Returns the number of keys that the checker looked at. A checker of transactions or logs reports
+// on the whole history as one object, so its keys are counted in the history.
+std::size_t checked_key_count(const checkers::History& history, const checkers::Report& report) {
+  if (report.keys.size() != 1) return report.keys.size();
+  std::set<checkers::Value> keys;
+  for (const checkers::Operation& operation : history.operations()) {
+    if (operation.function != checkers::Function::kTxn) {
+      keys.insert(history.key_value(operation.key));
+    } else if (operation.input.is_list()) {
+      for (const checkers::Value part : history.values().elements_of(operation.input)) {
+        keys.insert(history.values().elements_of(part)[1]);  // [function key value]
+      }
+    }
+  }
+  return keys.size();
+}
+
+CheckResult ask_checker(const Check& check, const Scenario& scenario, RunResult& result) {
+  CheckResult outcome;
+  outcome.check = check;
+  outcome.name = check.name;
+  const checkers::CheckerSpec* row = checkers::find_checker(check.name);
+  sim::require(row != nullptr, "a scenario's checkers exist");
+  checkers::HistoryChecker history_checker(result.history,
+                                           check_options_of(check, scenario.workload));
+  checkers::Report report = history_checker.ask(*row);
+  if (relies_on_final_reads(report) && lacks_final_state(scenario, result)) {
+    if (finds_only_missing_updates(report)) return unknown_final_state(check, scenario, result);
+    if (!result.has_final_reads && !result.failure && report.verdict == checkers::Verdict::kValid) {
+      const CheckResult unknown = unknown_final_state(check, scenario, result);
+      result.warnings.push_back(unknown.code + ": " + unknown.title);
+    }
+  }
+  outcome.verdict = run_verdict(report.verdict);
+  outcome.code = report.code;
+  outcome.title = report.title;
+  if (!report.refusal.empty()) {
+    outcome.title = report.refusal;
+  } else if (report.exhausted) {
+    outcome.title = "the budget of " + std::to_string(report.exhausted->limit) + ' ' +
+                    report.exhausted->budget + " ran out";
+  }
+  outcome.summary = counted(checked_key_count(result.history, report), "key");
+  // If no operation succeeded, nothing_succeeded() reports that once for the whole run.
+  if (result.operations_ok == 0) {
+    const bool is_reason = outcome.verdict == RunVerdict::inconclusive && outcome.title.empty();
+    if (is_reason) outcome.verdict = RunVerdict::pass;
+  } else {
+    for (const checkers::Warning& warning : report.warnings) {
+      result.warnings.push_back(warning.code + ": " + warning.text);
+    }
+  }
+  if (check.verify) certify_verdict(history_checker, report, outcome);
+  outcome.report = std::move(report);
+  return outcome;
+}
+
+CheckResult ask_property(const Check& check, const protocols::Property& property) {
+  CheckResult outcome;
+  outcome.check = check;
+  outcome.name = property.name;
+  outcome.property = property;
+  if (property.kind == protocols::PropertyKind::sometimes) {
+    // The scenario names this `sometimes` property explicitly, so a run in which it never held is
+    // vacuous and counts as inconclusive.
+    outcome.verdict = property.looks == 0 ? RunVerdict::inconclusive : RunVerdict::pass;
+    outcome.code = property.looks == 0 ? kVacuousCode : "";
+    outcome.title = property.looks == 0 ? property.name + " never came true in this run" : "";
+    outcome.summary = "came true " + std::to_string(property.looks) + " times";
+  } else if (property.is_violated()) {
+    outcome.verdict = RunVerdict::violation;
+    outcome.code = kPropertyCode;
+    outcome.title = property.name + ": " + property.first_break;
+  } else {
+    outcome.summary = "looked " + std::to_string(property.looks) + " times";
+  }
+  return outcome;
+}
+
+// Returns true if the run is vacuous: clients were meant to issue operations and none succeeded. An
+// operation that failed exactly as the script specified counts as evidence too.
+bool shows_nothing(const Scenario& scenario, const RunResult& result) {
+  const bool has_clients = scenario.clients.count > 0;
+  const bool has_asking_step = std::ranges::any_of(scenario.steps, [](const Step& step) {
+    return step.kind == StepKind::perform || step.kind == StepKind::begin;
+  });
+  const bool was_to_ask = result.has_asked || has_asking_step || !scenario.workload.is_only_steps();
+  return has_clients && was_to_ask && result.operations_ok + result.operations_stated == 0;
+}
+
+CheckResult nothing_succeeded(const RunResult& result) {
+  CheckResult outcome;
+  outcome.name = "evidence";
+  outcome.verdict = RunVerdict::inconclusive;
+  outcome.code = kNothingCode;
+  const std::string what =
+      result.operations == 0 ? "no operation was performed"
+      : result.operations == 1
+          ? "the only operation did not succeed"
+          : "none of " + std::to_string(result.operations) + " operations succeeded";
+  outcome.title = what + ": the run says nothing";
+  return outcome;
+}
+
+}  // namespace
+
+void check_run(const Scenario& scenario, RunResult& result) {
+  for (const Check& check : scenario.checks) {
+    switch (check.kind) {
+      case Check::Kind::checker:
+        result.checks.push_back(ask_checker(check, scenario, result));
+        break;
+      case Check::Kind::available:
+        result.checks.push_back(check_availability(scenario, check, result));
+        break;
+      case Check::Kind::properties:
+      case Check::Kind::property:
+        for (const protocols::Property& property : result.properties) {
+          const bool is_asked = check.kind == Check::Kind::property
+                                    ? property.name == check.name
+                                    : property.kind != protocols::PropertyKind::sometimes;
+          if (is_asked) result.checks.push_back(ask_property(check, property));
+        }
+        break;
+    }
+  }
+  if (shows_nothing(scenario, result)) result.checks.push_back(nothing_succeeded(result));
+  if (result.failure) result.verdict = RunVerdict::broken;
+  for (const CheckResult& check : result.checks) {
+    result.verdict = std::max(result.verdict, check.verdict);
+  }
+  // If the run deviated from its script, the check results say nothing about the scripted case.
+  const bool went_otherwise = result.failure && result.failure->kind == sim::FailureKind::script;
+  if (went_otherwise) result.verdict = RunVerdict::broken;
+}
+
+void find_borders(const Scenario& scenario, RunResult& result) {
+  for (CheckResult& check : result.checks) {
+    const bool is_violated = check.report && check.verdict == RunVerdict::violation;
+    if (!check.report || (!is_violated && !check.check.border)) continue;
+    const checkers::BorderLimits limits =
+        check.check.border ? checkers::kWholeBorder : checkers::BorderLimits();
+    checkers::HistoryChecker history_checker(result.history,
+                                             check_options_of(check.check, scenario.workload));
+    complete_border(history_checker, limits, *check.report);
+  }
+}
+
+}  // namespace ordeal::tools

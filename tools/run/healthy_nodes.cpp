@@ -1,0 +1,107 @@
+#include "tools/run/healthy_nodes.hpp"
+
+#include <algorithm>
+#include <array>
+#include <string_view>
+
+namespace ordeal::tools {
+namespace {
+
+sim::NodeId id_of(std::size_t index) { return {static_cast<std::uint32_t>(index)}; }
+
+// Returns true if any of the faults affects the link between `a` and `b`, in either direction.
+bool is_touched(const std::vector<const sim::FaultRecord*>& faults, sim::NodeId a, sim::NodeId b) {
+  return std::ranges::any_of(faults, [&](const sim::FaultRecord* fault) {
+    return std::ranges::any_of(fault->victims.links, [&](const sim::LinkSet& links) {
+      return links.contains(a, b) || links.contains(b, a);
+    });
+  });
+}
+
+bool is_gray_failure(const sim::FaultRecord& fault, const protocols::LeaderCondition& condition) {
+  constexpr std::array<std::string_view, 9> kDegrading = {
+      "slow", "slow_node", "throttle", "stall", "loss", "reorder", "corrupt", "hold", "drop"};
+  constexpr std::array<std::string_view, 2> kPartialCuts = {"one_way", "ring"};
+  return std::ranges::count(kDegrading, fault.kind) != 0 ||
+         (!condition.tolerates_partial_cuts && std::ranges::count(kPartialCuts, fault.kind) != 0);
+}
+
+// Returns true if the fault affects the node or one of its links to the other `machines`.
+bool affects_node(const sim::FaultRecord& fault, sim::NodeId node, std::size_t machines) {
+  if (std::ranges::count(fault.victims.nodes, node) != 0) return true;
+  for (std::size_t other = 0; other < machines; ++other) {
+    if (id_of(other) != node && is_touched({&fault}, node, id_of(other))) return true;
+  }
+  return false;
+}
+
+// Returns true if the node has one of `roles` at some time from `begin` until before `end`.
+bool has_role_between(const RunResult& result, const std::string& node,
+                      const std::vector<std::string>& roles, sim::Time begin, sim::Time end) {
+  bool has_role = false;
+  for (const RoleChange& change : result.roles) {
+    if (change.node != node) continue;
+    if (change.time >= end || (has_role && change.time > begin)) break;
+    has_role = std::ranges::count(roles, change.role) != 0;
+  }
+  return has_role;
+}
+
+}  // namespace
+
+const sim::FaultRecord* gray_failure_of_leader(const RunResult& result, sim::Time begin,
+                                               sim::Time end) {
+  const std::size_t machines = result.node_names.size();
+  for (const sim::FaultRecord& fault : result.faults) {
+    const sim::Time from = std::max(begin, fault.began);
+    const sim::Time until = std::min(end, fault.ended.value_or(end));
+    if (from >= until || !is_gray_failure(fault, result.leader_condition)) continue;
+    for (std::size_t node = 0; node < machines; ++node) {
+      if (affects_node(fault, id_of(node), machines) &&
+          has_role_between(result, result.node_names[node], result.leader_condition.roles, from,
+                           until)) {
+        return &fault;
+      }
+    }
+  }
+  return nullptr;
+}
+
+std::vector<sim::NodeId> healthy_nodes(const std::vector<sim::FaultRecord>& faults,
+                                       const Machines& machines, sim::Time begin, sim::Time end) {
+  std::vector<const sim::FaultRecord*> active;
+  std::vector<bool> is_victim(machines.all, false);
+  for (const sim::FaultRecord& fault : faults) {
+    const bool is_over = fault.ended && *fault.ended <= begin;
+    if (!fault.affected_any_node || is_over || fault.began >= end) continue;
+    if (fault.victims.nodes.empty() && fault.victims.links.empty()) return {};  // affects all
+    active.push_back(&fault);
+    for (const sim::NodeId victim : fault.victims.nodes) is_victim[victim.value] = true;
+  }
+  if (std::find(is_victim.begin() + static_cast<std::ptrdiff_t>(machines.nodes), is_victim.end(),
+                true) != is_victim.end()) {
+    return {};
+  }
+  std::vector<sim::NodeId> healthy;
+  for (std::size_t node = 0; node < machines.nodes; ++node) {
+    bool reaches_clients = !is_victim[node];
+    for (std::size_t client = machines.nodes; client < machines.all && reaches_clients; ++client) {
+      reaches_clients = !is_touched(active, id_of(node), id_of(client));
+    }
+    if (reaches_clients) healthy.push_back(id_of(node));
+  }
+  // Repeatedly remove the node with the most faulty links. If a single node is isolated, this
+  // removes exactly that node.
+  while (true) {
+    const auto bad_links = [&](sim::NodeId node) {
+      return std::ranges::count_if(healthy, [&](sim::NodeId other) {
+        return other != node && is_touched(active, node, other);
+      });
+    };
+    const auto worst = std::ranges::max_element(healthy, {}, bad_links);
+    if (worst == healthy.end() || bad_links(*worst) == 0) return healthy;
+    healthy.erase(worst);
+  }
+}
+
+}  // namespace ordeal::tools

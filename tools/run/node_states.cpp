@@ -1,0 +1,82 @@
+#include "tools/run/node_states.hpp"
+
+#include <algorithm>
+
+namespace ordeal::tools {
+namespace {
+
+// Only the last cells of a row are shown, because the tail of a log is the informative part.
+constexpr std::size_t kCellsMax = 12;
+
+}  // namespace
+
+void NodeStandings::add(const sim::TraceEvent& event, sim::NodeNames names) {
+  using enum sim::EventKind;
+  if (event.node == sim::kNoNode) return;
+  Node& node = nodes_[event.node];
+  node.name = names.of(event.node);
+  if (event.kind == crash) node = {node.name, "down", "", false};
+  if (event.kind == start) node.role.clear();
+  if (event.kind == pause) node.is_paused = true;
+  if (event.kind == resume) node.is_paused = false;
+  if (event.kind != role) return;
+  node.role = event.label;
+  if (role_number_.empty()) return;
+  node.role += " of " + role_number_ + ' ' + std::to_string(event.detail);
+}
+
+void NodeStandings::set_state(sim::NodeId node, const std::vector<protocols::StateRow>& rows) {
+  std::string text;
+  for (const protocols::StateRow& row : rows) {
+    const std::size_t first = row.cells.size() - std::min(row.cells.size(), kCellsMax);
+    text += (text.empty() ? "" : "  ") + row.name + (first > 0 ? " ..." : "");
+    for (std::size_t i = first; i < row.cells.size(); ++i) text += ' ' + row.cells[i];
+  }
+  nodes_[node].state = text;
+}
+
+std::vector<std::string> NodeStandings::lines() const {
+  std::vector<std::string> lines;
+  for (const auto& [id, node] : nodes_) {
+    if (node.role.empty() && node.state.empty()) continue;  // a client node
+    std::string line = node.name;
+    if (!node.role.empty()) line += "  " + node.role + (node.is_paused ? ", paused" : "");
+    if (!node.state.empty()) line += "  " + node.state;
+    lines.push_back(line);
+  }
+  return lines;
+}
+
+std::vector<std::string> standings_at(sim::Time instant, const Scenario& scenario,
+                                      const protocols::ProtocolSpec& spec,
+                                      const RunOptions& options) {
+  NodeStandings standings(spec);
+  sim::World* world = nullptr;
+  RunOptions until = options;
+  until.on_event = [&](std::uint64_t, const sim::TraceEvent& event, sim::NodeNames names) {
+    standings.add(event, names);
+  };
+  until.on_world = [&, others = options.on_world](sim::World* made) {
+    world = made;
+    if (made != nullptr && spec.watch_states) {
+      spec.watch_states(*made, [&](const sim::Node& node, const auto& rows) {
+        standings.set_state(node.id(), rows);
+      });
+    }
+    if (others) others(made);
+  };
+  OngoingRun run(scenario, spec, until);
+  run.go_to(instant);
+  std::vector<std::string> names;
+  for (std::uint32_t id = 0; id < world->node_count(); ++id) {
+    names.push_back(world->node({id}).name());
+  }
+  for (std::uint32_t id = 0; id < scenario.nodes.size(); ++id) {
+    const std::string state = world->node({id}).state_text({&names});
+    if (!state.empty()) standings.set_state({id}, state);
+  }
+  until.on_world(nullptr);
+  return standings.lines();
+}
+
+}  // namespace ordeal::tools

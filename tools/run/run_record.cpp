@@ -1,0 +1,341 @@
+#include "tools/run/run_record.hpp"
+
+#include <algorithm>
+#include <array>
+#include <nlohmann/json.hpp>
+
+#include "sim/trace/trace.hpp"
+#include "tools/run/operation_cells.hpp"
+#include "tools/support/numbers.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+constexpr std::int64_t kNanosecondsPerMs = 1'000'000;
+constexpr std::array kUnits = {"count", "nanoseconds", "hundredths"};  // Indexed by `Unit`.
+
+std::int64_t nanoseconds(sim::Time time) { return time.time_since_epoch().count(); }
+
+Json witness_json(const std::vector<RunRecord::OperationLine>& witness) {
+  Json list = Json::array();
+  for (const RunRecord::OperationLine& each : witness) {
+    Json line = {{"client", each.client}, {"operation", each.operation}, {"result", each.result}};
+    if (!each.node.empty()) line["node"] = each.node;
+    line["invoked_ns"] = each.invoked_ns;
+    if (each.returned_ns >= 0) line["returned_ns"] = each.returned_ns;
+    list.push_back(std::move(line));
+  }
+  return list;
+}
+
+Json checks_json(const RunRecord& record) {
+  Json list = Json::array();
+  for (const RunRecord::CheckLine& check : record.checks) {
+    Json line = {{"name", check.name}, {"verdict", check.verdict}};
+    if (!check.code.empty()) line["code"] = check.code;
+    if (!check.title.empty()) line["title"] = check.title;
+    if (!check.summary.empty()) line["summary"] = check.summary;
+    if (!check.witness.empty()) line["witness"] = witness_json(check.witness);
+    if (!check.reasons.empty()) line["reasons"] = check.reasons;
+    if (!check.certificate.empty()) line["certificate"] = check.certificate;
+    const bool has_border = !check.models_violated.empty() || !check.models_satisfied.empty();
+    if (has_border) {
+      line["models_violated"] = check.models_violated;
+      line["models_satisfied"] = check.models_satisfied;
+      line["models_undecided"] = check.models_undecided;
+    }
+    list.push_back(std::move(line));
+  }
+  return list;
+}
+
+Json faults_json(const RunRecord& record) {
+  Json list = Json::array();
+  for (const RunRecord::FaultLine& fault : record.faults) {
+    Json line = {
+        {"id", fault.id}, {"kind", fault.kind}, {"text", fault.text}, {"began_ns", fault.began_ns}};
+    if (fault.ended_ns >= 0) line["ended_ns"] = fault.ended_ns;
+    if (fault.needed) line["needed"] = *fault.needed;
+    if (!fault.has_acted) line["has_acted"] = false;
+    list.push_back(std::move(line));
+  }
+  return list;
+}
+
+std::string optional_text(const Json& json, const char* member) {
+  return json.value(member, std::string());
+}
+
+std::vector<RunRecord::OperationLine> witness_from_json(const Json& check) {
+  std::vector<RunRecord::OperationLine> witness;
+  for (const Json& line : check.value("witness", Json::array())) {
+    witness.push_back({line.at("client"), line.at("operation"), line.at("result"),
+                       optional_text(line, "node"), line.at("invoked_ns"),
+                       line.value("returned_ns", std::int64_t{-1})});
+  }
+  return witness;
+}
+
+std::vector<FaultEffect> fault_effects_from_json(const Json& run) {
+  std::vector<FaultEffect> effects;
+  for (const Json& line : run.value("fault_effects", Json::array())) {
+    const auto outcome = parse_outcome(line.at("outcome").get<std::string>());
+    effects.push_back({line.at("id"), line.at("kind"), outcome.value_or(FaultOutcome::not_drawn),
+                       line.at("count")});
+  }
+  return effects;
+}
+
+void add_faults_json(const RunRecord& record, Json& json) {
+  json["faults"] = faults_json(record);
+  if (record.fault_effects.empty()) return;
+  json["fault_effects"] = fault_effects_json(record.fault_effects);
+}
+
+void read_lists(const Json& json, RunRecord& record) {
+  for (const Json& line : json.at("checks")) {
+    record.checks.push_back(
+        {line.at("name"), line.at("verdict"), optional_text(line, "code"),
+         optional_text(line, "title"), optional_text(line, "summary"), witness_from_json(line),
+         line.value("reasons", std::vector<std::string>()), optional_text(line, "certificate"),
+         line.value("models_violated", std::vector<std::string>()),
+         line.value("models_satisfied", std::vector<std::string>()),
+         line.value("models_undecided", std::vector<std::string>())});
+  }
+  for (const Json& line : json.at("faults")) {
+    record.faults.push_back({line.at("id"), line.at("kind"), line.at("text"), line.at("began_ns"),
+                             line.value("ended_ns", std::int64_t{-1})});
+    if (line.contains("needed")) record.faults.back().needed = line["needed"].get<bool>();
+    record.faults.back().has_acted = line.value("has_acted", true);
+  }
+  record.fault_effects = fault_effects_from_json(json);
+  record.failpoints = json.value("marks", std::vector<std::string>());
+  if (json.contains("findings")) {
+    for (const Json& finding : json["findings"]) {
+      record.findings.push_back({finding.at("title"), finding.at("lines")});
+    }
+  }
+  for (const Json& number : json.value("numbers", Json::array())) {
+    const auto unit = std::ranges::find(kUnits, number.at("unit").get<std::string>());
+    record.numbers.push_back(
+        {number.at("name"), static_cast<Unit>(unit - kUnits.begin()), number.at("value")});
+  }
+  for (const Json& text : json.at("warnings")) record.warnings.push_back(text);
+  if (json.contains("unused_overrides")) {
+    for (const Json& name : json["unused_overrides"]) record.unused_overrides.push_back(name);
+  }
+  if (json.contains("bad_overrides")) {
+    for (const Json& bad : json["bad_overrides"]) {
+      record.bad_overrides.push_back({bad.at("name"), bad.at("value"), bad.at("expected")});
+    }
+  }
+}
+
+std::vector<RunRecord::OperationLine> witness_of(const checkers::History& history,
+                                                 const checkers::Report& report) {
+  constexpr Style kPlain{.color = false, .unicode = false};
+  std::vector<RunRecord::OperationLine> witness;
+  for (const checkers::OperationId id : report.witness) {
+    const checkers::Operation& operation = history.operation(id);
+    const auto [client, invoked, returned, asked, result, node] =
+        operation_cells(kPlain, history, operation);
+    const bool in_doubt = operation.is_info() || operation.is_pending();
+    witness.push_back({client,
+                       is_transaction(operation) ? parts_text(kPlain, history, operation) : asked,
+                       result, node, operation.invoked_ns, in_doubt ? -1 : operation.completed_ns});
+  }
+  return witness;
+}
+
+RunRecord::CheckLine line_of(const CheckResult& check, const checkers::History& history) {
+  RunRecord::CheckLine line;
+  line.name = check.name;
+  line.verdict = run_verdict_text(check.verdict);
+  line.code = check.code;
+  line.title = check.title;
+  line.summary = check.summary;
+  if (check.report) {
+    line.witness = witness_of(history, *check.report);
+    line.reasons = check.report->reasons;
+  }
+  line.certificate = check.certificate;
+  return line;
+}
+
+// Copies `failure` into `record`. For an external program, the first line of the message holds both
+// code and title: "NODE002: n1 wrote ...".
+void add_failure(const sim::Failure& failure, RunRecord& record) {
+  const bool has_code = failure.kind == sim::FailureKind::program;
+  const std::string first_line = failure.message.substr(0, failure.message.find('\n'));
+  record.code = has_code ? first_line.substr(0, first_line.find(':')) : "";
+  record.title = has_code ? first_line.substr(record.code.size() + 2) : failure.text();
+  record.broke = has_code ? record.title : failure.reason();
+  record.line = 0;
+}
+
+}  // namespace
+
+RunRecord record_of(const Scenario& scenario, const RunResult& result) {
+  RunRecord record;
+  record.scenario = scenario.name;
+  record.seed = result.seed;
+  record.verdict = result.verdict;
+  record.expected = meets(scenario.expect, result);
+  record.standing = result.standing;
+  if (const CheckResult* leading = result.leading_check()) {
+    record.code = leading->code;
+    record.title = leading->title;
+    record.broke = leading->name;
+    record.line = leading->check.place.line;
+  }
+  if (result.verdict == RunVerdict::broken && result.failure) add_failure(*result.failure, record);
+  record.determinism = result.determinism;
+  record.digest = result.digest;
+  record.events = result.event_count;
+  record.simulated_ns = result.simulated.count();
+  record.operations = result.operations;
+  record.ok = result.operations_ok;
+  for (const CheckResult& check : result.checks) {
+    record.checks.push_back(line_of(check, result.history));
+  }
+  for (const sim::FaultRecord& fault : result.faults) {
+    record.faults.push_back({fault.id, fault.kind, fault.text, nanoseconds(fault.began),
+                             fault.ended ? nanoseconds(*fault.ended) : -1});
+    record.faults.back().has_acted = fault.has_acted;
+  }
+  record.fault_effects = result.fault_effects;
+  record.failpoints.assign(result.failpoints.begin(), result.failpoints.end());
+  record.findings = result.findings;
+  record.warnings = result.warnings;
+  record.unused_overrides = result.unused_overrides;
+  for (const sim::BadOverride& bad : result.bad_overrides) {
+    record.bad_overrides.push_back({bad.name, bad.value, bad.expected});
+  }
+  return record;
+}
+
+void add_borders(const RunResult& result, RunRecord& record) {
+  for (std::size_t i = 0; i < result.checks.size() && i < record.checks.size(); ++i) {
+    if (!result.checks[i].report) continue;
+    record.checks[i].models_violated = result.checks[i].report->models_violated;
+    record.checks[i].models_satisfied = result.checks[i].report->models_satisfied;
+    record.checks[i].models_undecided = result.checks[i].report->models_undecided;
+  }
+}
+
+RunRecord record_of_crash(const Scenario& scenario, std::uint64_t seed, const std::string& broke,
+                          const std::string& title) {
+  RunRecord record;
+  record.scenario = scenario.name;
+  record.seed = seed;
+  record.verdict = RunVerdict::broken;
+  record.expected = false;
+  record.died = true;
+  record.title = title;
+  record.broke = broke;
+  return record;
+}
+
+Json fault_effects_json(const std::vector<FaultEffect>& effects) {
+  Json list = Json::array();
+  for (const FaultEffect& effect : effects) {
+    list.push_back({{"id", effect.id},
+                    {"kind", effect.kind},
+                    {"outcome", outcome_name(effect.outcome)},
+                    {"count", effect.count}});
+  }
+  return list;
+}
+
+Json to_json(const RunRecord& record) {
+  Json json = {{"scenario", record.scenario},
+               {"seed", record.seed},
+               {"verdict", run_verdict_text(record.verdict)},
+               {"expected", record.expected}};
+  if (record.standing != Standing::none) json["regression"] = standing_text(record.standing);
+  if (record.died) json["died"] = true;
+  if (!record.code.empty()) json["code"] = record.code;
+  if (!record.title.empty()) json["title"] = record.title;
+  if (!record.broke.empty()) json["broke"] = record.broke;
+  if (record.line != 0) json["line"] = record.line;
+  if (record.determinism != protocols::Determinism::full) {
+    json["determinism"] = determinism_text(record.determinism);
+  }
+  json["digest"] = sim::digest_text(record.digest);
+  json["events"] = record.events;
+  json["simulated_ns"] = record.simulated_ns;
+  const auto wall_us = record.wall_ns / 1000;
+  json["wall_ms"] = static_cast<double>(wall_us) / 1000.0;
+  json["operations"] = record.operations;
+  json["ok"] = record.ok;
+  json["checks"] = checks_json(record);
+  add_faults_json(record, json);
+  if (!record.failpoints.empty()) json["marks"] = record.failpoints;
+  for (const protocols::Finding& finding : record.findings) {
+    json["findings"].push_back({{"title", finding.title}, {"lines", finding.lines}});
+  }
+  for (const Number& number : record.numbers) {
+    json["numbers"].push_back({{"name", number.name},
+                               {"unit", kUnits[static_cast<std::size_t>(number.unit)]},
+                               {"value", number.value}});
+  }
+  json["warnings"] = record.warnings;
+  if (!record.unused_overrides.empty()) json["unused_overrides"] = record.unused_overrides;
+  for (const RunRecord::BadOverride& bad : record.bad_overrides) {
+    json["bad_overrides"].push_back(
+        {{"name", bad.name}, {"value", bad.value}, {"expected", bad.expected}});
+  }
+  return json;
+}
+
+RunRecord record_from_json(const Json& json) {
+  RunRecord record;
+  record.scenario = json.at("scenario");
+  record.seed = json.at("seed");
+  parse_run_verdict(json.at("verdict"), record.verdict);
+  record.expected = json.at("expected");
+  record.died = json.value("died", false);
+  record.code = optional_text(json, "code");
+  record.title = optional_text(json, "title");
+  record.broke = optional_text(json, "broke");
+  record.line = json.value("line", 0);
+  using enum protocols::Determinism;
+  for (const auto each : {lockstep, unchecked, recorded}) {
+    if (optional_text(json, "determinism") == determinism_text(each)) record.determinism = each;
+  }
+  parse_digest(json.at("digest"), record.digest);
+  record.events = json.at("events");
+  record.simulated_ns = json.at("simulated_ns");
+  record.wall_ns =
+      static_cast<std::int64_t>(json.at("wall_ms").get<double>() * double{kNanosecondsPerMs});
+  record.operations = json.at("operations");
+  record.ok = json.at("ok");
+  read_lists(json, record);
+  return record;
+}
+
+const char* determinism_text(protocols::Determinism determinism) {
+  switch (determinism) {
+    case protocols::Determinism::full:
+      return "full";
+    case protocols::Determinism::lockstep:
+      return "lockstep";
+    case protocols::Determinism::unchecked:
+      return "unchecked";
+    case protocols::Determinism::recorded:
+      return "recorded";
+  }
+  return "?";
+}
+
+bool parse_run_verdict(const std::string& word, RunVerdict& verdict) {
+  for (const RunVerdict each :
+       {RunVerdict::pass, RunVerdict::inconclusive, RunVerdict::broken, RunVerdict::violation}) {
+    if (word != run_verdict_text(each)) continue;
+    verdict = each;
+    return true;
+  }
+  return false;
+}
+
+}  // namespace ordeal::tools

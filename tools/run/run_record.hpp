@@ -1,0 +1,120 @@
+#pragma once
+// Defines the summary of one run. Worker processes send it to their parent, `--json` prints it, and
+// campaigns and run folder manifests store it. It is plain data and contains neither the history
+// nor the trace.
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "tools/run/run.hpp"
+#include "tools/run/run_numbers.hpp"
+#include "tools/support/json.hpp"
+
+namespace ordeal::tools {
+
+/// The code of the warning that two runs of exec programs with the same seed differed.
+inline constexpr std::string_view kNondeterministicCode = "EVD011";
+
+/// The serializable summary of one run.
+struct RunRecord {
+  /// One operation of a witness, worded as in the run's report.
+  struct OperationLine {
+    std::string client;
+    std::string operation;
+    std::string result;
+    std::string node;  ///< The node that responded; empty if unknown.
+    std::int64_t invoked_ns = 0;
+    std::int64_t returned_ns = -1;  ///< -1 if the outcome is indeterminate.
+  };
+  /// The result of one checker or property.
+  struct CheckLine {
+    std::string name;
+    std::string verdict;  ///< "pass", "violation" or "inconclusive".
+    std::string code;
+    std::string title;
+    std::string summary;
+    std::vector<OperationLine> witness;  ///< Operations that suffice to show the violation.
+    std::vector<std::string> reasons;    ///< Why the witness is impossible.
+    std::string certificate;             ///< "certificate verified: ...", if requested.
+    /// The weakest violated, strongest satisfied and undecided models. Set only for a checker in a
+    /// run that was examined in detail, and only if the check failed or requested them (`border`).
+    std::vector<std::string> models_violated, models_satisfied, models_undecided;
+  };
+  /// One injected fault. Times are in virtual nanoseconds.
+  struct FaultLine {
+    std::string id;
+    std::string kind;
+    std::string text;
+    std::int64_t began_ns = 0;
+    std::int64_t ended_ns = -1;  ///< -1 if the fault never ended.
+    /// Whether the violation requires this fault. Empty if no run without it was tried.
+    std::optional<bool> needed = {};
+    bool has_acted = true;  ///< See `sim::FaultRecord`.
+  };
+
+  std::string scenario;
+  std::uint64_t seed = 0;
+  RunVerdict verdict = RunVerdict::pass;
+  bool expected = true;  ///< Whether this run by itself meets the scenario's `expect`.
+  Standing standing = Standing::none;  ///< Status of a regression scenario.
+  bool died = false;                   ///< The run killed its process; only a title is available.
+  std::string code;  ///< Code of the violation, or of the error that prevented a verdict.
+  std::string title;
+  /// The name of the leading check or property or, for a broken run, the failure message without
+  /// its location. A sweep groups its seeds by this field.
+  std::string broke;
+  int line = 0;  ///< Line of that check in the scenario file; 0 if none.
+  protocols::Determinism determinism = protocols::Determinism::full;
+  std::uint64_t digest = 0;
+  std::uint64_t events = 0;
+  std::int64_t simulated_ns = 0;
+  std::int64_t wall_ns = 0;
+  std::uint64_t operations = 0;
+  std::uint64_t ok = 0;
+  std::vector<CheckLine> checks;
+  std::vector<FaultLine> faults;
+  std::vector<FaultEffect> fault_effects;
+  std::vector<std::string> failpoints;  ///< Failpoints that were reached.
+  std::vector<protocols::Finding> findings;
+  std::vector<Number> numbers;  ///< Metrics; empty unless the events were analyzed.
+  std::vector<std::string> warnings;
+  std::vector<std::string> unused_overrides;
+  /// An override with an invalid value, and a description of the expected value.
+  struct BadOverride {
+    std::string name;
+    std::string value;
+    std::string expected;
+  };
+  std::vector<BadOverride> bad_overrides;
+};
+
+/// Returns the record of a finished run. The caller must set `wall_ns`.
+RunRecord record_of(const Scenario& scenario, const RunResult& result);
+
+/// Returns the record of a run that killed its process, for example by a signal or a spinning
+/// fiber. The verdict is `broken`.
+RunRecord record_of_crash(const Scenario& scenario, std::uint64_t seed, const std::string& broke,
+                          const std::string& title);
+
+/// Copies the model lists computed by `find_borders()` from `result` into `record`.
+void add_borders(const RunResult& result, RunRecord& record);
+
+/// Returns the record as `--json` prints it.
+Json to_json(const RunRecord& record);
+/// Parses the output of `to_json()`. Throws nlohmann::json exceptions on malformed input.
+RunRecord record_from_json(const Json& json);
+
+/// Returns the list that to_json() writes under "fault_effects".
+Json fault_effects_json(const std::vector<FaultEffect>& effects);
+
+/// "full", "lockstep", "unchecked", "recorded".
+const char* determinism_text(protocols::Determinism determinism);
+
+/// Parses a name returned by `run_verdict_text()`. Returns false for any other string.
+bool parse_run_verdict(const std::string& word, RunVerdict& verdict);
+
+}  // namespace ordeal::tools

@@ -1,0 +1,200 @@
+#include "tools/scenario/sample.hpp"
+
+#include <algorithm>
+#include <map>
+#include <utility>
+
+#include "checkers/history/evidence.hpp"
+#include "checkers/registry/history_checker.hpp"
+#include "checkers/registry/registry.hpp"
+#include "sim/world.hpp"
+#include "tools/workload/recording.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+using protocols::Ending;
+using protocols::Function;
+using protocols::MicroFunction;
+using protocols::MicroOperation;
+using protocols::Operation;
+using protocols::Outcome;
+
+constexpr std::uint64_t kSampled = 40;  // enough operations to include each kind
+
+// An unreplicated reference object. Each key acts as a register, set, counter, list, account,
+// queue, log or lock, depending on the operation.
+class LoneObject {
+ public:
+  Outcome perform(const Operation& operation) {
+    Outcome outcome;
+    outcome.ending = Ending::ok;
+    if (operation.function == Function::transaction) {
+      for (const MicroOperation& part : operation.parts) outcome.parts.push_back(apply(part));
+      return outcome;
+    }
+    Key& key = keys_[operation.key];
+    if (operation.function == Function::read) {
+      outcome.value = key.number;
+      outcome.values = key.elements;
+    } else if (!change(key, operation) && !use(key, operation, outcome)) {
+      key = {{operation.value}, operation.value};  // a write, or a protocol-specific operation
+    }
+    return outcome;
+  }
+
+ private:
+  struct Key {
+    std::vector<std::int64_t> elements;
+    std::optional<std::int64_t> number;  // sum of `elements`
+    std::int64_t polled = 0;             // number of elements polled so far
+    bool is_held = false;                // for locks
+  };
+
+  // Applies an operation that has no result. Returns false for all other operations.
+  static bool change(Key& key, const Operation& operation) {
+    switch (operation.function) {
+      case Function::add:
+      case Function::enqueue:
+        key.elements.push_back(operation.value);
+        key.number = key.number.value_or(0) + operation.value;
+        return true;
+      case Function::remove:
+        key = {};
+        return true;
+      case Function::release:
+        key.is_held = false;
+        return true;
+      default:
+        return false;
+    }
+  }
+
+  // Applies an operation that has a result or is rejected. Returns false for all other operations.
+  bool use(Key& key, const Operation& operation, Outcome& outcome) {
+    switch (operation.function) {
+      case Function::cas:
+        if (key.number != operation.expected) outcome.ending = Ending::fail;
+        return outcome.ending == Ending::fail;
+      case Function::dequeue:
+        if (key.elements.empty()) return true;
+        outcome.value = key.elements.front();
+        key.elements.erase(key.elements.begin());
+        return true;
+      case Function::acquire:
+        if (std::exchange(key.is_held, true)) outcome.ending = Ending::fail;
+        [[fallthrough]];
+      case Function::generate:
+        outcome.value = ++last_number_;
+        return true;
+      case Function::send:
+        outcome.value = std::ssize(key.elements);
+        key.elements.push_back(operation.value);
+        return true;
+      case Function::poll:
+        for (std::int64_t& offset = key.polled; offset < std::ssize(key.elements); ++offset) {
+          outcome.parts.push_back({offset, key.elements[static_cast<std::size_t>(offset)]});
+        }
+        return true;
+      default:
+        return false;
+    }
+  }
+
+  std::vector<std::int64_t> apply(const MicroOperation& part) {
+    std::vector<std::int64_t>& elements = keys_[part.key].elements;
+    if (part.function == MicroFunction::read) return elements;
+    if (part.function == MicroFunction::append) {
+      elements.push_back(part.value);
+    } else {
+      const bool adds = part.function == MicroFunction::add && !elements.empty();
+      elements = {part.value + (adds ? elements.front() : 0)};
+    }
+    return {};
+  }
+
+  std::map<std::string, Key> keys_;
+  std::int64_t last_number_ = 0;
+};
+
+}  // namespace
+
+checkers::History sample_history(const Scenario& scenario) {
+  sim::World world{sim::WorldOptions{}};
+  RequestContext asker{world.add_node("c1")};
+  LoneObject object;
+  checkers::HistoryBuilder history;
+  const auto generator = find_workload(scenario.workload.kind)->make(scenario.workload, 1);
+  const checkers::Value process = checkers::Value::integer(1);
+  std::int64_t now_ns = 0;
+  const auto perform = [&](const Operation& asked) {
+    const Operation operation = generator->as_asked(asker, asked);
+    checkers::Invocation invocation = generator->invocation(history, operation);
+    invocation.time_ns = ++now_ns;
+    invocation.process = process;
+    history.invoke(invocation);
+    const Outcome outcome = object.perform(operation);
+    checkers::Conclusion conclusion;
+    conclusion.time_ns = ++now_ns;
+    conclusion.process = process;
+    conclusion.completion = recorded_completion(outcome.ending);
+    conclusion.output = generator->output(history, operation, outcome);
+    history.complete(conclusion);
+    generator->learn(asker, operation, outcome);
+    return outcome;
+  };
+  if (const auto opening = generator->opening(1)) object.perform(*opening);
+  for (const Step& step : scenario.steps) {
+    if (step.kind == StepKind::perform || step.kind == StepKind::begin) perform(step.operation);
+  }
+  if (scenario.workload.is_only_steps()) return history.finish();
+  for (; asker.asked < kSampled; ++asker.asked) perform(generator->next(asker));
+  if (scenario.workload.final_reads != FinalReads::none) {
+    for (const Operation& read : generator->final_reads()) {
+      while (generator->leaves_more(perform(read))) {
+      }
+    }
+  }
+  return history.finish();
+}
+
+std::string why_not_checked(const checkers::History& sample, const Scenario& scenario,
+                            const Check& check) {
+  if (checkers::shows_nothing(sample)) return "";
+  // Scripts pass locks between clients, which the single-client sample cannot represent.
+  const bool is_of_locks = std::ranges::any_of(scenario.steps, [](const Step& step) {
+    return step.operation.function == Function::acquire;
+  });
+  if (is_of_locks) return "";
+  // The reference object cannot predict the results of protocol-specific operations.
+  const auto functions = find_workload(scenario.workload.kind)->functions;
+  if (std::ranges::find(functions, Function::other) != functions.end()) return "";
+  checkers::HistoryChecker history_checker(sample, check_options_of(check, scenario.workload));
+  const checkers::Report report = history_checker.ask(*checkers::find_checker(check.name));
+  if (report.verdict == checkers::Verdict::kValid || report.exhausted) return "";
+  return report.refusal.empty() ? report.title : report.refusal;
+}
+
+std::vector<std::string> checkers_for(const checkers::History& sample, const Scenario& scenario) {
+  std::vector<std::string> names;
+  for (const checkers::CheckerSpec& row : checkers::checkers()) {
+    Check check;
+    check.name = row.name;
+    if (row.fits(sample) && why_not_checked(sample, scenario, check).empty())
+      names.push_back(check.name);
+  }
+  return names;
+}
+
+checkers::CheckOptions check_options_of(const Check& check, const Workload& workload) {
+  checkers::CheckOptions options;
+  options.model = check.model;
+  if (check.budget != 0) options.steps_max = check.budget;
+  options.keep_order = check.verify;
+  if (workload.kind == "bank") {
+    options.total = workload.number("accounts") * workload.number("balance");
+  }
+  return options;
+}
+
+}  // namespace ordeal::tools

@@ -1,0 +1,211 @@
+#include "tools/search/simplify.hpp"
+
+#include <algorithm>
+#include <map>
+
+#include "tools/search/rounding.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+using Names = std::vector<std::string>;
+
+// Returns true if one of `names` is a token of `text`, which looks like "[[n1, n2], [n3]]", "n1>n3"
+// or "{role: leader}".
+bool names_one_of(const std::string& text, const Names& names) {
+  constexpr const char* kEnds = "[]{}, >:";
+  std::size_t begin = text.find_first_not_of(kEnds);
+  while (begin != std::string::npos) {
+    const std::size_t end = std::min(text.find_first_of(kEnds, begin), text.size());
+    if (std::ranges::find(names, text.substr(begin, end - begin)) != names.end()) return true;
+    begin = text.find_first_not_of(kEnds, end);
+  }
+  return false;
+}
+
+bool names_one_of(const sim::Fault& fault, const Names& names) {
+  return std::ranges::any_of(fault.words(),
+                             [&](const auto& word) { return names_one_of(word.second, names); });
+}
+
+bool names_one_of(const sim::PlannedFault& planned, const Names& names) {
+  return names_one_of(*planned.fault, names);
+}
+
+bool names_one_of(const Step& step, const Names& names) {
+  return names_one_of(step_text(step), names);
+}
+
+// Renumbers written values as 1, 2, 3 in order of appearance. The amounts of adds are unchanged.
+void count_values(std::vector<Step>& steps) {
+  std::map<std::int64_t, std::int64_t> renamed;
+  const auto rename = [&](std::int64_t& value) {
+    value = renamed.try_emplace(value, static_cast<std::int64_t>(renamed.size()) + 1).first->second;
+  };
+  using protocols::Function;
+  using protocols::MicroFunction;
+  for (Step& step : steps) {
+    protocols::Operation& operation = step.operation;
+    if (operation.function == Function::cas) rename(operation.expected);
+    const bool is_amount = operation.function == Function::add;
+    if (operation.value != 0 && !is_amount) rename(operation.value);
+    for (protocols::MicroOperation& part : operation.parts) {
+      const bool writes =
+          part.function == MicroFunction::write || part.function == MicroFunction::append;
+      if (writes) rename(part.value);
+    }
+  }
+}
+
+// Renames the clients c1, c2, ... in order of first use.
+void count_clients(std::vector<Step>& steps) {
+  std::map<std::string, std::string> renamed;
+  for (Step& step : steps) {
+    if (!step.client.starts_with('c')) continue;
+    const std::string next = "c" + std::to_string(renamed.size() + 1);
+    step.client = renamed.try_emplace(step.client, next).first->second;
+  }
+}
+
+Names texts_of(const std::vector<Step>& steps) {
+  Names texts;
+  for (const Step& step : steps) texts.push_back(step_text(step));
+  return texts;
+}
+
+Names last_client(const Scenario& scenario) {
+  return {"c" + std::to_string(scenario.clients.count)};
+}
+
+bool is_used(const Scenario& scenario, const Names& names) {
+  const auto is_named = [&](const auto& item) { return names_one_of(item, names); };
+  return std::ranges::any_of(scenario.steps, is_named) ||
+         std::ranges::any_of(scenario.faults, is_named);
+}
+
+class ScenarioSimplifier {
+ public:
+  ScenarioSimplifier(const Scenario& scenario, const protocols::ProtocolSpec& spec)
+      : scenario_(scenario), spec_(spec) {}
+
+  std::vector<Scenario> all() {
+    make_shorter();
+    make_cluster_smaller();
+    drop_settings();
+    make_workload_usual();
+    rename(&count_values);
+    rename(&count_clients);
+    return std::move(found_);
+  }
+
+ private:
+  // Adds a copy of the scenario modified by `change`, unless `change` returns false.
+  template <class Change>
+  void add(const Change& change) {
+    Scenario& changed = found_.emplace_back(scenario_);
+    if (!change(changed)) found_.pop_back();
+  }
+  template <class Member, class Value>
+  void set(Member member, const Value& value) {
+    add([&](Scenario& changed) { return !(std::exchange(changed.*member, value) == value); });
+  }
+
+  void make_shorter() {
+    set(&Scenario::recovery_time, sim::Duration{});
+    add([](Scenario& changed) {
+      const bool is_long = changed.run_time > std::chrono::seconds(1);
+      changed.run_time /= 2;
+      return is_long && is_in_order(changed);
+    });
+    for (std::size_t i = 0; i < scenario_.faults.size(); ++i) {
+      add([i](Scenario& changed) {
+        return std::exchange(changed.faults[i].lasts, {}).has_value();
+      });
+    }
+  }
+
+  void make_cluster_smaller() {
+    const std::size_t nodes = scenario_.nodes.size() - 1;
+    if (may_have_nodes(scenario_, spec_, nodes)) {
+      add([&](Scenario& changed) { return leave_nodes(changed, nodes), true; });
+    }
+    if (scenario_.clients.count > 1 && !is_used(scenario_, last_client(scenario_))) {
+      add([](Scenario& changed) { return --changed.clients.count, true; });
+    }
+  }
+
+  void drop_settings() {
+    for (const protocols::SettingSpec& row : spec_.settings) {
+      add([&](Scenario& changed) {
+        return std::exchange(changed.settings[row.name], row.default_value) != row.default_value;
+      });
+    }
+    sim::NetworkOptions usual;
+    usual.fifo = scenario_.network.fifo;
+    usual.in_flight = scenario_.network.in_flight;
+    set(&Scenario::network, usual);
+    set(&Scenario::disk, sim::DiskOptions{});
+    add([](Scenario& changed) { return !std::exchange(changed.clocks, {}).empty(); });
+  }
+
+  // If all operations come from the script, most workload parameters are irrelevant.
+  void make_workload_usual() {
+    if (!scenario_.workload.is_only_steps()) return;
+    Workload usual = Workload::default_value(scenario_.workload.kind);
+    usual.operations_max = 0;
+    usual.mix = scenario_.workload.mix;
+    usual.final_reads = scenario_.workload.final_reads;
+    set(&Scenario::workload, usual);
+    add([](Scenario& changed) {
+      return std::exchange(changed.workload.final_reads, FinalReads::none) != FinalReads::none;
+    });
+  }
+
+  void rename(void (*names)(std::vector<Step>&)) {
+    add([&](Scenario& changed) {
+      names(changed.steps);
+      return texts_of(changed.steps) != texts_of(scenario_.steps);
+    });
+  }
+
+  const Scenario& scenario_;
+  const protocols::ProtocolSpec& spec_;
+  std::vector<Scenario> found_;
+};
+
+}  // namespace
+
+bool may_have_nodes(const Scenario& scenario, const protocols::ProtocolSpec& spec,
+                    std::size_t count) {
+  const auto may_run = [&](protocols::Settings own) {
+    own.insert(scenario.settings.begin(), scenario.settings.end());
+    return !spec.object || spec.object(own, count).empty();
+  };
+  return count > 0 && may_run({}) &&
+         std::ranges::all_of(scenario.versions, may_run, &NodeVersion::settings);
+}
+
+void leave_nodes(Scenario& scenario, std::size_t count) {
+  if (count >= scenario.nodes.size()) return;
+  const Names gone(scenario.nodes.begin() + static_cast<std::ptrdiff_t>(count),
+                   scenario.nodes.end());
+  scenario.nodes.resize(count);
+  std::erase_if(scenario.faults, [&](const auto& fault) { return names_one_of(fault, gone); });
+  std::erase_if(scenario.random_faults, [&](const sim::RandomFaults& random) {
+    return random.repeated && names_one_of(*random.repeated, gone);
+  });
+  std::erase_if(scenario.steps, [&](const auto& step) { return names_one_of(step, gone); });
+  for (NodeVersion& version : scenario.versions) {
+    std::erase_if(version.nodes, [&](const std::string& node) { return names_one_of(node, gone); });
+  }
+  std::erase_if(scenario.clocks, [&](const auto& clock) {
+    return std::ranges::find(gone, clock.node) != gone.end();
+  });
+}
+
+std::vector<Scenario> simplifications(const Scenario& scenario,
+                                      const protocols::ProtocolSpec& spec) {
+  return ScenarioSimplifier(scenario, spec).all();
+}
+
+}  // namespace ordeal::tools

@@ -1,0 +1,11 @@
+#include "tools/support/json.hpp"
+
+#include <nlohmann/json.hpp>
+
+namespace ordeal::tools {
+
+std::string on_one_line(const Json& json) {
+  return json.dump(-1, ' ', false, Json::error_handler_t::replace);
+}
+
+}  // namespace ordeal::tools

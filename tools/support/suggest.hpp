@@ -1,0 +1,27 @@
+#pragma once
+// Computes "did you mean" suggestions for unknown words.
+
+#include <cstddef>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace ordeal::tools {
+
+/// Returns the number of insertions, deletions, substitutions and adjacent transpositions needed to
+/// turn `a` into `b`.
+std::size_t edit_distance(std::string_view a, std::string_view b);
+
+/// Returns the candidate for which `word` is another tool's term ("nemesis" for "faults"), or else
+/// the nearest candidate whose edit distance is at most 2 and at most half the length of `word`.
+/// Ignores case. Returns an empty string if nothing matches.
+std::string suggestion_for(std::string_view word, const std::vector<std::string>& candidates);
+
+/// Returns the message suffix `; did you mean "faults"?`, or an empty string if `meant` is empty.
+std::string did_you_mean(const std::string& meant);
+
+/// Returns a spelling suggestion for `word`: the closest candidate, or else the only candidate that
+/// starts with `word`. Empty if there is none.
+std::string probably_meant(const std::string& word, const std::vector<std::string>& candidates);
+
+}  // namespace ordeal::tools

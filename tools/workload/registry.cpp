@@ -1,0 +1,268 @@
+#include <algorithm>
+#include <array>
+
+#include "sim/core/failure.hpp"
+#include "tools/workload/recording.hpp"
+#include "tools/workload/workloads.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+using Names = std::string_view;
+using Functions = protocols::Function;
+using Parts = protocols::MicroFunction;
+
+constexpr std::array kRegisterFunctions = {Functions::read, Functions::write, Functions::cas,
+                                           Functions::remove};
+constexpr std::array kAddFunctions = {Functions::add, Functions::read};
+constexpr std::array kTransactions = {Functions::transaction};
+constexpr std::array kQueueFunctions = {Functions::enqueue, Functions::dequeue};
+constexpr std::array kLogFunctions = {Functions::send, Functions::poll};
+constexpr std::array kIdFunctions = {Functions::generate};
+constexpr std::array kRecipeFunctions = {Functions::acquire, Functions::release, Functions::read,
+                                         Functions::write,   Functions::remove,  Functions::other};
+constexpr std::array kEchoFunctions = {Functions::other};
+constexpr std::array kLockFunctions = {Functions::acquire, Functions::write, Functions::release};
+constexpr std::array kBankParts = {Parts::read, Parts::write, Parts::add};
+constexpr std::array kAppendParts = {Parts::read, Parts::append};
+constexpr std::array kWriteParts = {Parts::read, Parts::write};
+
+constexpr std::array<Names, 1> kRegisterCheckers = {"linearizable"};
+constexpr std::array<Names, 2> kSetCheckers = {"set-full", "linearizable"};
+constexpr std::array<Names, 2> kCounterCheckers = {"counter", "linearizable"};
+constexpr std::array<Names, 3> kQueueCheckers = {"total-queue", "queue", "linearizable"};
+constexpr std::array<Names, 1> kLogCheckers = {"kafka"};
+constexpr std::array<Names, 1> kIdCheckers = {"unique-ids"};
+constexpr std::array<Names, 1> kLockCheckers = {"mutex"};
+constexpr std::array<Names, 1> kBankCheckers = {"bank"};
+constexpr std::array<Names, 2> kTransactionCheckers = {"strict-serializable", "serializable"};
+
+constexpr NumberSpec kKeys = {"keys", 3, 1, 10'000, "the number of keys"};
+constexpr NumberSpec kFewKeys = {"keys", 1, 1, 10'000, "the number of keys"};
+constexpr std::array kKeyNumbers = {kKeys};
+constexpr std::array kFewKeyNumbers = {kFewKeys};
+constexpr std::array kCounterNumbers = {
+    kFewKeys, NumberSpec{"add_max", 5, 1, 1'000'000, "the greatest number that is added"},
+    NumberSpec{"subtract_max", 0, 0, 1'000'000, "the greatest number that is taken away"}};
+constexpr std::array kBankNumbers = {
+    NumberSpec{"accounts", 5, 2, 10'000, "the number of accounts"},
+    NumberSpec{"balance", 100, 0, 1'000'000'000, "what each account holds in the beginning"},
+    NumberSpec{"transfer_max", 5, 1, 1'000'000, "the greatest amount of a transfer"}};
+constexpr std::array kTransactionNumbers = {
+    kKeys, NumberSpec{"parts_max", 4, 1, 64, "the greatest number of parts of a transaction"},
+    NumberSpec{"transactions_per_key", 40, 1, 1'000'000'000,
+               "after so many transactions a client turns to fresh keys"}};
+
+constexpr std::array kRegisterMix = {MixSpec{"read", 50}, MixSpec{"write", 25}, MixSpec{"cas", 25},
+                                     MixSpec{"delete", 0}};
+constexpr std::array kAddMix = {MixSpec{"read", 50}, MixSpec{"add", 50}};
+constexpr std::array kQueueMix = {MixSpec{"enqueue", 50}, MixSpec{"dequeue", 50}};
+constexpr std::array kLogMix = {MixSpec{"send", 50}, MixSpec{"poll", 50}};
+constexpr std::array kIdMix = {MixSpec{"generate", 100}};
+constexpr std::array kEchoMix = {MixSpec{"echo", 100}};
+constexpr std::array kHolderMix = {MixSpec{"release", 50}, MixSpec{"write", 50}};
+constexpr std::array kRecipeMix = {
+    MixSpec{"acquire", 20}, MixSpec{"share", 25}, MixSpec{"join", 5}, MixSpec{"members", 10},
+    MixSpec{"enter", 20},   MixSpec{"write", 15}, MixSpec{"watch", 5}};
+constexpr std::array kBankMix = {MixSpec{"read", 40}, MixSpec{"transfer", 60}};
+constexpr std::array kAppendMix = {MixSpec{"read", 50}, MixSpec{"append", 50}};
+constexpr std::array kWriteMix = {MixSpec{"read", 50}, MixSpec{"write", 50}};
+
+constexpr std::array kWorkloads = {
+    WorkloadSpec{"register",
+                 "reads, writes, compare-and-sets and deletes of single values",
+                 "read, write, cas",
+                 kRegisterFunctions,
+                 {},
+                 kRegisterCheckers,
+                 kKeyNumbers,
+                 kRegisterMix,
+                 &make_register},
+    WorkloadSpec{"set",
+                 "adds elements, each once, and reads whole sets",
+                 "add, read",
+                 kAddFunctions,
+                 {},
+                 kSetCheckers,
+                 kFewKeyNumbers,
+                 kAddMix,
+                 &make_set},
+    WorkloadSpec{"broadcast",
+                 "tells one node, and reads what each has heard",
+                 "add, read",
+                 kAddFunctions,
+                 {},
+                 kSetCheckers,
+                 kFewKeyNumbers,
+                 kAddMix,
+                 &make_set},
+    WorkloadSpec{"counter",
+                 "adds to numbers, and reads them",
+                 "add, read",
+                 kAddFunctions,
+                 {},
+                 kCounterCheckers,
+                 kCounterNumbers,
+                 kAddMix,
+                 &make_counter},
+    WorkloadSpec{"queue",
+                 "puts values in, each once, and takes them out",
+                 "enqueue, dequeue",
+                 kQueueFunctions,
+                 {},
+                 kQueueCheckers,
+                 kFewKeyNumbers,
+                 kQueueMix,
+                 &make_queue},
+    WorkloadSpec{"log",
+                 "sends messages to logs, each once, and polls them",
+                 "send, poll",
+                 kLogFunctions,
+                 {},
+                 kLogCheckers,
+                 kKeyNumbers,
+                 kLogMix,
+                 &make_log},
+    WorkloadSpec{"unique-ids",
+                 "asks for ids",
+                 "generate",
+                 kIdFunctions,
+                 {},
+                 kIdCheckers,
+                 {},
+                 kIdMix,
+                 &make_unique_ids},
+    WorkloadSpec{"echo",
+                 "says something, and wants to hear it again",
+                 "echo",
+                 kEchoFunctions,
+                 {},
+                 {},
+                 {},
+                 kEchoMix,
+                 &make_echo},
+    WorkloadSpec{"lock",
+                 "takes a lock, writes what it guards, and gives it back",
+                 "acquire, write, release",
+                 kLockFunctions,
+                 {},
+                 kLockCheckers,
+                 kFewKeyNumbers,
+                 kHolderMix,
+                 &make_lock},
+    WorkloadSpec{"recipes",
+                 "shares and takes a lock, joins a group, enters barriers, watches a value",
+                 "acquire, share, join, members, enter, release, write, watch",
+                 kRecipeFunctions,
+                 {},
+                 {},
+                 {},
+                 kRecipeMix,
+                 &make_recipes},
+    WorkloadSpec{"bank", "moves money between accounts, and reads all of them at once",
+                 "transfer, read", kTransactions, kBankParts, kBankCheckers, kBankNumbers, kBankMix,
+                 &make_bank},
+    WorkloadSpec{"list-append", "transactions that append to lists and read them", "txn",
+                 kTransactions, kAppendParts, kTransactionCheckers, kTransactionNumbers, kAppendMix,
+                 &make_list_append},
+    WorkloadSpec{"rw-register", "transactions that write single values and read them", "txn",
+                 kTransactions, kWriteParts, kTransactionCheckers, kTransactionNumbers, kWriteMix,
+                 &make_rw_register},
+};
+
+// Returns the built-in workloads followed by those registered with add_workload().
+std::vector<WorkloadSpec>& all_workloads() {
+  static std::vector<WorkloadSpec> rows(kWorkloads.begin(), kWorkloads.end());
+  return rows;
+}
+
+}  // namespace
+
+std::span<const WorkloadSpec> workload_table() { return all_workloads(); }
+
+const WorkloadSpec* find_workload(std::string_view name) {
+  const auto found = std::ranges::find(all_workloads(), name, &WorkloadSpec::name);
+  return found == all_workloads().end() ? nullptr : &*found;
+}
+
+bool add_workload(const WorkloadSpec& row) {
+  if (find_workload(row.name) != nullptr) return false;
+  all_workloads().push_back(row);
+  return true;
+}
+
+bool asks_for(const WorkloadSpec& row, const protocols::Operation& operation) {
+  if (operation.function == protocols::Function::other) {
+    return std::ranges::find(row.mix, operation.word, &MixSpec::name) != row.mix.end();
+  }
+  return std::ranges::find(row.functions, operation.function) != row.functions.end() &&
+         std::ranges::all_of(operation.parts, [&](const protocols::MicroOperation& part) {
+           return std::ranges::find(row.parts, part.function) != row.parts.end();
+         });
+}
+
+Workload Workload::default_value(std::string_view kind) {
+  const WorkloadSpec* row = find_workload(kind);
+  sim::require(row != nullptr, "a workload is a row of the table");
+  Workload workload;
+  workload.kind = kind;
+  for (const NumberSpec& number : row->numbers) {
+    workload.numbers[std::string(number.name)] = number.default_value;
+  }
+  for (const MixSpec& part : row->mix) workload.mix[std::string(part.name)] = part.percent;
+  return workload;
+}
+
+std::optional<protocols::Operation> Generator::opening(int /*attempt*/) { return std::nullopt; }
+
+bool Generator::precedes_opening(const protocols::Operation& /*operation*/,
+                                 const protocols::Outcome& /*outcome*/) const {
+  return false;
+}
+
+protocols::Operation Generator::as_asked(const RequestContext& /*asker*/,
+                                         protocols::Operation operation) const {
+  return operation;
+}
+
+void Generator::forget(std::size_t /*client*/) {}
+
+bool Generator::leaves_more(const protocols::Outcome& /*outcome*/) const { return false; }
+
+void Generator::learn(const RequestContext& /*asker*/, const protocols::Operation& /*operation*/,
+                      const protocols::Outcome& /*outcome*/) {}
+
+checkers::Invocation Generator::invocation(checkers::HistoryBuilder& history,
+                                           const protocols::Operation& operation) const {
+  return recorded_invocation(history, operation);
+}
+
+checkers::Value Generator::output(checkers::HistoryBuilder& history,
+                                  const protocols::Operation& operation,
+                                  const protocols::Outcome& outcome) const {
+  return recorded_output(history, operation, outcome);
+}
+
+std::string Generator::text(const protocols::Operation& operation) const {
+  return asked_text(operation);
+}
+
+std::string key_name(std::size_t key) {
+  static constexpr std::string_view first = "xyz";
+  return key < first.size() ? std::string(1, first[key]) : "k" + std::to_string(key + 1);
+}
+
+std::vector<protocols::Operation> read_of_each(std::size_t keys) {
+  std::vector<protocols::Operation> reads;
+  for (std::size_t key = 0; key < keys; ++key) {
+    reads.push_back({protocols::Function::read, key_name(key), 0, 0});
+  }
+  return reads;
+}
+
+std::int64_t unique_value(std::uint64_t k, std::size_t client, std::size_t clients) {
+  const std::int64_t stride = clients < 100 ? 100 : 1'000'000;
+  return static_cast<std::int64_t>(k) * stride + static_cast<std::int64_t>(client) + 1;
+}
+
+}  // namespace ordeal::tools

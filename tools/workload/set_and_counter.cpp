@@ -1,0 +1,90 @@
+// The set and counter workloads. The set workload adds unique elements and reads the entire set.
+// The counter workload adds numbers and reads their sum.
+
+#include "tools/workload/recording.hpp"
+#include "tools/workload/workloads.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+using protocols::Function;
+using protocols::Operation;
+
+// Generates reads and adds. Subclasses choose the added value in amount().
+class Adder : public Generator {
+ public:
+  explicit Adder(const Workload& workload)
+      : keys_(static_cast<std::size_t>(workload.number("keys"))),
+        read_percent_(workload.percent("read")) {}
+
+  Operation next(const RequestContext& asker) override {
+    const auto percent = static_cast<int>(asker.machine.draw_below("function", 100));
+    const std::string key = key_name(asker.machine.draw_below("key", keys_));
+    if (percent < read_percent_) return {Function::read, key, 0, 0};
+    return {Function::add, key, amount(asker), 0};
+  }
+
+  std::vector<Operation> final_reads() const override { return read_of_each(keys_); }
+
+ private:
+  virtual std::int64_t amount(const RequestContext& asker) const = 0;
+
+  std::size_t keys_;
+  int read_percent_;
+};
+
+class Set final : public Adder {
+ public:
+  Set(const Workload& workload, std::size_t clients) : Adder(workload), clients_(clients) {}
+
+  checkers::Value output(checkers::HistoryBuilder& history, const Operation& operation,
+                         const protocols::Outcome& outcome) const override {
+    return recorded_output(history, operation, outcome, Reads::lists);
+  }
+
+ private:
+  std::int64_t amount(const RequestContext& asker) const override {
+    return unique_value(asker.asked + 1, asker.index, clients_);
+  }
+
+  std::size_t clients_;
+};
+
+class Counter final : public Adder {
+ public:
+  explicit Counter(const Workload& workload)
+      : Adder(workload),
+        add_max_(workload.number("add_max")),
+        subtract_max_(workload.number("subtract_max")) {}
+
+  // Records a nil read as 0: a counter that was never incremented may be missing from the store.
+  checkers::Value output(checkers::HistoryBuilder& history, const Operation& operation,
+                         const protocols::Outcome& outcome) const override {
+    const checkers::Value output = recorded_output(history, operation, outcome);
+    const bool is_specified =
+        operation.function == Function::read && outcome.ending == protocols::Ending::ok;
+    return is_specified && output.is_nil() ? checkers::Value::integer(0) : output;
+  }
+
+ private:
+  std::int64_t amount(const RequestContext& asker) const override {
+    const auto amounts = static_cast<std::uint64_t>(add_max_ + subtract_max_);
+    const auto drawn = static_cast<std::int64_t>(asker.machine.draw_below("amount", amounts));
+    return drawn < add_max_ ? drawn + 1 : add_max_ - drawn - 1;
+  }
+
+  std::int64_t add_max_;
+  std::int64_t subtract_max_;
+};
+
+}  // namespace
+
+std::unique_ptr<Generator> make_set(const Workload& workload, std::size_t clients) {
+  return std::make_unique<Set>(workload, clients);
+}
+
+std::unique_ptr<Generator> make_counter(const Workload& workload, std::size_t /*clients*/) {
+  return std::make_unique<Counter>(workload);
+}
+
+}  // namespace ordeal::tools
