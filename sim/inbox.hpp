@@ -86,7 +86,7 @@ class Inbox final : public AnyInbox {
 
  private:
   Woken wait() {
-    require(reader_.fiber == nullptr, "one fiber at a time reads an inbox");
+    require(reader_.fiber == nullptr, "only one fiber at a time may read an inbox");
     reader_ = node_.kernel().waiter();
     const Woken why = node_.kernel().block();
     reader_ = Waiter{};

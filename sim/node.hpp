@@ -36,7 +36,7 @@ concept Called = Described<M> && Described<typename M::Reply>;
 template <class M>
 struct ReplyOf {
   static_assert(sizeof(M) == 0,
-                "a message that is called names its answer: write `using Reply = Answer;` in it");
+                "a request must declare its reply type: write `using Reply = Answer;` in it");
 };
 template <class M>
 requires requires { typename M::Reply; }

@@ -101,7 +101,7 @@ void handle(void* program, Node& node, const Payload& message, NodeId from, Call
   } else {
     using Reply = typename Unwrapped<Result>::type;
     static_assert(std::is_same_v<Reply, typename Message::Reply>,
-                  "a handler returns the Reply that its message names");
+                  "a handler must return the Reply type that its message declares");
     std::optional<Reply> reply = self.on(message.get<Message>(), from);
     if (reply && call.word != 0) answer_call(node, from, Payload::of(std::move(*reply)), call);
   }

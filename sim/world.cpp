@@ -23,9 +23,9 @@ void World::end() { kernel_.end(); }  // Must run while the programs that fibers
 
 Node& World::add_node(const std::string& name, std::shared_ptr<const Boot> boot) {
   require(!name.empty() && name.find_first_of("/> \t\n") == std::string::npos,
-          "a node's name is free of '/', '>' and blanks");
+          "a node's name must not contain '/', '>' or spaces");
   const NodeId id{static_cast<std::uint32_t>(nodes_.size())};
-  require(ids_.emplace(Name(name).key(), id).second, "two nodes have one name");
+  require(ids_.emplace(Name(name).key(), id).second, "node names must be unique");
   kernel_.add_machine(name);
   nodes_.push_back(std::make_unique<Node>(*this, id, std::move(boot)));
   return *nodes_.back();

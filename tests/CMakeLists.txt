@@ -1,13 +1,13 @@
-# The folders here mirror the folders above. One executable per folder, one ctest per source file with test
-# cases, or document, named by its path: `ctest -R sim/core` runs what tests/sim/core holds.
-# Tests run from the root of the tree, with the built `sim` first on PATH.
+# The test folders mirror the source folders. There is one executable per folder and one ctest per test
+# source file or document, named by its path: `ctest -R sim/core` runs the tests in tests/sim/core. Tests
+# run from the root of the tree, with the built `sim` first on PATH.
 
 find_package(doctest REQUIRED)
 add_library(ordeal_doctest OBJECT main.cpp)
 target_link_libraries(ordeal_doctest PRIVATE ordeal_flags)
 
-# ordeal_test(NAME LABEL COMMAND...): a ctest that may use `sim`, and is skipped when it says so.
-# What fails within a test, as it should, is nothing to tell GitHub.
+# ordeal_test(NAME LABEL COMMAND...): adds a ctest that may use `sim` and may report itself as skipped.
+# Expected failures inside a test are not reported to GitHub.
 function(ordeal_test name label)
   add_test(NAME ${name} COMMAND ${ARGN} WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
   set_tests_properties(${name} PROPERTIES LABELS ${label} SKIP_REGULAR_EXPRESSION "SKIPPED: "
@@ -20,14 +20,14 @@ function(ordeal_optional_test suite name label)
   ordeal_test(${name} ${label} ${PROJECT_SOURCE_DIR}/tests/optional_suite ${suite} ${ARGN})
 endfunction()
 
-# ordeal_doctests(FOLDER LIBRARY): tests/FOLDER/**/*.cpp, linked with the library it is about.
+# ordeal_doctests(FOLDER LIBRARY): builds tests/FOLDER/**/*.cpp and links it with the library under test.
 function(ordeal_doctests folder library)
   file(GLOB_RECURSE sources RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} CONFIGURE_DEPENDS ${folder}/*.cpp)
   add_executable(ordeal_tests_${folder} ${sources})
   target_link_libraries(ordeal_tests_${folder} PRIVATE
     ${library} ordeal_flags ordeal_doctest doctest::doctest)
-  # Most tests are compiled more often than they run, and most of that time goes into their headers. So
-  # eight files are one unit; of names in their anonymous namespaces the compiler says when two are the same.
+  # Most tests are compiled more often than they run, and headers dominate the compile time, so eight files
+  # form one unity build unit. The compiler reports name clashes between their anonymous namespaces.
   set_target_properties(ordeal_tests_${folder} PROPERTIES
     UNITY_BUILD ${ORDEAL_UNITY} UNITY_BUILD_BATCH_SIZE 8)
   target_compile_options(ordeal_tests_${folder} PRIVATE $<$<CONFIG:Release>:-O1>)
@@ -35,7 +35,7 @@ function(ordeal_doctests folder library)
   foreach(source IN LISTS sources)
     file(STRINGS ${source} cases REGEX "^TEST_CASE")
     if(NOT cases)
-      continue()  # what several test files share
+      continue()  # helpers shared by several test files
     endif()
     string(REGEX REPLACE "(_test)?\\.cpp$" "" name ${source})
     ordeal_test(${name} unit ordeal_tests_${folder} --source-file=*/tests/${source})
@@ -47,13 +47,13 @@ ordeal_doctests(checkers ordeal::checkers)
 target_link_libraries(ordeal_tests_checkers PRIVATE nlohmann_json::nlohmann_json)  # as an oracle
 ordeal_doctests(protocols ordeal::protocols)
 ordeal_doctests(tools ordeal::tools)
-# Small histories that several folders' tests speak of.
+# Small histories shared by the tests of several folders.
 target_sources(ordeal_tests_tools PRIVATE checkers/canonical_histories.cpp
   checkers/canonical_transactions.cpp checkers/history_text.cpp checkers/interleave.cpp
   checkers/plant.cpp checkers/read_text.cpp checkers/recorded_sessions.cpp
   checkers/transaction_text.cpp)
 
-# Built with the tests so that it cannot rot; run by `./dev bench`, never timed by a test.
+# Built with the tests so that it keeps compiling. Run by `./dev bench`; no test measures its time.
 file(GLOB_RECURSE bench_sources CONFIGURE_DEPENDS bench/*.cpp)
 if(NOT ORDEAL_SANITIZE)
   add_executable(ordeal_bench ${bench_sources})
@@ -64,7 +64,7 @@ endif()
 ordeal_test(scripted_scenarios unit ${CMAKE_CURRENT_SOURCE_DIR}/scripted_scenarios.sh)
 ordeal_test(red_scenarios unit ${CMAKE_CURRENT_SOURCE_DIR}/red_scenarios.sh)
 ordeal_test(incidents unit ${CMAKE_CURRENT_SOURCE_DIR}/incidents.sh)
-if(NOT ORDEAL_SANITIZE)  # pages and sources are the same, and exercises are about programs in Python
+if(NOT ORDEAL_SANITIZE)  # documents and sources do not depend on the build, and the exercises test Python programs
   ordeal_test(tidy house ${PROJECT_SOURCE_DIR}/tools/tidy)
   ordeal_test(tidy/snapshots house ${CMAKE_CURRENT_SOURCE_DIR}/tidy/snapshots.sh)
   ordeal_optional_test(browser browser unit ${CMAKE_CURRENT_SOURCE_DIR}/browser/run)
@@ -81,7 +81,7 @@ ordeal_test(detect nightly ${CMAKE_CURRENT_SOURCE_DIR}/detect/run)
 ordeal_test(mutants nightly ${CMAKE_CURRENT_SOURCE_DIR}/mutants/run)
 ordeal_test(regressions nightly ${CMAKE_CURRENT_SOURCE_DIR}/regressions/run)
 if(NOT ORDEAL_SANITIZE)
-  add_subdirectory(documents)  # the tests of each command are made of the same code
+  add_subdirectory(documents)  # the tests of each command cover the same code
   ordeal_test(sanitized nightly env -u ORDEAL_NIGHTLY ${PROJECT_SOURCE_DIR}/dev test dev)
 endif()
 if(ORDEAL_SANITIZE MATCHES fuzzer)
@@ -89,12 +89,12 @@ if(ORDEAL_SANITIZE MATCHES fuzzer)
 endif()
 ordeal_test(fuzz nightly ${CMAKE_CURRENT_SOURCE_DIR}/fuzz/run)
 
-# The golden digests, from this build; and from every build, in other locales and memory layouts.
+# Check the golden digests with this build, and with all builds under other locales and memory layouts.
 set(matrix ${CMAKE_CURRENT_SOURCE_DIR}/determinism_matrix.sh)
 ordeal_test(golden_digests unit ${matrix} --plain $<TARGET_FILE:ordeal_cli>)
 ordeal_test(determinism_matrix nightly ${matrix})
 
-# Real databases, where they are installed. They take their time, and are no slower with sanitizers.
+# Tests against real databases, if installed. They are slow, and sanitizers do not make them slower.
 if(NOT ORDEAL_SANITIZE)
   set(real_server ${CMAKE_CURRENT_SOURCE_DIR}/tools/real_server.sh)
   ordeal_optional_test(servers ordeals/postgres_standby unit ${real_server} postgres_standby)
@@ -118,7 +118,7 @@ ordeal_test(test_setup unit ${CMAKE_CURRENT_SOURCE_DIR}/test_setup.sh)
 ordeal_test(installed_program unit
   ${CMAKE_CURRENT_SOURCE_DIR}/installed_program.sh ${PROJECT_BINARY_DIR})
 
-# A project outside the tree, built from an installed Ordeal. Sanitized libraries are not for it.
+# Builds an external project against an installed Ordeal. It cannot link sanitized libraries.
 if(NOT ORDEAL_SANITIZE)
   set(installed ${PROJECT_BINARY_DIR}/installed)
   ordeal_test(example/install unit

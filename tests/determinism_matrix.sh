@@ -1,10 +1,10 @@
 #!/usr/bin/env bash
-# determinism_matrix.sh [--plain | --accept] [SIM...]: the digests of tests/golden/digests.txt,
-# again, from other binaries and in other surroundings. A run is a function of scenario, seed and
-# overrides, so every one of them must be what is written there.
+# determinism_matrix.sh [--plain | --accept] [SIM...]: recomputes the digests in tests/golden/digests.txt
+# with different binaries and environments. A run is a function of scenario, seed and overrides, so every
+# digest must match.
 #
-# Without SIM: every binary that is built of release, clang, clang-debug and dev. --plain leaves the
-# surroundings as they are. --accept writes the digests of the first binary into the golden file.
+# Without SIM, uses each of the release, clang, clang-debug and dev binaries that has been built. --plain
+# does not vary the environment. --accept writes the digests of the first binary to the golden file.
 set -euo pipefail
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd -P)
 golden=$root/tests/golden/digests.txt
@@ -27,7 +27,7 @@ if ((${#binaries[@]} == 0)); then
   exit 1
 fi
 
-mapfile -t binaries <<<"$(realpath -m -- "${binaries[@]}")"  # they are run in another folder, too
+mapfile -t binaries <<<"$(realpath -m -- "${binaries[@]}")"  # the binaries are also run from another directory
 for sim in "${binaries[@]}"; do
   [[ -x $sim ]] || { echo "error: $sim is not built"; exit 1; }
 done
@@ -43,7 +43,8 @@ if [[ ! -s $work/pairs ]]; then
   exit 1
 fi
 
-# digest_of SIM SCENARIO SEED: one line as in the golden file. A violation is a fine outcome here.
+# digest_of SIM SCENARIO SEED: prints one line in the format of the golden file. The run may end in a
+# violation.
 cat >"$work/digest_of" <<END
 #!/usr/bin/env bash
 document=\$(SIM_RUNS_DIR=$work/runs "\$1" run "$root/\$2" --seed "\$3" --json 2>"$work/stderr.\$\$")
@@ -57,7 +58,8 @@ echo "\$2 \$3 \${digest##*\\"}"
 END
 chmod +x "$work/digest_of"
 
-# all_digests SIM [COMMAND...]: every pair in the present folder, each under COMMAND.
+# all_digests SIM [COMMAND...]: prints the digest of every scenario and seed, each run under COMMAND in the
+# current directory.
 all_digests() {
   xargs -P "$(nproc)" -L 1 "${@:2}" "$work/digest_of" "$1" <"$work/pairs" | LC_ALL=C sort
 }
@@ -85,7 +87,7 @@ compare() {
   fi
 }
 
-# Another locale: a German one writes numbers another way. Made here when it is not installed.
+# The German locale formats numbers differently. It is generated here if it is not installed.
 other_locale() {
   if locale -a 2>/dev/null | grep -qi '^de_DE\.utf-\?8$'; then
     echo 'LC_ALL=de_DE.UTF-8'
@@ -96,7 +98,7 @@ other_locale() {
   fi
 }
 
-# Each of the surroundings by itself, to say which it was.
+# Vary one part of the environment at a time, so that a mismatch identifies its cause.
 one_by_one() {
   compare "locale ${locale[-1]}" "$sim" env "${locale[@]}"
   compare 'an environment of 50 kB' "$sim" env "$padding"
@@ -117,7 +119,7 @@ if [[ $mode == perturbed ]]; then
   padding=PADDING=$(head -c 50000 /dev/zero | tr '\0' x)
   filled=MALLOC_PERTURB_=170
   old_processor=GLIBC_TUNABLES=glibc.cpu.hwcaps=-AVX2,-AVX2_Usable,-FMA,-FMA_Usable,-FMA4,-AVX512F
-  fixed=(setarch -R)  # addresses, where that is allowed
+  fixed=(setarch -R)  # disable address randomization, if permitted
   setarch -R true 2>/dev/null || fixed=()
   compare "another folder, locale, environment, memory and processor" "$sim" \
     "${fixed[@]}" env -i -C "$elsewhere" PATH="$PATH" "${locale[@]}" "$padding" "$filled" "$old_processor"

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Every incident is found by luck within its seeds, and its page says what happened, where that was
-# reported, which claim broke and in which run.
+# Checks that random faults reproduce every incident within its seeds, and that its report gives the
+# description, the source, the violated property and the failing run.
 set -euo pipefail
 files=(scenarios/incidents/*.yaml)
 [[ ${#files[@]} -ge 10 ]] || { echo "only ${#files[@]} incidents"; exit 1; }

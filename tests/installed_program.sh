@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# installed_program.sh BUILD: the program as people get it, apart from this tree: installed into a folder of
-# its own and run elsewhere, it has scenarios, a guide and completion.
+# installed_program.sh BUILD: installs the program into a separate folder, runs it outside the source tree,
+# and checks that its scenarios, guide and shell completion are available.
 set -euo pipefail
 build=$(cd "$1" && pwd -P)
 work=$(mktemp -d)
@@ -25,7 +25,7 @@ holds() {
   fi
 }
 says() { grep -qE -- "$1" <<<"$("${@:2}" 2>&1)"; }
-completes() {  # WORD... := EXPECTED: what stands behind the last word
+completes() {  # WORD... := EXPECTED: the expected completion of the last word
   local expected=${*: -1}
   COMP_WORDS=("${@:1:$#-1}") COMP_CWORD=$(($# - 2)) COMPREPLY=()
   _sim

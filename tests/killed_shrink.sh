@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# killed_shrink.sh MOMENTS: kill -9 in the midst of `sim shrink`. Whatever small run it had found by then is
-# there, whole, and fails; and the next search begins with it.
+# killed_shrink.sh MOMENTS: sends SIGKILL to a running `sim shrink`. The smallest counterexample found so
+# far must be intact on disk and still fail, and the next search must start from it.
 set -euo pipefail
 moments=$1
 work=$(mktemp -d)
@@ -15,7 +15,7 @@ size_of() { sed -nE 's/^# The smallest .* so: ([0-9]+) faults?.*/\1/p' "$1"; }
 before=
 for ((i = 1; i <= moments; ++i)); do
   setsid sim shrink @last >/dev/null 2>&1 &
-  until [[ -e $small ]]; do sleep 0.1; done  # at once, but for the first time
+  until [[ -e $small ]]; do sleep 0.1; done  # immediately, except the first time
   sleep "$((i * 37 % 40 / 10)).$((i * 37 % 10))"
   kill -9 -- "-$!" 2>/dev/null || true
   wait "$!" 2>/dev/null || true

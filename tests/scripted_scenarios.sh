@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Every scenario with steps ends as it expects, for all of its seeds: a worked example that luck can
-# spoil is none. Incidents are found by luck: incidents.sh.
+# Checks that every scenario with scripted steps has its expected outcome for all of its seeds: a worked
+# example must not depend on randomness. Incidents use random faults; see incidents.sh.
 set -euo pipefail
 mapfile -t files <<<"$(grep -l '^steps:' scenarios/*/*.yaml | grep -v '^scenarios/incidents/')"
 [[ ${#files[@]} -ge 40 ]] || { echo "only ${#files[@]} scenarios with steps"; exit 1; }

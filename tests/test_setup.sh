@@ -13,14 +13,15 @@ fail() {
 
 if command -v dpkg-query >/dev/null; then
   "$here/restricted_path" bare
-  "$here/restricted_path" declared g++ git
+  "$here/restricted_path" declared g++ clang git
   for program in bash sed awk; do
     [[ -x bare/$program ]] || fail "$program of a required package is not on the restricted PATH"
   done
   for program in git c++ ld; do  # a package's own program, an alternative, a dependency's program
     [[ ! -e bare/$program ]] || fail "$program is on the restricted PATH without being declared"
-    [[ -x declared/$program ]] || fail "$program is not on the restricted PATH of g++ and git"
+    [[ -x declared/$program ]] || fail "$program is not on the restricted PATH of its package"
   done
+  [[ $(readlink declared/c++) == */g++ ]] || fail "c++ is not the alternative with the highest priority"
 fi
 
 cat >CTestTestfile.cmake <<END

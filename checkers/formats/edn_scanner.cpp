@@ -149,7 +149,7 @@ bool EdnScanner::has_record(char close) {
 }
 
 void EdnScanner::expect_end() {
-  if (!at_end()) here().refuse("something follows the end of the history");
+  if (!at_end()) here().refuse("unexpected text after the end of the history");
 }
 
 std::string_view EdnScanner::token() {
@@ -223,7 +223,7 @@ Value EdnScanner::number() {
   // of the window.
   const Place start = here();
   const auto other = edn_number(token(), pool_);
-  if (!other) start.refuse("a number with a 0 before it: to Clojure it would be octal");
+  if (!other) start.refuse("a number with a leading 0: Clojure would read it as octal");
   return *other;
 }
 
@@ -245,7 +245,7 @@ Value EdnScanner::string(bool is_raw) {
   if (!is_utf8(raw)) opening.refuse("this string is not UTF-8");
   if (!has_escapes || is_raw) return pool_.string(raw);
   const auto text = edn_string(raw);
-  if (!text) opening.refuse("this string has an escape that EDN has not");
+  if (!text) opening.refuse("this string has an invalid EDN escape");
   return pool_.string(*text);
 }
 
@@ -262,7 +262,8 @@ Value EdnScanner::character() {
   }
   if (const auto text = edn_character(name.append(token()))) return pool_.string(*text);
   backslash.refuse(
-      "no such character: it is one alone, or a name such as \\newline, \\u with four digits, or "
+      "no such character: expected a single character, a name such as \\newline, \\u with four "
+      "digits, or "
       "\\o with up to three");
 }
 
@@ -291,13 +292,13 @@ Value EdnScanner::hash_form() {
   }
   if (kind != '#' && kind != ':') {
     has(kExcerptBytes);
-    start.refuse("a form of EDN cannot begin with ", excerpt_of({at_, end_}));
+    start.refuse("an EDN form cannot begin with ", excerpt_of({at_, end_}));
   }
   const std::string text(token());
   if (text == "##NaN" || text == "##Inf" || text == "##-Inf") return pool_.string(text);
-  if (kind == '#') start.refuse("of what begins with ## there is ##NaN, ##Inf and ##-Inf alone");
+  if (kind == '#') start.refuse("only ##NaN, ##Inf and ##-Inf may begin with ##");
   if (text.size() <= 2 || text[2] == ':' || *at_ != '{') {
-    start.refuse("#: begins a map whose keys are of one namespace, #:name{...}");
+    start.refuse("#: must begin a namespaced map, #:name{...}");
   }
   return map(std::string_view(text).substr(2));
 }
@@ -306,7 +307,7 @@ Value EdnScanner::hash_form() {
 // readable form. The end is ambiguous; within a log line it is taken to be the next > or the end of
 // the line.
 Value EdnScanner::printed_object() {
-  if (bytes_ != nullptr) here().refuse("what was printed as #<...> cannot be read back");
+  if (bytes_ != nullptr) here().refuse("an object printed as #<...> cannot be read back");
   const std::string_view text(at_, std::find(at_, end_ - 1, '>') + 1);
   if (!is_utf8(text)) here().refuse("this object is not UTF-8");
   while (at_ != text.data() + text.size()) step();

@@ -24,7 +24,7 @@ enum class FirstReads : std::uint8_t {
 // The result is a guess, since a store that invents a value gives the same history. A caller must
 // not report a history as valid on the strength of it, unless the user asked for the guess.
 //
-// The initial value of a counter is what was read before anybody had added anything.
+// The initial value of a counter is the value read before any add.
 //
 // For histories of read, write and cas, of counters, and of transactions that read and write. All
 // other keys keep the value that they have. O(n log n), and one pass if there is nothing to find.

@@ -146,7 +146,7 @@ void JepsenEvents::check_index(const Field& index) {
   if (!index.value.is_integer()) return;
   if (index.value.as_integer() <= latest_index_) {
     index.place.refuse("index ", pool_.text(index.value), " comes after index ",
-                       std::to_string(*latest_index_), ": the event is doubled or out of order");
+                       std::to_string(*latest_index_), ": the event is duplicated or out of order");
   }
   latest_index_ = index.value.as_integer();
 }
@@ -192,7 +192,7 @@ std::int64_t JepsenEvents::time_of(const JepsenEvent& event) {
   all_have_times_ = all_have_times_ && reported >= 0;
   if (reported >= 0 && !event.index.present && before - reported > kClockSlackNs) {
     event.time.place.refuse("time goes back from ", std::to_string(before), " to ",
-                            std::to_string(reported), ": the event is doubled or out of order");
+                            std::to_string(reported), ": the event is duplicated or out of order");
   }
   return std::max(reported, before);
 }
@@ -352,8 +352,8 @@ Value JepsenEvents::output_of(const JepsenEvent& event, const Operation& open) {
 void JepsenEvents::refuse(const JepsenEvent& event, const HistoryProblem& problem) const {
   if (problem.member == "process" && !event.process.present) {
     event.place.refuse(
-        "the event has no :process, and an operation is under way already: whose each event is "
-        "must be told where two overlap, such as :process 3");
+        "the event has no :process, and an operation is already in progress: overlapping "
+        "operations need a process, such as :process 3");
   }
   if (problem.member == "process") event.process.place.refuse(problem.message);
   if (problem.member == "type") event.type_place.refuse(problem.message);

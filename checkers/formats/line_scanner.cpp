@@ -8,7 +8,8 @@
 namespace ordeal::checkers {
 namespace {
 
-constexpr std::string_view kEndIt = ": the file was perhaps cut off (if the line is whole, end it)";
+constexpr std::string_view kEndIt =
+    ": the file was perhaps cut off (if the line is complete, add a newline)";
 
 }  // namespace
 

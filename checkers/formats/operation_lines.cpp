@@ -72,22 +72,22 @@ OperationLines::Times OperationLines::settle_times(Completion& completion) {
   const bool has_times = times.call || times.end;
   if (has_times != has_times_.value_or(has_times)) {
     place.refuse(has_times ? "this operation has times, those before it have none"
-                           : "this operation has no time of its call, those before it have");
+                           : "this operation has no call time, those before it have");
   }
   has_times_ = has_times;
   if (!has_times) return times;
-  if (!times.call) place.refuse("the operation has no time of its call, such as \"call\":12.5");
+  if (!times.call) place.refuse("the operation has no call time, such as \"call\":12.5");
   if (*times.call < 0)
     operation_.member(OperationField::kCall).place.refuse("the time is before 0");
   if (times.end && times.end < times.call) {
     const Place end = operation_.has(OperationField::kReturn)
                           ? operation_.member(OperationField::kReturn).place
                           : place;
-    end.refuse("it returns before it is called (are both times of one clock, in one unit?)");
+    end.refuse("it returns before it is called (do both times use the same clock and unit?)");
   }
   if (times.end) return times;
   if (operation_.completion == Completion::kOk) {
-    place.refuse("the operation is ok, but has no time of its return, such as \"return\":13.1");
+    place.refuse("the operation is ok, but has no return time, such as \"return\":13.1");
   }
   if (completion == Completion::kFail && !operation_.is_refused) {
     times.end = times.call;  // arbitrary, since it had no effect
@@ -129,8 +129,8 @@ void OperationLines::end() {
   const bool is_half = operation_.phase.has_value();
   if (is_half != has_halves_.value_or(is_half)) {
     operation_.place.refuse(
-        is_half ? "this line tells a call or a return, those before it whole operations"
-                : "this line tells a whole operation, those before it calls and returns");
+        is_half ? "this line is a call or a return, but earlier lines are whole operations"
+                : "this line is a whole operation, but earlier lines are calls and returns");
   }
   has_halves_ = is_half;
   if (!is_half) return add_whole();

@@ -162,7 +162,7 @@ void ParsedOperation::settle_function() {
   } else if (field_id.value.is_string() || (phase == Phase::kReturn && field_id.value.is_nil())) {
     function = our_name_for(forms_.text(field_id.value));
   } else {
-    field_id.place.refuse(R"(expected what the operation does, such as "op":"write")");
+    field_id.place.refuse(R"(expected the operation's function, such as "op":"write")");
   }
 }
 
@@ -204,7 +204,7 @@ void ParsedOperation::settle_input() {
     if (is_key) set(OperationField::kKey) = field_id;
     if (is_key || function != "read") input = Value::nil();
   } else if (function == "write" && !field_id.present) {
-    place.refuse("a write needs its input: what it writes");
+    place.refuse("a write needs its input: the value written");
   } else if (function == "cas" && member(OperationField::kExpected).present) {
     input = forms_.pool.list(std::array{member(OperationField::kExpected).value, input});
   } else if (function == "cas" && !forms_.is_pair(input)) {
@@ -225,7 +225,7 @@ void ParsedOperation::settle_completion() {
     completion = field_id.value.is_integer() ? completion_by_status(field_id.value.as_integer())
                                              : completion_by_word(word);
     if (!completion)
-      field_id.place.refuse("expected how it ended, ok, fail or unknown, found ",
+      field_id.place.refuse("expected an outcome (ok, fail or unknown), found ",
                             forms_.pool.text(field_id.value));
   } else {
     const bool has_error =

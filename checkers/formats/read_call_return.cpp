@@ -64,7 +64,7 @@ class CallReturnReader {
     TextCursor name(word());
     name.take("atomic-");
     if (object_ != nullptr && name.rest() != object_->name)
-      line_.refuse_at(word_start_, "a second object; a file is about one");
+      line_.refuse_at(word_start_, "a second object; a file may describe only one");
     object_ = std::ranges::find(kCalledObjects, name.rest(), &CalledObject::name);
     if (object_ != std::end(kCalledObjects)) return;
     line_.refuse_at(word_start_, "expected atomic-queue or atomic-stack, found \"", name.text(),
@@ -94,7 +94,7 @@ class CallReturnReader {
     const bool has_bracket = line_.take('(');
     const Value input = value_of(word(false));
     if (puts == input.is_nil())
-      line_.refuse_at(word_start_, puts ? "expected the value it puts in" : "it takes no value");
+      line_.refuse_at(word_start_, puts ? "expected the value to insert" : "it takes no value");
     line_.expect(!has_bracket || line_.take(')'), "expected ')'");
     expect_end();
     return builder_.invoke({0, thread, puts ? object_->put : object_->take, {}, input});
@@ -110,7 +110,7 @@ class CallReturnReader {
     if (open != nullptr && !takes && !text.empty())
       line_.refuse_at(word_start_, "it returns no value");
     if (takes && text.empty() && line_.is_unterminated()) {
-      line_.refuse_at(word_start_, "expected what it took, or empty");
+      line_.refuse_at(word_start_, "expected the removed value, or empty");
     }
     const Value output = is_one_of(" empty nil null ", text) ? Value::nil() : value_of(text);
     if (line_.is_unterminated() && !output.is_nil())

@@ -100,8 +100,7 @@ class CobraLogs : public LogFiles {
     const std::string& first = sessions_[twice[0].second];
     const std::string where =
         joined({", in the logs of ", first, " and ", sessions_[twice[1].second]});
-    Place{}.refuse("transaction ", hex(twice->first), " is there twice",
-                   first.empty() ? "" : where);
+    Place{}.refuse("transaction ", hex(twice->first), " appears twice", first.empty() ? "" : where);
   }
 
  private:
@@ -127,9 +126,9 @@ class CobraLogs : public LogFiles {
     const bool is_initial = is_read && (write == kInitial || write == kNothing);
     if (is_read && first == kInitial && (write == kMarkTrue || write == kMarkFalse)) return;
     if (is_read && is_initial != (first == kInitial || first == kNothing)) {
-      refuse_byte(start, {"transaction ", hex(first), " and write ", hex(write),
-                          " cannot belong together: one is of the initial state, the other not",
-                          layout_text()});
+      refuse_byte(
+          start, {"transaction ", hex(first), " and write ", hex(write),
+                  " cannot belong together: only one belongs to the initial state", layout_text()});
     }
     const std::int64_t value = write == kUnnumbered ? number_of(record, is_read ? 3 : 2) : write;
     transactions_.add(is_read, Value::integer(number_of(record, is_read ? 2 : 1)),
@@ -141,10 +140,10 @@ class CobraLogs : public LogFiles {
         layout_.is_open ? "transaction " + hex(layout_.transaction) : "a transaction";
     if (fit == CobraLayout::kCut) {
       refuse_byte(layout_.end + record.size(),
-                  {"the file ends inside of ", open, ": it was cut off", layout_text()});
+                  {"the file ends inside ", open, ": it was cut off", layout_text()});
     }
     if (fit == CobraLayout::kWrongTransaction) {
-      refuse_byte(layout_.end, {"transaction ", hex(number_of(record, 0)), " ends inside of ", open,
+      refuse_byte(layout_.end, {"transaction ", hex(number_of(record, 0)), " ends inside ", open,
                                 layout_text()});
     }
     refuse_byte(layout_.end,
@@ -154,7 +153,7 @@ class CobraLogs : public LogFiles {
 
   // Every error names the detected layout, since a wrong guess may be the cause.
   std::string_view layout_text() const {
-    return layout_.has_times ? " (read as a log with timestamps; without them it fits less)"
+    return layout_.has_times ? " (read as a log with timestamps; it fits worse without them)"
                              : " (read as a log without timestamps)";
   }
 

@@ -43,7 +43,7 @@ class DbcopReader {
       }
     }
     if (!bytes_.ahead(1).empty()) {
-      refuse_byte(bytes_.offset(), {"expected the end of the file behind its last session"});
+      refuse_byte(bytes_.offset(), {"expected the end of the file after its last session"});
     }
     return transactions_.finish(Value::integer(0));
   }
@@ -109,7 +109,7 @@ class DbcopReader {
                           std::to_string(count.byte), ")"});
     }
     refuse_byte(bytes_.offset() + bytes_.window().size(),
-                {"the file ends inside of ", whole, ": it was cut off", suspects});
+                {"the file ends inside ", whole, ": it was cut off", suspects});
   }
 
   ByteSource& bytes_;

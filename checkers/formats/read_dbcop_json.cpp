@@ -138,7 +138,7 @@ class DbcopJsonReader {
     const Place place = json_.place();
     const bool is_number = is_digit(json_.peek());
     if (!is_number && json_.peek() != (is_variable ? '"' : 'n')) {
-      place.refuse(is_variable ? "expected a variable, a number or a text"
+      place.refuse(is_variable ? "expected a variable, a number or a string"
                                : "expected a version, a number or null");
     }
     const Value value = (is_variable ? event.variable : event.version) = json_.value();

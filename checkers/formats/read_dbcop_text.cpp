@@ -34,10 +34,10 @@ void read_dbcop_step(LineScanner& line, RegisterTransactions& transactions) {
   if (!is_utf8(name)) line.refuse_at(start, "the variable is not UTF-8");
   const Value variable = transactions.values().string(name);
   const bool is_read = line.take("==");
-  line.expect(is_read || line.take(":="), "expected := or == behind the variable");
+  line.expect(is_read || line.take(":="), "expected := or == after the variable");
   if (is_read && line.take('?')) return transactions.add(true, variable, Value::nil());
   const auto version = line.take_number<std::uint64_t>();
-  line.expect(version.has_value(), "expected a version, a number of 64 bits without a sign");
+  line.expect(version.has_value(), "expected a version, an unsigned 64-bit integer");
   transactions.add(is_read, variable, transactions.number(*version));
 }
 

@@ -108,12 +108,12 @@ constexpr std::pair<std::string_view, std::string_view> kContainers[] = {
 // Formats are tried in this order, the most distinctive first.
 constexpr std::array kFormats = {
     HistoryFormat{"jsonl",
-                  "our own JSON lines: {\"format\":\"sim-history\",...}, then one event a line",
+                  "native JSON Lines: {\"format\":\"sim-history\",...}, then one event per line",
                   &looks_like_jsonl, &read_jsonl},
     HistoryFormat{"viper", "Viper: a folder of logs J1.log, ..., of {:value [[:w KEY VALUE true]]}",
                   &looks_like_viper, &read_viper},
     HistoryFormat{"operations",
-                  "anybody's: {\"client\":1,\"call\":12.5,\"return\":13.1,...}, or a table",
+                  "generic: {\"client\":1,\"call\":12.5,\"return\":13.1,...}, or a table",
                   &looks_like_operations, &read_operations},
     HistoryFormat{"porcupine",
                   "Porcupine's key-value logs: EDN maps, get, put and append of a :key",
@@ -132,7 +132,7 @@ constexpr std::array kFormats = {
                   &read_call_return},
     HistoryFormat{"plume", "AWDIT's test: r KEY VALUE, w KEY VALUE, -----, =====; no real time",
                   &looks_like_plume, &read_plume},
-    HistoryFormat{"polysi", "Plume, PolySI, AWDIT's plume: r(KEY,VALUE,SESSION,TXN); 0 at first",
+    HistoryFormat{"polysi", "Plume, PolySI, AWDIT's plume: r(KEY,VALUE,SESSION,TXN); initially 0",
                   &looks_like_polysi, &read_polysi},
     HistoryFormat{"dbcop", "dbcop, PolySI, AWDIT: history.bincode; values begin at 0",
                   &looks_like_dbcop, &read_dbcop},
@@ -140,11 +140,11 @@ constexpr std::array kFormats = {
                   &looks_like_dbcop_json, &read_dbcop_json},
     HistoryFormat{"dbcop-text", "dbcop: [x:=1 y==0] [x==?]!, --- between sessions",
                   &looks_like_dbcop_text, &read_dbcop_text},
-    HistoryFormat{"cobra", "Cobra, PolySI: a folder of logs T0.log, T1.log, ..., one a session",
+    HistoryFormat{"cobra", "Cobra, PolySI: a folder of logs T0.log, T1.log, ..., one per session",
                   &looks_like_cobra, &read_cobra},
-    HistoryFormat{"lanes", "typed by hand: wx1 rx3 | wx3 rx1, or [wx1 ry0] | [wy3 rx0]; 0 at first",
+    HistoryFormat{"lanes", "handwritten: wx1 rx3 | wx3 rx1, or [wx1 ry0] | [wy3 rx0]; initially 0",
                   &looks_like_lanes, &read_lanes},
-    HistoryFormat{"schedule", "of books and papers: r1[x=50] w1[x=10] r2[x=10] c2 a1",
+    HistoryFormat{"schedule", "textbook notation: r1[x=50] w1[x=10] r2[x=10] c2 a1",
                   &looks_like_schedule, &read_schedule},
 };
 
@@ -171,7 +171,7 @@ const HistoryFormat& format_of(const ByteSource& bytes, std::string_view name) {
     if (name.empty() ? row.looks_like(beginning) : row.name == name) return row;
     names.append(names.empty() ? "; formats: " : ", ").append(row.name);
   }
-  if (name.empty()) Place{}.refuse("the beginning of the file is of no format we know", names);
+  if (name.empty()) Place{}.refuse("the beginning of the file matches no known format", names);
   Place{}.refuse("no history format is called \"", name, "\"", names);
 }
 

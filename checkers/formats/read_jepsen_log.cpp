@@ -3,9 +3,10 @@
 //   10:00:00,123{GMT}	INFO	[jepsen worker 3] jepsen.util: 3	:invoke	:cas	[1 4]
 //   10:00:00,123{GMT}	INFO	[jepsen worker 3] jepsen.util: [ 1350999542 ] 3	:ok	:cas	[1
 //   4] 3	:ok	:read	4
-// The first event decides: in a log only lines of that logger are events, and what else is there,
-// such as a checker's report that repeats some of them, is passed over; a history.txt has nothing
-// else. Values are EDN. The order of the lines is the order of the events; times are ignored.
+// The first event determines the layout. In a log, only that logger's lines are events; other
+// lines, such as a checker's report that repeats some events, are skipped. A history.txt contains
+// only events. Values are EDN. The order of the lines is the order of the events; times are
+// ignored.
 
 #include <string>
 
@@ -71,7 +72,7 @@ JepsenEvent read_logged_event(EdnScanner& scanner, JepsenEvents& events) {
   event.read_type(scanner);
   event.function_place = scanner.place();
   event.function =
-      events.function_called(scanner.keyword("what the operation does, such as :read"));
+      events.function_called(scanner.keyword("the operation's function, such as :read"));
   if (!scanner.at_end()) event.value = scanner.field();
   if (!scanner.at_end()) event.error = scanner.field();
   return event;
@@ -82,7 +83,7 @@ JepsenEvent read_logged_event(EdnScanner& scanner, JepsenEvents& events) {
 std::optional<TrailingToken> last_word_of(const JepsenEvent& event, std::string_view line) {
   if (!event.value.present) {
     event.function_place.refuse(
-        "expected a value behind it: the last line has no newline, the file was cut off");
+        "expected a value after it: the last line has no newline, the file was cut off");
   }
   const Value value = event.value.value;
   const bool closes = line.ends_with('"') || line.ends_with('}') || event.error.present;

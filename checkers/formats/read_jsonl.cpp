@@ -94,7 +94,7 @@ class JsonlReader {
     const JsonLine::Member& version = header[kVersion];
     if (version.text.empty()) lines_.refuse_at(0, "the header has no \"version\"");
     if (number_in<double>(version.text) != 1)
-      header.refuse(kVersion, "version ", version.text, " is not known here (1 is)");
+      header.refuse(kVersion, "version ", version.text, " is not supported (only 1 is)");
     for (const auto flag : {kPartial, kRealTime}) {
       if (header[flag].text.empty() || header[flag].text == "true" || header[flag].text == "false")
         continue;
@@ -162,11 +162,11 @@ class JsonlReader {
     if (index < 0 || index >= kNever) event_.refuse(kIndex, "index ", reported, " is out of range");
     if (index < expected) {
       event_.refuse(kIndex, "index ", reported, " comes after index ", std::to_string(expected - 1),
-                    ": the line is doubled or out of order");
+                    ": the line is duplicated or out of order");
     }
     if (index > expected && !is_partial_) {
       event_.refuse(kIndex, "index jumps to ", reported, ", ", std::to_string(expected),
-                    " is missing (a selection says \"partial\":true in its header)");
+                    " is missing (an excerpt needs \"partial\":true in its header)");
     }
     builder_.skip_to_event(static_cast<EventNumber>(index));
   }
@@ -201,7 +201,8 @@ class JsonlReader {
   void invoke(Invocation invocation) {
     if (has(kError)) event_.refuse(kError, "an invoke has no \"error\"");
     if (invocation.function == Function::kRead && !invocation.input.is_nil()) {
-      event_.refuse(kValue, "a read is invoked with value null; what it read belongs to its ok");
+      event_.refuse(kValue,
+                    "a read is invoked with value null; its result belongs in the ok event");
     }
     if (invocation.function == Function::kWrite && !has(kValue))
       event_.refuse(kValue, "a write needs its \"value\"");

@@ -42,7 +42,7 @@ class LanesReader {
     for (const Event& event : events_) {
       if (event.turn == 0 || !is_crowded_[event.moment]) continue;
       if (is_crowded_.size() > 1)
-        Place{}.refuse("with a ; every lane beside another holds one operation: [wx1 ry0]");
+        Place{}.refuse("with a ; each concurrent lane must hold one operation: [wx1 ry0]");
       builder_.forget_real_time();
     }
     for (const Event& event : events_) build(event);
@@ -75,7 +75,7 @@ class LanesReader {
         line_.expect(!line_.at_end(), "expected ], which ends the transaction");
         steps.push_back(read_step());
       }
-      if (steps.empty()) line_.refuse_at(start, "expected a read or a write behind the [");
+      if (steps.empty()) line_.refuse_at(start, "expected a read or a write after the [");
     } else {
       steps.push_back(read_step());
     }
@@ -93,7 +93,7 @@ class LanesReader {
     if (name.empty())
       line_.refuse_at(start, "expected a write or a read of a register, such as wx1 or ry0");
     line_.expect(is_digit(line_.peek()),
-                 "expected the value, a whole number, right behind the register");
+                 "expected the value, a whole number, directly after the register");
     const auto value = line_.take_number<std::int64_t>();
     line_.expect(value.has_value(), "beyond 64 bits");
     return micro_.read_or_write(line_.text()[start] == 'r', micro_.pool.string(name),

@@ -27,7 +27,7 @@ Value read_polylin_word(LineScanner& line, OperationField field_id, ValuePool& p
   const auto number = number_in<std::int64_t>(word);
   if (field_id == OperationField::kFunction) {
     if (word.empty() || number || !is_utf8(word))
-      line.refuse_at(start, "expected what was done, such as enq");
+      line.refuse_at(start, "expected a method, such as enq");
     return pool.string(word);
   }
   if (!number)

@@ -23,8 +23,8 @@ Value take_argument(LineScanner& line, std::string_view what, std::string_view c
                     RegisterTransactions* hashes) {
   const auto number = line.take_integer();
   const auto hash = number || hashes == nullptr ? std::nullopt : line.take_number<std::uint64_t>();
-  line.expect(number || hash, "expected ", what, ", an integer of 64 bits");
-  line.expect(line.take(close[0]), "expected '", close, "' behind ", what);
+  line.expect(number || hash, "expected ", what, ", a 64-bit integer");
+  line.expect(line.take(close[0]), "expected '", close, "' after ", what);
   return number ? Value::integer(*number) : hashes->number(*hash);
 }
 
@@ -57,7 +57,7 @@ HistoryFile read_polysi(ByteSource& bytes) {
     if (position + 1 < begun) {
       line.refuse_at(0, "transaction ", std::to_string(transaction.as_integer()), " of session ",
                      std::to_string(name.as_integer()),
-                     " goes on after the next one of that session began");
+                     " continues after the session's next transaction began");
     }
     if (position == begun) transactions.add_whole(name, true, session.parts);
     session.parts.push_back(part);

@@ -1,5 +1,5 @@
-// What ViperBench logs for Viper, a file for each session: a line for each transaction that
-// committed, in EDN {:type :ok, :f :txn, :value [[:r 3 7 false] [:w 3 8 true]]} or in JSON
+// Reads the logs that ViperBench writes for Viper: one file per session, one line per transaction
+// that committed, in EDN {:type :ok, :f :txn, :value [[:r 3 7 false] [:w 3 8 true]]} or in JSON
 // {"value": [["r", 3, 7, false], ...]}, where an operation may be an object, too: {"opType": "w",
 // "key": 3, "value": 8}.
 //
@@ -102,10 +102,10 @@ class ViperLogs : public LogFiles {
           read_operation(scanner.field());
       } else if (const bool is_type = name == "type";
                  forms_.word(scanner.value()) != "ok" && is_type) {
-        place.refuse("transactions are logged that are ok, and no others");
+        place.refuse("the log may contain only ok transactions");
       }
     }
-    if (!has_value) start.refuse("the transaction has no value, its operations");
+    if (!has_value) start.refuse("the transaction has no value (its list of operations)");
   }
 
   void read_operation(const Field& operation) {

@@ -20,7 +20,7 @@ void count_evidence(const History& history, Report& report, bool refusals_are_ev
   const bool is_empty = shows_nothing(history);
   if (is_empty) {
     report.warnings.push_back(
-        {std::string(kTooLittleEvidence), "no operation succeeded: there is nothing to judge"});
+        {std::string(kTooLittleEvidence), "no operation succeeded: there is nothing to check"});
   }
   for (const auto& [function, count] : counts) {
     const std::string name(history.function_name(function));

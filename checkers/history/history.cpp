@@ -93,6 +93,16 @@ std::string_view History::text(TextId id) const {
   return names_->values.text_of_id(static_cast<std::uint32_t>(id));
 }
 
+History History::without_indeterminate() const {
+  std::vector<OperationId> certain;
+  for (OperationId id = 0; id < operations_.size(); ++id) {
+    if (!operations_[id].is_info()) certain.push_back(id);
+  }
+  History rest = select(certain);
+  rest.partial_ = partial_;
+  return rest;
+}
+
 History History::select(std::span<const OperationId> ids) const {
   std::vector<OperationId> sorted(ids.begin(), ids.end());
   std::sort(sorted.begin(), sorted.end());
@@ -205,7 +215,7 @@ std::optional<HistoryProblem> HistoryBuilder::invoke(const Invocation& invocatio
   if (auto problem = check_time(invocation.time_ns)) return problem;
   if (invocation.function == kOneTooMany) {
     return HistoryProblem{"f", "more than " + std::to_string(kOthersMax) +
-                                   " different functions that no model knows"};
+                                   " distinct functions unknown to any model"};
   }
   Client& client = client_of(invocation.process);
   if (client.stage != Stage::kIdle) {
@@ -215,9 +225,9 @@ std::optional<HistoryProblem> HistoryBuilder::invoke(const Invocation& invocatio
       message += " invokes while its operation of event " + std::to_string(before.invoke_event) +
                  " has not completed; a process has one operation at a time";
     } else {
-      message += " invokes after its operation of event " + std::to_string(before.invoke_event) +
-                 " ended in info; that one may still take effect, so the client must go on under "
-                 "a new process";
+      message +=
+          " invokes after its operation of event " + std::to_string(before.invoke_event) +
+          " ended in info; it may still take effect, so the client must continue as a new process";
     }
     return HistoryProblem{"process", std::move(message)};
   }

@@ -101,6 +101,10 @@ class History {
   // REQUIRES: all ids are valid.
   History select(std::span<const OperationId> ids) const;
 
+  // Returns the history in which no indeterminate operation happened. Unlike a selection, it is not
+  // partial, so a read of such an operation's value is an anomaly.
+  History without_indeterminate() const;
+
   // Returns a copy in which `value` replaces nil as a register's content: in what writes
   // (deletes) wrote, what a cas expected or wrote and, if `in_reads`, what reads returned.
   // Transactions are unchanged.

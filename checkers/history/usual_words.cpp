@@ -185,6 +185,7 @@ class SettledWords {
     std::vector<std::pair<Operation*, Value>> tests;  // each read with its element
     bool has_answer = false;
     bool returns_elements = false;
+    bool zero_is_element = false;  // and not the answer "absent"
     for (Operation& read : operations_) {
       if (read.function != Function::kRead || !read.input.is_nil()) continue;
       const Value element = read.expected.is_nil() && only_key ? key_of(read) : read.expected;
@@ -196,12 +197,15 @@ class SettledWords {
       if (!is_boolean && read.output != element) return;
       has_answer = true;
       returns_elements = returns_elements || read.output == element;
+      zero_is_element = zero_is_element || !is_boolean;
     }
     if (!has_answer || repeats_sums(tests)) return;
     for (const auto& [read, element] : tests) {
       read->input = element;
       read->key = only_key.value_or(read->key);
-      if (returns_elements && read->is_ok() && read->output.is_nil()) {
+      if (zero_is_element && read->output == element && element == Value::integer(0)) {
+        read->output = Value::integer(1);
+      } else if (returns_elements && read->is_ok() && read->output.is_nil()) {
         read->output = Value::integer(0);
       }
     }

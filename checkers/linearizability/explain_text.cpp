@@ -64,7 +64,7 @@ class TextReasons {
     for (auto at = making.writes.begin(); rest.empty() && at != making.writes.end(); ++at) {
       if (std::find(making.writes.begin(), at, *at) != at) {
         found.code = kElementTwice;
-        return say({"{0} happened once, and is there twice.", {id(*at)}});
+        return say({"{0} happened once, and appears twice.", {id(*at)}});
       }
       if (at != making.writes.begin() && task_.operation(*at).function == Function::kWrite) {
         return say({"{0} leaves nothing of what was there before it.", {id(*at)}});

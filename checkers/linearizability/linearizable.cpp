@@ -44,8 +44,7 @@ void report_violation(const History& history, const ModelSpec& model, const Chec
 std::string advice_for(const History& history, const KeyReport& key, OperationId stuck_at) {
   const Operation& reached = history.operation(stuck_at);
   std::string advice = ", or spread the operations over more keys";
-  if (key.in_doubt > 0)
-    advice += ", or have fewer operations in doubt: they are what makes it slow";
+  if (key.in_doubt > 0) advice += ", or reduce the indeterminate operations, which slow the search";
   return advice + ". No order that was tried gets past operation " + std::to_string(stuck_at) +
          ", " + subject_text(history, reached) + " (event " + std::to_string(reached.invoke_event) +
          ')';
@@ -126,8 +125,8 @@ Report check_linearizable(const History& history, const CheckOptions& options,
   report.switches = switches_of(options.semantics, history);
   report.refusal = history.has_real_time()
                        ? refusal_of(model, history)
-                       : "the history has no real-time order (it tells what each process did, not "
-                         "when), and linearizability is about that order";
+                       : "the history has no real-time order (it records only each process's "
+                         "order), and linearizability requires it";
   if (!report.refusal.empty()) return report.verdict = Verdict::kUnknown, report;
   CheckOptions own = options;
   own.semantics.values = &history.values();
@@ -149,7 +148,7 @@ Report check_linearizable(const History& history, const CheckOptions& options) {
   report.checker = "linearizable";
   report.model = options.model;
   report.verdict = Verdict::kUnknown;
-  report.refusal = options.model.empty() ? "no model has all functions of this history (" +
+  report.refusal = options.model.empty() ? "no model supports all functions in this history (" +
                                                functions_of(history) + ')'
                                          : "no model is called \"" + options.model + '"';
   report.refusal += "; models:";

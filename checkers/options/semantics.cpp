@@ -71,7 +71,9 @@ std::vector<std::pair<std::string, std::string>> key_switches_of(const Semantics
 }
 
 bool set_switch(std::string_view name, std::string_view value, Semantics& semantics) {
-  if (name == "fail") return set(kFail, value, semantics.fail);
+  if (name == "fail") {  // also overrides a format's default for adds
+    return set(kFail, value, semantics.fail) && set(kFail, value, semantics.failed_adds);
+  }
   if (name == "failed-cas") return set(kFailedCas, value, semantics.failed_cas);
   if (name == "negative-balance") return set(kNegativeBalance, value, semantics.negative_balance);
   if (name == "failed-adds") return set(kFail, value, semantics.failed_adds);

@@ -20,7 +20,7 @@ Certification certify(HistoryChecker& history_checker, const Report& report) {
     options.model = report.model;
     proof = history_checker.ask(*find_checker(report.checker), options).proof;
   }
-  if (proof == nullptr) return {{}, {kUnproved, "no proof of it was found"}};
+  if (proof == nullptr) return {{}, {kUnproved, "no proof was found"}};
   const History& history = history_checker.history();
   Claim claim{report.checker, report.model, options.semantics, report.verdict, options.total};
   claim.switches.values = &history.values();

@@ -60,7 +60,7 @@ constexpr std::array kTable = {
          .rules = kRules<from_nowhere, seen_twice, never_empty, smaller_left>}),
     model_row<Mutex>("mutex", "a lock, with or without fencing tokens: acquire, release", kOfMutex,
                      {.rules = kRules<held_twice>}),
-    model_row<Set>("set", "values: add, remove, read (all, or whether one is inside)", kOfSet,
+    model_row<Set>("set", "a set: add, remove, read (all elements, or membership)", kOfSet,
                    {.reads = ReadShape::kList,
                     .decide = decide_set,
                     .rules = kRules<from_nowhere, seen_twice, missed, sets_disagree>}),
@@ -68,7 +68,7 @@ constexpr std::array kTable = {
         "counter", "a number: add, increment, decrement, fetch-and-add, read", kOfCounter,
         {.reads = ReadShape::kInteger, .decide = decide_counter, .rules = kRules<impossible_sum>}),
     model_row<AppendList>(
-        "append-list", "a list that grows: append, read", kOfList,
+        "append-list", "an append-only list: append, read", kOfList,
         {.reads = ReadShape::kList,
          .decide = decide_append_list,
          .rules = kRules<from_nowhere, seen_twice, missed, listed_out_of_turn, lists_disagree>,
@@ -79,7 +79,7 @@ constexpr std::array kTable = {
                          .rules = kRules<impossible_text>,
                          .fewer_states = read_prefixes_of_texts}),
     model_row<MultiRegister>(
-        "multi-register", "many registers: txn, of reads and writes", kOfRegisters,
+        "multi-register", "several registers: txn (reads and writes)", kOfRegisters,
         {.reads = ReadShape::kRegisters, .rules = kRules<impossible_read_in_transaction>}),
 };
 

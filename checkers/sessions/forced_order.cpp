@@ -151,7 +151,7 @@ Occurrence explain_forced_cycle(const SessionTable& table, const std::vector<Edg
                    explained);
   } else {
     explained.reasons.emplace_back(
-        "With who read from whom, that is a circle: no order of the writes fits.");
+        "With the reads-from order, that is a cycle: no order of the writes fits.");
   }
   return explained;
 }

@@ -155,7 +155,7 @@ class SequentialObjects {
                                 ", the next of its process, does not fit there.");
     }
     report_.reasons.emplace_back(
-        "Every other order that keeps that of each process was tried; none explains all of them.");
+        "Every other order that respects process order was tried; none explains all of them.");
     if (!report_.culprit) report_.culprit = report_.witness.back();
     report_.key = history_.key_text(history_.operation(*report_.culprit).key);
   }
@@ -190,8 +190,8 @@ Report check_sequential_objects(const History& history, const CheckOptions& opti
   Report report;
   report.checker = "sequential-consistency";
   report.model = model != nullptr ? model->name : options.model;
-  report.refusal =
-      model != nullptr ? refusal_of(*model, history) : "no model has all functions of this history";
+  report.refusal = model != nullptr ? refusal_of(*model, history)
+                                    : "no model supports all functions in this history";
   if (!report.refusal.empty()) return report.verdict = Verdict::kUnknown, report;
   report.switches = switches_of(options.semantics, history);
   count_evidence(history, report, options.semantics.failed_cas == FailedCas::kValueDiffered);

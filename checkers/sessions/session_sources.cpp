@@ -27,7 +27,7 @@ SessionSources::SessionSources(const History& history, const Semantics& semantic
     whole_.push_back({id, kUntoldSource});
     if (operation.function == Function::kRead) continue;
     if (operation.function != Function::kCas && operation.function != Function::kWrite) {
-      refuse(id, "this model is about registers: read, write, cas");
+      refuse(id, "this model supports only registers: read, write, cas");
       return;
     }
     const bool never = operation.is_fail() && semantics.fail == FailMeaning::kNeverHappened;
@@ -72,7 +72,7 @@ void SessionSources::find_sources() {
       if (history_.operation(write.id).is_info()) open.push_back(write.id);
       if (!history_.operation(write.id).is_fail()) continue;
       return refuse(write.id,
-                    "it failed and was seen all the same; when it happened, nobody can tell");
+                    "it failed but its value was read, so the time it took effect is unknown");
     }
   }
 }

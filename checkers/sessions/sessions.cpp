@@ -91,8 +91,8 @@ void report_core(const SessionSources& sources, SessionQuestion question, Source
   Occurrence violation = explained.value_or(*outcome.answer.violation);
   if (!explained && sources.are_ambiguous()) {
     violation.reasons.insert(violation.reasons.begin(),
-                             "What was read, several can have written; whatever it was, some of "
-                             "these operations are wrong. In the most plausible case:");
+                             "Several writes could be the source of these reads, and every choice "
+                             "leads to a violation. In the most plausible case:");
     violation.steps.clear();
     violation.operations.insert(violation.operations.end(), ids.begin(), ids.end());
   }

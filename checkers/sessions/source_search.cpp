@@ -33,7 +33,7 @@ Occurrence explain_unwritten(const SessionSources& sources, OperationId id) {
   }
   return {kFailedRegister,
           {id, failed},
-          {seen, "The only one who wrote that value failed: " +
+          {seen, "The only write of that value failed: " +
                      subject_text(history, history.operation(failed)) + '.'}};
 }
 

@@ -111,11 +111,10 @@ class LevelCheck {
     }
     report_.evidence = {{"txn ok", counts[0]}, {"txn fail", counts[1]}, {"txn info", counts[2]}};
     std::string doubt = check_outcome_.unclear;
-    if (counts[0] == 0) doubt = "no transaction succeeded: there is nothing to judge";
+    if (counts[0] == 0) doubt = "no transaction succeeded: there is nothing to check";
     if (doubt.empty() && lacks_real_time(level_)) {
-      doubt =
-          "the history has no real-time order (it tells what each process did, not when), and " +
-          report_.checker + " is about that order; strong-session-serializable is not";
+      doubt = "the history has no real-time order (it records only each process's order), and " +
+              report_.checker + " requires it; strong-session-serializable does not";
     }
     if (report_.verdict != Verdict::kInvalid && !doubt.empty()) {
       report_.verdict = Verdict::kUnknown;
@@ -125,7 +124,7 @@ class LevelCheck {
     if (report_.verdict != Verdict::kUnknown || !doubt.empty()) return;
     report_.exhausted =
         exhaustion_of(check_outcome_.exhausted, options_, report_.keys.front(),
-                      ": neither was an order of the transactions found, nor that there is none");
+                      ": a valid order of the transactions was neither found nor ruled out");
   }
 
   void list_anomaly(const Finding& finding, const Explanation& explained) {

@@ -18,22 +18,22 @@ LatticeSpec alone(std::string_view name, std::string_view about,
 // Returns the single-operation models, each with its immediately weaker models.
 std::vector<LatticeSpec> single_object_rows() {
   return {
-      alone("linearizable", "every operation takes effect at one moment while it runs",
+      alone("linearizable", "operations take effect atomically, in real-time order",
             {"sequential-consistency"}),
-      alone("sequential-consistency", "one order of all operations, keeping that of every process",
+      alone("sequential-consistency", "one total order, consistent with each process's order",
             {"causal-convergence", "causal-memory"}),
-      alone("causal-convergence", "causal, and all see concurrent writes in one order",
+      alone("causal-convergence", "causal, with one order for concurrent writes",
             {"causal", "monotonic-reads"}),
-      alone("causal-memory", "each process can order all it knows so that its reads fit",
+      alone("causal-memory", "for each process, one causal order explains its reads",
             {"causal", "pram"}),
-      alone("causal", "what is seen includes all that it depends on",
+      alone("causal", "a write is visible only with its dependencies",
             {"writes-follow-reads", "monotonic-writes", "read-your-writes"}),
-      alone("pram", "each process sees the writes of every other in their order",
+      alone("pram", "each process's writes are seen in the order issued",
             {"read-your-writes", "monotonic-reads", "monotonic-writes"}),
-      alone("writes-follow-reads", "who sees a write sees what its writer had read", {}),
-      alone("monotonic-writes", "who sees a write sees what its writer wrote before", {}),
-      alone("monotonic-reads", "what a process has read does not become older", {}),
-      alone("read-your-writes", "a process sees what it wrote", {}),
+      alone("writes-follow-reads", "a write is ordered after the writes its process read", {}),
+      alone("monotonic-writes", "a write is ordered after its process's earlier writes", {}),
+      alone("monotonic-reads", "a process never reads an older value than before", {}),
+      alone("read-your-writes", "a process sees its own writes", {}),
   };
 }
 

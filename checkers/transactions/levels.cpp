@@ -10,37 +10,36 @@ using enum Level;
 
 constexpr std::array<LevelSpec, kLevelCount> kLevelSpecs = {{
     {kReadUncommitted, "read-uncommitted",
-     "writes of transactions do not form a circle, and each transaction sees its own (Adya; Elle "
-     "asks for that from read-atomic on)"},
+     "no write cycles (G0); a transaction sees its own writes (Adya; Elle requires this only from "
+     "read-atomic up)"},
     {kReadCommitted, "read-committed",
-     "only finished versions of committed transactions are read, and one's own writes (Adya; Elle "
-     "asks for the latter from read-atomic on)"},
+     "no aborted or intermediate reads; a transaction sees its own writes (Adya; Elle requires "
+     "this only from read-atomic up)"},
     {kMonotonicAtomicView, "monotonic-atomic-view",
-     "once a part of a transaction is seen, all of it is"},
+     "once one write of a transaction is seen, all are"},
     {kCursorStability, "cursor-stability", "read committed, and no update is lost"},
-    {kReadAtomic, "read-atomic", "of every transaction all is seen, or nothing"},
+    {kReadAtomic, "read-atomic", "all or none of a transaction's writes are visible"},
     {kUpdateAtomic, "update-atomic", "read atomic, and no update is lost"},
     {kCausal, "transactional-causal",
-     "of every transaction all is seen, or nothing, and all that it depends on"},
+     "read atomic, and a transaction is visible only with its causal dependencies"},
     {kConsistentView, "consistent-view", "every transaction sees a consistent state"},
     {kPrefixConsistency, "prefix-consistency",
-     "every transaction sees all that was committed up to some moment"},
+     "every transaction sees a prefix of the commit order"},
     {kRepeatableRead, "repeatable-read",
-     "serializable, as far as single items go: what is read twice is the same (Elle looks at first "
-     "reads alone)"},
+     "serializable except for predicate reads; repeated reads agree (Elle checks only first "
+     "reads)"},
     {kParallelSnapshotIsolation, "parallel-snapshot-isolation",
-     "snapshots that may disagree about the order of independent transactions"},
+     "snapshots may order independent transactions differently"},
     {kSnapshotIsolation, "snapshot-isolation",
-     "every transaction reads one snapshot; of two that write one key, one sees the other"},
+     "every transaction reads one snapshot; concurrent transactions write disjoint keys"},
     {kStrongSessionSnapshotIsolation, "strong-session-snapshot-isolation",
-     "snapshot isolation, each snapshot including what its process did before"},
+     "snapshot isolation; snapshots include the process's earlier commits"},
     {kStrongSnapshotIsolation, "strong-snapshot-isolation",
-     "snapshot isolation, each snapshot including all that was over before it began"},
-    {kSerializable, "serializable", "some order of the transactions explains what they read"},
+     "snapshot isolation; snapshots include all previously completed transactions"},
+    {kSerializable, "serializable", "equivalent to a serial execution of the transactions"},
     {kStrongSessionSerializable, "strong-session-serializable",
-     "serializable in an order that keeps the order of every process"},
-    {kStrictSerializable, "strict-serializable",
-     "serializable in an order that keeps the order of real time"},
+     "serializable, consistent with each process's order"},
+    {kStrictSerializable, "strict-serializable", "serializable, consistent with real-time order"},
 }};
 
 // The anomalies that each level forbids, including those that weaker levels forbid. `kPredicates`

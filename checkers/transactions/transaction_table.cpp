@@ -122,7 +122,7 @@ bool TransactionTable::read_micro_operation(TxnId txn, Value value, bool results
   }
   const bool appends = model_ == TxnModel::kListAppend;
   if (word != Word::kRead && (word == Word::kAppend) != appends) {
-    return refuse(txn, history_->value_text(value) + " is no micro-operation of the model " +
+    return refuse(txn, history_->value_text(value) + " is not a micro-operation of the model " +
                            (appends ? "list-append" : "rw-register"));
   }
   MicroOperation micro;

@@ -34,8 +34,8 @@ bool check_decisions(const History& history, const std::vector<OperationId>& ids
     check.found(kSplitDecision, {*abort, *commit},
                 {committed + '.', check.text(*abort) + " came to abort.",
                  history.operation(*commit).process == history.operation(*abort).process
-                     ? "It is the same process: a decision is for ever."
-                     : "All who decide decide the same."});
+                     ? "It is the same process: a decision is final."
+                     : "All processes must reach the same decision."});
   }
   for (const OperationId id : ids) {
     const Operation& vote = history.operation(id);

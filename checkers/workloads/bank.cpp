@@ -114,7 +114,7 @@ class BankCheck : WorkloadCheck {
     found(kBankWrongTotal, options_.total ? Ids{id} : beside_right_read(id),
           {opening(id) + " is wrong. Its balances add up to " + decimal_text(*read.total) + '.',
            "All accounts together hold " + decimal_text(total_) +
-               (options_.total ? "." : ": so said most reads, first the other one here.")});
+               (options_.total ? "." : " according to most reads, such as the other one here.")});
   }
 
   void report(std::string_view code, Ids shown, const std::string& why) {

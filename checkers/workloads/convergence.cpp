@@ -21,7 +21,7 @@ class ConvergenceCheck : WorkloadCheck {
                        &is_no_transaction,
                        "this model has reads of keys and updates of them",
                        {kDiverged},
-                       "which reads came last is not known"}) {}
+                       "the final reads cannot be identified"}) {}
 
   Report run() {
     if (!history_.operations().empty() && !has_any(history_, Function::kRead)) {
@@ -32,7 +32,7 @@ class ConvergenceCheck : WorkloadCheck {
     if (doubtful_ == 0)
       return finish(compared_ == 0 ? "no key was read twice after its last update" : "");
     return finish(count_text(doubtful_, "key") +
-                  " read differently in the end, but an update in doubt may have come between");
+                  " read differently in the end, but an indeterminate update may lie between");
   }
 
  private:

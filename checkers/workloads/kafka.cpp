@@ -38,11 +38,12 @@ class KafkaCheck : WorkloadCheck {
   Report run() {
     settle_consumers();
     if (!history_.operations().empty() && !fits_kafka(history_)) {
-      refuse("logs have send and poll, and no " + operation_text(history_, operation(0)) +
+      refuse("logs have send and poll, but not " + operation_text(history_, operation(0)) +
              " (operation 0)");
     } else if (const auto misfit = table_.misfit()) {
       refuse(operation_text(history_, operation(*misfit)) + " (operation " +
-             std::to_string(*misfit) + ") is no list of [\"send\" key value] and [\"poll\" ...]");
+             std::to_string(*misfit) +
+             ") is not a list of [\"send\" key value] and [\"poll\" ...]");
     }
     if (is_refused()) return finish();
     check_offsets();

@@ -33,7 +33,7 @@ bool reads_or_writes_one(const History& history, const Operation& txn) {
 // it writes to `written`.
 std::string fault_of(const History& history, const Operation& txn, std::set<Value>& written) {
   for (const Value part : list_items(history, txn.output)) {
-    if (!is_read_or_write(history, part)) return "its parts are no reads or writes";
+    if (!is_read_or_write(history, part)) return "its parts are not reads or writes";
   }
   const Value first = list_items(history, txn.input)[0];
   const Value key = list_items(history, first)[1];
@@ -109,7 +109,7 @@ Report check_long_fork(const History& history, const CheckOptions& options) {
     is_compared |= reads.size() > 1;
     check_chain(history, keys, reads, check);
   }
-  return check.finish(is_compared ? "" : "no two reads were of the same keys");
+  return check.finish(is_compared ? "" : "no two reads covered the same keys");
 }
 
 }  // namespace ordeal::checkers

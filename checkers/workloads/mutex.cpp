@@ -36,7 +36,7 @@ class MutexCheck : WorkloadCheck {
                        "a lock has acquire, release and write [token value]",
                        {kMutexHeldTwice, kMutexStaleHolder, kMutexStaleToken, kMutexTokenTwice,
                         kMutexReleasedUnheld},
-                       "who held the lock when is not known"}),
+                       "overlapping lock holders cannot be detected"}),
         greatest_before_(history.operations().size()) {}
 
   Report run() {

@@ -39,7 +39,7 @@ class QueueCheck : WorkloadCheck {
     report_.evidence = {{"elements recovered", recovered_}};
     return finish(doubtful_ == 0 ? ""
                                  : count_text(doubtful_, "element") +
-                                       " never came out, but dequeues in doubt may have got them");
+                                       " never came out, but indeterminate dequeues may have them");
   }
 
  private:

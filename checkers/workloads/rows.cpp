@@ -77,7 +77,7 @@ class CausalReverseCheck : WorkloadCheck {
     if (write.is_ok()) rows.acknowledged.push_back(id);
     if (writer == id || write.is_fail()) return;
     refuse(history_.value_text(write.input) +
-           " is written twice: a read does not tell which of the two it saw");
+           " is written twice: a read cannot identify which write it saw");
   }
 
   // Checks one read. Only the observed write that began last matters: any write that completed

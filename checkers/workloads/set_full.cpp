@@ -24,7 +24,7 @@ class SetCheck : WorkloadCheck {
                        "a set has adds, and reads that return all elements",
                        {kSetLostElement, kSetUnexpectedElement, kSetFailedElement,
                         kSetDuplicateElement, kSetStaleElement, kSetNeverRead},
-                       "what a read missed is not known"}),
+                       "missed elements cannot be detected"}),
         is_full_(is_full) {}
 
   Report run() {
@@ -41,7 +41,7 @@ class SetCheck : WorkloadCheck {
                         {"elements stable", stable_},
                         {"elements recovered", recovered_}};
     if (is_full_) report_.evidence.emplace_back("stale for at most ns", longest_stale_ns_);
-    return finish(stable_ == 0 ? "no element was added and read: there is nothing to judge" : "");
+    return finish(stable_ == 0 ? "no element was added and read: there is nothing to check" : "");
   }
 
  private:

@@ -54,8 +54,7 @@ Report check_write_skew(const History& history, const CheckOptions& options) {
     check.found(
         kWriteSkew, {id, other},
         {check.text(other) + " succeeded.",
-         check.text(id) +
-             " succeeded too: each looked whether the other was there, and neither saw it."});
+         check.text(id) + " succeeded too: each checked for the other, and neither saw it."});
   }
   return check.finish(inserted.empty() ? "no insert succeeded" : "");
 }

@@ -31,7 +31,7 @@ WorkloadCheck::WorkloadCheck(const History& history, const CheckOptions& options
     const Operation& other = operation(id);
     if (rules.has(history, other)) continue;
     const bool tells = other.is_ok() && !other.output.is_nil() && other.function != Function::kTxn;
-    refuse(std::string(rules.has_text) + ", and no " + operation_text(history, other) +
+    refuse(std::string(rules.has_text) + ", but not " + operation_text(history, other) +
            (tells ? " -> " + short_text(history, other.output) : "") + " (operation " +
            std::to_string(id) + ')');
   }

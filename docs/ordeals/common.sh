@@ -1,13 +1,14 @@
-# common.sh: what the ordeals here share. A cluster lives in $work, a new folder, and ends with the
-# script; nothing else on the machine is touched. Needs `sim` on PATH.
+# common.sh: helpers for the scripts in this folder. Each cluster runs in the temporary folder $work
+# and is stopped when the script exits. Nothing else on the machine is changed. Needs `sim` on PATH.
 # shellcheck shell=bash
 
 clients=$(cd "$(dirname "${BASH_SOURCE[0]}")/clients" && pwd -P)
 here=$PWD
-python=$(python3 -c 'import sys; print(sys.executable)')  # what may stand before it starts slowly
+python=$(python3 -c 'import sys; print(sys.executable)')  # bypasses slow wrapper scripts
 work=$(mktemp -d)
 
-# not_as_root USER: some servers refuse to run as root, and then are that user's: see "${as[@]}".
+# not_as_root USER: for servers that refuse to run as root. If the caller is root, sets the command
+# prefix "${as[@]}" to run as USER and makes USER the owner of $work.
 as=()
 not_as_root() {
   ((EUID == 0)) || return 0
@@ -15,13 +16,13 @@ not_as_root() {
   chown "$1" "$work"
 }
 
-# start COMMAND...: a server in the background, whose output goes to $work/log.
+# start COMMAND...: starts a server in the background and appends its output to $work/log.
 start() {
   "$@" >>"$work/log" 2>&1 &
-  disown  # or the shell would tell of its end
+  disown  # keeps the shell from reporting that the job was killed
 }
 
-# Servers work in $work: whoever does is one, whoever started it again.
+# Kills every process whose working directory is in $work, including servers that were restarted.
 clean_up() {
   cd /
   for process in /proc/[0-9]*; do
@@ -31,14 +32,15 @@ clean_up() {
 }
 trap clean_up EXIT
 
-# need PROGRAM PACKAGE: stops where it is not installed, and says how to get it.
+# need PROGRAM DEBIAN_PACKAGE CONDA_PACKAGE: if PROGRAM is missing, prints how to install it and
+# exits with code 77 (skipped).
 need() {
   command -v "$1" >/dev/null && return
   echo "SKIPPED: $1 is not installed: apt install $2, or micromamba create -p DIR -c conda-forge $3" >&2
   exit 77
 }
 
-# until_so SECONDS COMMAND...: tries until it succeeds.
+# until_so SECONDS COMMAND...: retries COMMAND until it succeeds. Exits with code 1 after SECONDS.
 until_so() {
   local end=$((SECONDS + $1))
   shift

@@ -1,11 +1,11 @@
 #!/usr/bin/env bash
-# etcd.sh [local] [FLAGS OF sim record]: three members of etcd. The leader pauses while clients read
-# and write at all of them. `local`: each member answers reads by itself.
+# etcd.sh [local] [FLAGS OF sim record]: tests a three-member etcd cluster. The leader is paused
+# while clients read and write through all members. With `local`, members serve reads locally.
 set -euo pipefail
 source "$(dirname "${BASH_SOURCE[0]}")/common.sh"
 need etcd etcd-server etcd
 need etcdctl etcd-client etcd
-port=${PORT:-27300}  # and the five behind it
+port=${PORT:-27300}  # also uses the next five ports
 reads=''
 [[ ${1-} != local ]] || { reads=local; shift; }
 members=("$port" $((port + 1)) $((port + 2)))

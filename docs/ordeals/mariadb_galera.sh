@@ -1,12 +1,13 @@
 #!/usr/bin/env bash
-# mariadb_galera.sh [paused] [FLAGS OF sim record]: three nodes of MariaDB Galera, which all take writes. Clients
-# have serializable transactions at all of them. `paused`: they add to sets, and one node pauses.
+# mariadb_galera.sh [paused] [FLAGS OF sim record]: tests a three-node MariaDB Galera cluster.
+# Clients run serializable transactions on all nodes. With `paused`, clients instead add elements to
+# sets while one node is paused.
 set -euo pipefail
 source "$(dirname "${BASH_SOURCE[0]}")/common.sh"
 need mariadbd mariadb-server mariadb
 need wsrep_sst_rsync mariadb-server mariadb
 library=$(ls /usr/lib/galera*/libgalera_smm.so 2>/dev/null | tail -n 1) || need galera galera-4 galera
-port=${PORT:-27600}  # and the eleven behind it
+port=${PORT:-27600}  # also uses the next eleven ports
 ask=(--workload list-append --isolation serializable)
 [[ ${1-} != paused ]] || { ask=(--fault "pause:$port"); shift; }
 

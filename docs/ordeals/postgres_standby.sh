@@ -1,11 +1,11 @@
 #!/usr/bin/env bash
-# postgres_standby.sh [FLAGS OF sim record]: PostgreSQL with a synchronous standby that has applied
-# what a commit confirms, and no fault at all. Transactions that only read go to the standby.
+# postgres_standby.sh [FLAGS OF sim record]: tests PostgreSQL with a synchronous standby
+# (remote_apply), without faults. Read-only transactions go to the standby.
 set -euo pipefail
 source "$(dirname "${BASH_SOURCE[0]}")/common.sh"
 PATH=$PATH:$(ls -d /usr/lib/postgresql/*/bin 2>/dev/null | tail -n 1)
 need initdb postgresql postgresql
-port=${PORT:-27200}  # and the next
+port=${PORT:-27200}  # also uses the next port
 
 not_as_root postgres
 cd "$work"
@@ -16,7 +16,7 @@ unix_socket_directories = '$work'
 synchronous_standby_names = 'two'
 synchronous_commit = remote_apply
 CONF
-sed -i 's/^synchronous_standby_names/#&/' one/postgresql.conf  # until there is one
+sed -i 's/^synchronous_standby_names/#&/' one/postgresql.conf  # until the standby is running
 start "${as[@]}" postgres -D one -p "$port"
 until_so 20 pg_isready -h "$work" -p "$port"
 "${as[@]}" pg_basebackup -h "$work" -p "$port" -U test -D two --write-recovery-conf \

@@ -1,12 +1,12 @@
 #!/usr/bin/env bash
-# rabbitmq_quorum.sh [FLAGS OF sim record]: three nodes of RabbitMQ with quorum queues. Clients put in and take out
-# at all of them, while the node that confirmed last pauses.
+# rabbitmq_quorum.sh [FLAGS OF sim record]: tests quorum queues on three RabbitMQ nodes. Clients
+# enqueue and dequeue through all nodes. The node that sent the latest confirmation is paused.
 set -euo pipefail
 source "$(dirname "${BASH_SOURCE[0]}")/common.sh"
-server=/usr/lib/rabbitmq/bin/rabbitmq-server  # the one on PATH works in the system's folders
+server=/usr/lib/rabbitmq/bin/rabbitmq-server  # the wrapper on PATH uses system directories
 [[ -x $server ]] || server=$(command -v rabbitmq-server) || need rabbitmq-server rabbitmq-server rabbitmq-server
 /usr/bin/python3 -c 'import pika' 2>/dev/null || need python3-pika python3-pika pika
-port=${PORT:-27800}  # and the six behind it
+port=${PORT:-27800}  # also uses the next six ports
 
 cd "$work"
 export HOME=$work ERL_EPMD_PORT=$((port + 6)) ERL_EPMD_ADDRESS=127.0.0.1
@@ -19,7 +19,7 @@ for i in 0 1 2; do
     RABBITMQ_NODE_PORT=$((port + i)) RABBITMQ_DIST_PORT=$((port + 3 + i)) RABBITMQ_MNESIA_BASE="$work/data" \
     RABBITMQ_LOG_BASE="$work/logs" RABBITMQ_CONFIG_FILE="$work/rabbit.conf" \
     RABBITMQ_ENABLED_PLUGINS_FILE="$work/plugins" "$server"
-  until_so 90 bash -c "exec 3<>/dev/tcp/127.0.0.1/$((port + i))"  # the first founds the cluster
+  until_so 90 bash -c "exec 3<>/dev/tcp/127.0.0.1/$((port + i))"  # the first node forms the cluster
 done
 
 cat >client <<CLIENT

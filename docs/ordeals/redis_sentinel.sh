@@ -1,12 +1,12 @@
 #!/usr/bin/env bash
-# redis_sentinel.sh [guarded] [FLAGS OF sim record]: a Redis with two replicas and three sentinels. Its master
-# pauses for 1, 3, 6 and 12 seconds while clients add to sets. `guarded`: a master takes writes
-# only while it has a replica.
+# redis_sentinel.sh [guarded] [FLAGS OF sim record]: tests Redis with two replicas and three
+# sentinels. The master is paused for 1, 3, 6 and 12 seconds while clients add elements to sets.
+# With `guarded`, the master accepts writes only while it has a replica.
 set -euo pipefail
 source "$(dirname "${BASH_SOURCE[0]}")/common.sh"
 need redis-server redis-server redis-server
 need redis-cli redis-tools redis-server
-port=${PORT:-27100}  # and the five behind it
+port=${PORT:-27100}  # also uses the next five ports
 conf=()
 [[ ${1-} != guarded ]] || { conf=(--min-replicas-to-write 1); shift; }
 sentinels=($((port + 3)) $((port + 4)) $((port + 5)))

@@ -1,13 +1,14 @@
 #!/usr/bin/env bash
-# zookeeper.sh [sync] [FLAGS OF sim record]: three servers of ZooKeeper. The leader pauses while clients read and
-# write at all of them. `sync`: before each read, clients have their server catch up.
+# zookeeper.sh [sync] [FLAGS OF sim record]: tests a three-server ZooKeeper ensemble. The leader is
+# paused while clients read and write through all servers. With `sync`, clients call sync before
+# each read.
 set -euo pipefail
 source "$(dirname "${BASH_SOURCE[0]}")/common.sh"
 jar=/usr/share/java/zookeeper.jar
 need java zookeeper openjdk
 [[ -e $jar ]] || need zookeeper zookeeper zookeeper
 /usr/bin/python3 -c 'import kazoo' 2>/dev/null || need python3-kazoo python3-kazoo kazoo
-port=${PORT:-27700}  # and the eight behind it
+port=${PORT:-27700}  # also uses the next eight ports
 syncs=''
 [[ ${1-} != sync ]] || { syncs=sync; shift; }
 

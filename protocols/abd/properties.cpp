@@ -78,7 +78,7 @@ void AbdProperties::on_finished(const Finished& fact, sim::Node& process) {
                               : its.chosen.contains(tag) && fact.tagged.value == its.chosen[tag];
   expect(value_was_written_, is_written, [&] {
     return process.name() + " read " + fact.key + " at tag " + text(tag) +
-           " with a value that nobody wrote under it";
+           " with a value that was never written with that tag";
   });
   expect(finished_is_on_majority_, tag == Tag{} || count >= majority_, [&] {
     return process.name() + (fact.is_read ? " returned " : " wrote ") + fact.key + " at tag " +

@@ -12,22 +12,20 @@ namespace {
 const std::vector<Variant<Rules>>& variants() {
   static const std::vector<Variant<Rules>> rows = {
       {{"read_without_write_back",
-        "a read returns the newest value it found without storing it on a majority: the next read "
-        "may find an older one"},
+        "a read skips the write-back to a majority: a later read may return an older value"},
        &Rules::read_writes_back},
       {{"write_without_read",
-        "a writer counts its own writes instead of asking what there is: its value is older than "
-        "one that was there before, and lost"},
+        "a writer uses a local counter instead of querying the highest tag: its write gets a stale "
+        "tag and is lost"},
        &Rules::write_reads_first},
       {{"half_is_enough",
-        "rounds end with the answers of half of the replicas: two quorums may have nobody in "
-        "common"},
+        "a round ends when half of the replicas have replied: two quorums may not intersect"},
        &Rules::quorum_is_majority},
       {{"older_replaces_newer",
-        "a replica stores whatever arrives: a late message undoes a newer write"},
+        "a replica stores a value without comparing tags: a delayed message undoes a newer write"},
        &Rules::newer_is_kept},
       {{"update_without_sync",
-        "a replica acknowledges what is not on its disk: after a crash it has forgotten it"},
+        "a replica acknowledges an update before syncing it: a crash loses the update"},
        &Rules::update_is_synced},
   };
   return rows;
@@ -47,14 +45,14 @@ Options options_of(const Cluster& cluster) {
 ProtocolSpec spec() {
   ProtocolSpec spec;
   spec.name = "abd";
-  spec.about = "an atomic register: two rounds to a majority for every read and write, no leader";
+  spec.about = "ABD: a leaderless atomic register, with two majority rounds per read or write";
   spec.paper =
       "H. Attiya, A. Bar-Noy, D. Dolev: Sharing Memory Robustly in Message-Passing "
       "Systems, 1995";
   spec.variants = rows_of(variants());
   spec.settings = {
       {"round_timeout", "timeout", "100ms",
-       "a round that no majority answered for so long is asked again"},
+       "a round is retried if no majority replies within this time"},
   };
   spec.workloads = {"register"};
   spec.unserved = {"cas", "delete"};

@@ -34,7 +34,7 @@ struct Property {
 
 /// A protocol-specific diagnostic, shown in the run's report.
 struct Finding {
-  std::string title;               ///< E.g. "Who waits for whom, with the coordinator down".
+  std::string title;               ///< E.g. "Blocked while in doubt".
   std::vector<std::string> lines;  ///< E.g. "n2 holds x and y for n1.4, in doubt since 1.2 s".
 };
 

@@ -80,7 +80,7 @@ struct ConditionalNames {
 /// A condition without which some settings or variants have no effect. If a name appears in several
 /// prerequisites, all of them must hold.
 struct Prerequisite {
-  std::vector<std::string> names;  ///< the settings and variants that depend on the condition
+  std::vector<std::string> names;  ///< dependent settings, variants or "workload KIND"
   std::string key;                 ///< a setting's name, kNeedsWorkload or kNeedsCommand
   /// The accepted values: "on", "set|sequence", "!0s" for any other value than 0s, or empty for any
   /// other value than the setting's default.

@@ -39,7 +39,8 @@ const std::string* SettingsReader::find(const std::string& name) const {
 
 sim::Duration SettingsReader::duration(const std::string& name, sim::Duration default_value) const {
   if (const std::string* text = find(name)) {
-    sim::require(read_duration(*text, default_value), "a setting of kind duration is one");
+    sim::require(read_duration(*text, default_value),
+                 "a setting of kind duration holds a valid duration");
   }
   return default_value;
 }

@@ -95,7 +95,7 @@ void CommitProperties::on_end(const TransactionId& transaction, bool commit,
   if (its.participants.size() > 1) held(committed_over_many_);
   for (const sim::NodeId participant : its.participants) {
     expect(commit_needs_every_yes_, its.yes.contains(participant), [&] {
-      return node.name() + " has committed " + name() + " without a yes of " +
+      return node.name() + " has committed " + name() + " without a yes vote from " +
              world_.node(participant).name();
     });
   }
@@ -145,7 +145,7 @@ std::vector<Finding> CommitProperties::findings() const {
   if (rows.empty()) return {};
   std::ranges::stable_sort(rows, std::greater{}, &Row::length);
   if (rows.size() > kTold) rows.resize(kTold);
-  Finding finding{"Who was blocked", {}};
+  Finding finding{"Blocked participants", {}};
   for (Row& row : rows) finding.lines.push_back(std::move(row.line));
   return {finding};
 }

@@ -16,49 +16,48 @@ namespace {
 const std::vector<Variant<Rules>>& variants() {
   static const std::vector<Variant<Rules>> rows = {
       {{"silence_is_yes",
-        "a coordinator takes a silent participant for one that has voted yes: it may have nothing "
-        "to commit"},
+        "the coordinator counts a timeout as a yes vote: the participant may have nothing to "
+        "commit"},
        &Rules::silence_is_no},
       {{"vote_after_no",
-        "a participant forgets that it has aborted a transaction, and votes yes when it is asked "
-        "again"},
+        "a participant forgets that it aborted a transaction and votes yes when the request is "
+        "repeated"},
        &Rules::no_is_kept},
       {{"tell_before_sync",
-        "a participant says how far it is before that is on its disk: after a crash it is "
-        "somewhere else"},
+        "a participant reports its state before syncing it: after a crash it is in a different "
+        "state"},
        &Rules::state_is_synced},
       {{"commit_at_once",
-        "a coordinator commits as soon as it has every yes: those who have not heard of it take "
-        "over, and abort"},
+        "the coordinator commits as soon as all votes are yes: participants that miss the decision "
+        "take over and abort"},
        &Rules::all_prepare_first},
       {{"trust_the_restarted",
-        "in three-phase commit a participant that was down says how the others end, and they have "
-        "ended otherwise"},
+        "in three-phase commit, a restarted participant's stale state determines the outcome, "
+        "which may contradict the earlier one"},
        &Rules::survivors_decide},
       {{"quorums_miss_each_other",
-        "an abort quorum is one participant too small: one side commits, and the other aborts"},
+        "the abort quorum is one participant too small: one side commits and the other aborts"},
        &Rules::quorums_meet},
       {{"change_sides",
-        "a participant that is prepared to commit prepares to abort, and counts on both sides"},
+        "a participant that is prepared to commit also prepares to abort, and counts in both "
+        "quorums"},
        &Rules::side_is_kept},
       {{"abort_unprepared",
-        "whoever takes over aborts when enough participants wait, and does not ask them to "
-        "prepare: "
-        "another one has them commit"},
+        "a backup coordinator aborts without a prepare-to-abort round: another coordinator may "
+        "commit"},
        &Rules::abort_is_prepared},
       {{"break_promises",
-        "an acceptor accepts what an old leader asks for, after it has promised a new one not to"},
+        "an acceptor accepts an old leader's proposal after promising a higher ballot"},
        &Rules::promise_is_kept},
       {{"share_ballots",
-        "an acceptor promises one ballot to two leaders, and they have different votes chosen"},
+        "an acceptor promises the same ballot to two leaders: they get different votes chosen"},
        &Rules::ballot_is_unique},
       {{"abort_whatever_was_accepted",
-        "whoever takes over proposes an abort without a look at what was accepted"},
+        "a new leader proposes abort without checking which votes were accepted"},
        &Rules::accepted_is_taken},
-      {{"presume_yes", "whoever takes over counts a vote that nobody has heard of as a yes"},
+      {{"presume_yes", "a new leader counts a vote that no acceptor reports as a yes"},
        &Rules::free_vote_is_no},
-      {{"forgetful_acceptor",
-        "an acceptor says that it has accepted votes before they are on its disk"},
+      {{"forgetful_acceptor", "an acceptor acknowledges votes before syncing them"},
        &Rules::acceptor_is_synced},
   };
   return rows;
@@ -67,18 +66,18 @@ const std::vector<Variant<Rules>>& variants() {
 std::vector<SettingSpec> settings() {
   return {
       {"protocol", "three_phase|quorum|consensus|paxos_commit", "paxos_commit",
-       "what keeps participants from waiting for their coordinator"},
+       "the commit protocol, which determines how participants finish without their coordinator"},
       {"acceptors", "count", "3",
-       "so many of the nodes, the last ones, keep the votes of paxos_commit and the decisions of "
+       "number of nodes (the last ones) that store the votes of paxos_commit and the decisions of "
        "consensus; 1: two-phase commit"},
       {"commit_quorum", "one|majority|all", "majority",
-       "how many participants have to be prepared before a quorum commits; an abort needs as many "
-       "as meet each such quorum"},
+       "number of prepared participants in a commit quorum; an abort quorum intersects every "
+       "commit quorum"},
       {"answer_timeout", "timeout", "50ms",
-       "whoever does not answer for so long is silent; more than two round trips and two syncs"},
+       "timeout for a reply; must exceed two round trips and two syncs"},
       {"patience", "timeout", "200ms",
-       "the first participant takes over after so long without news, the second after twice as "
-       "long, and so on; more than three times answer_timeout"},
+       "the first participant takes over after this long without progress, the second after twice "
+       "as long, and so on; must exceed three times answer_timeout"},
   };
 }
 
@@ -156,7 +155,7 @@ Options options_of(const Cluster& cluster) {
 ProtocolSpec spec() {
   ProtocolSpec spec;
   spec.name = "atomic_commit";
-  spec.about = "all commit or all abort, and nobody waits for a coordinator that is down";
+  spec.about = "non-blocking atomic commit: three-phase commit, quorum-based commit, Paxos Commit";
   spec.paper =
       "D. Skeen: Nonblocking Commit Protocols, 1981, and A Quorum-Based Commit Protocol, 1982; "
       "J. Gray, L. Lamport: Consensus on Transaction Commit, 2006";

@@ -23,8 +23,8 @@ CalvinProperties::CalvinProperties(sim::World& world, const Options& options)
     const bool is_free = done == done_.end() || (done->second.session == fact.session &&
                                                  done->second.serial == fact.serial);
     expect(one_order_, is_free, [&] {
-      return node.name() + " gives place " + std::to_string(fact.index) +
-             " of the log to a transaction, and another one was done for it";
+      return node.name() + " assigns position " + std::to_string(fact.index) +
+             " of the log to a transaction, but another transaction was executed there";
     });
   });
   world.watch<Finished>([this](const Finished& fact, sim::Node& node) { on_finished(fact, node); });
@@ -36,27 +36,27 @@ CalvinProperties::CalvinProperties(sim::World& world, const Options& options)
 }
 
 void CalvinProperties::on_finished(const Finished& fact, const sim::Node& node) {
-  const std::string place = "place " + std::to_string(fact.index);
+  const std::string place = "position " + std::to_string(fact.index);
   const auto [found, is_first] =
       done_.try_emplace(fact.index, Done{fact.session, fact.serial, fact.is_committed});
   const Done& done = found->second;
   expect(one_order_, done.session == fact.session && done.serial == fact.serial, [&] {
     return node.name() + " has another transaction at " + place +
-           " of the log than the first node " + "that got there";
+           " of the log than the first node " + "to execute it";
   });
   expect(all_or_nothing_, done.is_committed == fact.is_committed, [&] {
-    return node.name() + (fact.is_committed ? " has done" : " has not done") +
+    return node.name() + (fact.is_committed ? " has committed" : " has not committed") +
            " its part of the transaction at " + place + ", and another node " +
            (fact.is_committed ? "has not" : "has");
   });
   const Index first = places_.try_emplace({fact.session, fact.serial}, fact.index).first->second;
   expect(one_place_, first == fact.index, [&] {
-    return "the transaction at " + place + " is also at place " + std::to_string(first);
+    return "the transaction at " + place + " is also at position " + std::to_string(first);
   });
   for (const std::string& key : fact.keys) {
     Index& last = last_changes_[{node.id(), key}];
     expect(changes_follow_the_log_, fact.index > last, [&, last] {
-      return node.name() + " has changed " + key + " for " + place + " of the log after place " +
+      return node.name() + " has changed " + key + " for " + place + " of the log after position " +
              std::to_string(last);
     });
     last = fact.index;
@@ -80,9 +80,9 @@ void CalvinProperties::finish() {
     const auto* scheduler = world_.node(id).program<Scheduler>();
     if (scheduler == nullptr) continue;
     expect(all_catch_up_, scheduler->finished() >= durable_when_healed_, [&] {
-      return world_.node(id).name() + " has done the log up to place " +
-             std::to_string(scheduler->finished()) + ", and it went to place " +
-             std::to_string(durable_when_healed_) + " before the faults were mended";
+      return world_.node(id).name() + " has executed the log up to position " +
+             std::to_string(scheduler->finished()) + ", but it reached position " +
+             std::to_string(durable_when_healed_) + " before the faults were healed";
     });
   }
 }

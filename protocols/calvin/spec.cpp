@@ -16,20 +16,21 @@ namespace {
 const std::vector<Variant<Rules>>& variants() {
   static const std::vector<Variant<Rules>> rows = {
       {{"order_without_sync",
-        "others hear of an entry before it is on disk: after a crash its place goes to another"},
+        "the sequencer sends an entry before syncing it: after a crash its log position is reused"},
        &Rules::order_is_synced},
       {{"place_each_copy",
-        "a transaction that is asked for again gets another place: it is done twice"},
+        "a retried transaction gets a second log position: it is executed twice"},
        &Rules::entry_has_one_place},
       {{"first_come_first_served",
-        "locks go to who asks first, not to who is first in the log: two nodes have two orders"},
+        "locks are granted in arrival order, not log order: two nodes execute in different orders"},
        &Rules::locks_follow_the_log},
       {{"each_for_itself",
-        "a node does its part without asking whether the others can do theirs: money is made"},
+        "a node executes its part without checking that the other nodes can execute theirs: money "
+        "is created"},
        &Rules::all_consent},
       {{"forget_the_position",
-        "a client that reads beside the log does not say what it has seen: it may miss its own "
-        "write"},
+        "a read that bypasses the log omits the client's last log position: it may miss the "
+        "client's own write"},
        &Rules::position_is_kept},
   };
   return rows;
@@ -72,7 +73,8 @@ Options options_of(const Cluster& cluster) {
 ProtocolSpec spec() {
   ProtocolSpec spec;
   spec.name = "calvin";
-  spec.about = "a transactional store over many nodes: first one order, then everybody follows it";
+  spec.about =
+      "Calvin: a partitioned store that orders transactions, then runs them deterministically";
   spec.paper =
       "A. Thomson and others: Calvin: Fast Distributed Transactions for Partitioned Database "
       "Systems, 2012";
@@ -83,17 +85,17 @@ ProtocolSpec spec() {
   };
   spec.settings = {
       {"reads", "log|beside", "log",
-       "transactions that only read get a place in the log, too; or are answered beside it, for a "
-       "place that is done"},
+       "read-only transactions are also ordered in the log, or bypass it and read at a position "
+       "that has been executed"},
       {"answer_timeout", "timeout", "50ms",
-       "whoever does not answer for so long is asked again; more than a round trip and a sync"},
+       "a request is retried after this timeout; must exceed a round trip and a sync"},
   };
   spec.workloads = {"list-append", "rw-register", "bank"};
   spec.messages = {"Submit",  "Ordered", "Fetch",    "Batch",  "AskConsent",
                    "Consent", "Collect", "Executed", "ReadAt", "Seen"};
   spec.roles = {{"sequencer", "scheduler"}};
   spec.object = [](const Settings&, std::size_t nodes) -> std::string {
-    return nodes < 2 ? "there has to be a node that orders, and one that executes" : "";
+    return nodes < 2 ? "at least two nodes are needed: a sequencer and a scheduler" : "";
   };
   spec.boot = [](const Cluster& cluster, sim::NodeId node) -> std::shared_ptr<const sim::Boot> {
     const Options options = options_of(cluster);

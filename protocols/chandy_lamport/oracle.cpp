@@ -176,7 +176,7 @@ std::string Oracle::inconsistency_of_clocks(const Snapshot& snapshot) const {
       const std::uint32_t known = snapshot.clocks[knower][other];
       if (known <= *snapshot.cut[other]) continue;
       return text(static_cast<Place>(knower + 1)) + " knew of step " + std::to_string(known) +
-             " of " + text(static_cast<Place>(other + 1)) + ", which recorded behind step " +
+             " of " + text(static_cast<Place>(other + 1)) + ", which recorded after step " +
              std::to_string(*snapshot.cut[other]);
     }
   }
@@ -210,8 +210,8 @@ std::string Oracle::wrong_channel(const Snapshot& snapshot) const {
     const std::vector<sim::Payload> messages = is_empty ? decltype(held){} : recorded->second;
     if (is_same(messages, held)) continue;
     const auto [from, to] = ends_of(channel);
-    return "of the channel from " + std::to_string(from) + " to " + std::to_string(to) + " " +
-           text(messages) + " was recorded, and " + text(held) + " was in it";
+    return "for the channel from " + std::to_string(from) + " to " + std::to_string(to) + " " +
+           text(messages) + " was recorded, and " + text(held) + " was in flight";
   }
   return "";
 }
@@ -239,7 +239,7 @@ void Oracle::replay(const Snapshot& snapshot, Judgement& judgement) const {
                    return a.first == b.first && is_same(a.second, b.second);
                  });
   if (judgement.not_reachable.empty() && !are_channels_same) {
-    judgement.not_reachable = "the steps before the records lead to other channels";
+    judgement.not_reachable = "replaying the steps up to the cut gives different channel contents";
   }
   for (const Step* step : behind) {
     if (!judgement.end_not_reachable.empty()) return;
@@ -294,8 +294,8 @@ std::string Oracle::difference(const Instant& instant,
                                const std::vector<sim::Payload>& states) const {
   for (std::size_t i = 0; i < states.size(); ++i) {
     if (is_same(instant.states[i], states[i])) continue;
-    return text(static_cast<Place>(i + 1)) + " comes to " + instant.states[i].text({}) +
-           " and not to " + states[i].text({});
+    return text(static_cast<Place>(i + 1)) + " reaches state " + instant.states[i].text({}) +
+           " instead of " + states[i].text({});
   }
   return "";
 }

@@ -121,7 +121,7 @@ void SnapshotProperties::on_assembled(const Assembled& fact, sim::Node&) {
     held(stable_was_detected_);
     const bool is_true = !options_.app.stable(oracle_.now()).empty();
     expect(detected_is_true_,
-           is_true ? "" : "the snapshot says \"" + fact.stable + "\", and it is not so");
+           is_true ? "" : "the snapshot says \"" + fact.stable + "\", which is false");
   }
   const std::string& at_begin = oracle_.stable_at_begin(fact.snapshot);
   if (at_begin.empty()) return;
@@ -139,7 +139,7 @@ void SnapshotProperties::finish() {
     broke(snapshots_complete_,
           "snapshot " + std::to_string(snapshot.number) + " of " +
               world_.node(snapshot.initiator).name() + ", begun at " +
-              sim::seconds_text(when.time_since_epoch()) + ", is not whole",
+              sim::seconds_text(when.time_since_epoch()) + ", is incomplete",
           when, 0);
   }
   held(snapshots_complete_);
@@ -147,7 +147,7 @@ void SnapshotProperties::finish() {
   for (const sim::NodeId node : options_.nodes) {
     const bool is_served = served_.contains(options_.place_of(node));
     expect(all_are_served_,
-           is_served ? "" : world_.node(node).name() + " never came to what it waits for");
+           is_served ? "" : world_.node(node).name() + " never got what it was waiting for");
   }
 }
 

@@ -18,24 +18,24 @@ namespace {
 const std::vector<Variant<Rules>>& variants() {
   static const std::vector<Variant<Rules>> rows = {
       {{"marker_after_message",
-        "a marker leaves behind the next message of the program instead of before it: the receiver "
-        "takes that message for one of before the snapshot"},
+        "a marker is sent after the next application message instead of before it: the receiver "
+        "counts that message as sent before the snapshot"},
        &Rules::marker_is_first},
       {{"channels_not_recorded",
-        "only states are recorded: what was under way is in no snapshot, and work that is under "
-        "way passes for work that is done"},
+        "only process states are recorded: messages in flight are missing from the snapshot, so "
+        "pending work appears finished"},
        &Rules::channels_are_recorded},
       {{"markers_not_forwarded",
-        "a process that records sends no markers: whoever has no channel from the initiator never "
-        "records, and no other channel is ever closed"},
+        "a process records its state but sends no markers: processes without a channel from the "
+        "initiator never record, and the other channels are never closed"},
        &Rules::markers_are_forwarded},
       {{"snapshots_mixed_up",
-        "a marker is taken for one of the snapshot that is under way, whichever it names: two "
-        "initiators spoil each other's snapshots"},
+        "a marker is attributed to the snapshot in progress, whatever its ID: two initiators "
+        "corrupt each other's snapshots"},
        &Rules::snapshots_are_apart},
       {{"records_once",
-        "a process that has recorded its state gives the same one to every later snapshot: what "
-        "has become true since is never seen"},
+        "a process reuses its first recorded state in every later snapshot: stable properties that "
+        "become true later are never detected"},
        &Rules::records_anew},
   };
   return rows;
@@ -117,7 +117,8 @@ Options options_of(const Cluster& cluster) {
 ProtocolSpec spec() {
   ProtocolSpec spec;
   spec.name = "chandy_lamport";
-  spec.about = "snapshots of a running program, by markers that no process waits for";
+  spec.about =
+      "Chandy-Lamport: consistent global snapshots of a running application, using markers";
   spec.paper =
       "K. M. Chandy, L. Lamport: Distributed Snapshots: Determining Global States of Distributed "
       "Systems, 1985";
@@ -127,19 +128,22 @@ ProtocolSpec spec() {
   };
   spec.settings = {
       {"program", "transfers|token|work|locks|mutex", "transfers",
-       "what snapshots are taken of: money that is sent about, a token on a ring, work that is "
-       "shared and comes to an end, locks that end in a deadlock, Lamport's mutual exclusion"},
+       "the application to snapshot: money transfers, a token ring, shared work that terminates, "
+       "locks that deadlock, or Lamport's mutual exclusion"},
       {"pace", "durations", "1ms..20ms",
-       "how long a process lets pass between steps of its own accord; 0s: it takes none"},
+       "interval between a process's spontaneous steps; 0s: no such steps"},
       {"snapshot_every", "durations", "100ms..500ms",
-       "how long an initiator lets pass between snapshots; 0s: it begins none"},
-      {"initiators", "count", "1", "processes that begin snapshots, n1 and so on"},
+       "interval between an initiator's snapshots; 0s: no snapshots"},
+      {"initiators", "count", "1", "number of processes that initiate snapshots, starting with n1"},
       {"patience", "duration", "2s",
-       "a snapshot begun so long before the end of the run has to be whole by then"},
+       "a snapshot started at least this long before the end of the run must complete (liveness)"},
   };
   spec.commands = {
-      {"snapshot", "begins a snapshot at a node", "{operator: snapshot, at: n1}", {{"at", "node"}}},
-      {"move", "lets a node's program take a step", "{operator: move, at: n1}", {{"at", "node"}}},
+      {"snapshot", "starts a snapshot at a node", "{operator: snapshot, at: n1}", {{"at", "node"}}},
+      {"move",
+       "makes a node's application take one step",
+       "{operator: move, at: n1}",
+       {{"at", "node"}}},
   };
   spec.roles.emplace();  // the protocol has no roles
   spec.messages = {"Marker",      "Part",         "Transfer", "Token", "Work", "Timed",
@@ -151,7 +155,7 @@ ProtocolSpec spec() {
   };
   spec.needs_fifo = true;
   spec.object = [](const Settings&, std::size_t nodes) -> std::string {
-    return nodes < 2 ? "a process needs another one to send to" : "";
+    return nodes < 2 ? "at least two processes are needed" : "";
   };
   spec.boot = [](const Cluster& cluster, sim::NodeId) {
     return app_of(cluster).boot(options_of(cluster));

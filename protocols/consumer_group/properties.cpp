@@ -81,7 +81,7 @@ void GroupProperties::finish() {
       if (!is_done) held(skipped_);
       if (!at_least_once_) continue;
       expect(*at_least_once_, is_done, [&] {
-        return "nobody has processed " + text({i, offset}) + ", and offset " +
+        return "no consumer has processed " + text({i, offset}) + ", and offset " +
                std::to_string(committed) + " is committed";
       });
     }
@@ -89,7 +89,7 @@ void GroupProperties::finish() {
 }
 
 std::vector<Finding> GroupProperties::findings() const {
-  return {{"What became of the records",
+  return {{"Record processing",
            {std::to_string(processed_by_.size()) + " processed, " +
             std::to_string(all()[repeated_].looks) + " repeated, " +
             std::to_string(all()[skipped_].looks) + " skipped"}}};

@@ -12,23 +12,25 @@ namespace {
 const std::vector<Variant<Rules>>& variants() {
   static const std::vector<Variant<Rules>> rows = {
       {{"assign_at_once",
-        "a new member gets partitions that others have not given back: two work on one"},
+        "a new member is assigned partitions that other members have not released: two consumers "
+        "process one partition"},
        &Rules::rebalance_waits},
       {{"keep_the_silent",
-        "a member that has crashed stays one: the next rebalance waits for it for ever"},
+        "a crashed member is never expelled: the next rebalance waits for it forever"},
        &Rules::silent_are_expelled},
       {{"zombie_commits",
-        "a consumer that was expelled may still commit: what its successor did is done again"},
+        "an expelled consumer can still commit offsets: records that its successor processed are "
+        "processed again"},
        &Rules::commit_is_fenced},
       {{"commit_last_offset",
-        "the offset of the last record is committed, not the one behind it: each rebalance repeats "
+        "the last record's offset is committed instead of the next offset: each rebalance repeats "
         "a record"},
        &Rules::offset_is_next},
       {{"start_at_the_end",
-        "the next owner of a partition begins at its end: what came during the rebalance is "
-        "skipped"},
+        "a partition's new owner starts at the end of the log: records that arrived during the "
+        "rebalance are skipped"},
        &Rules::resumes_at_commit},
-      {{"retry_stores_twice", "output whose answer was lost is sent again and written again"},
+      {{"retry_stores_twice", "output whose acknowledgment was lost is resent and written twice"},
        &Rules::retry_counts_once},
   };
   return rows;
@@ -39,14 +41,15 @@ std::vector<SettingSpec> settings() {
       {"commit", "before|after|with_output", "after",
        "the offset is committed before a batch is processed (at most once), after its output is "
        "written (at least once), or in one transaction with it (exactly once)"},
-      {"partitions", "count", "3", "of the input; a record's is its value modulo this"},
-      {"batch_max", "count", "10", "records in one fetch (max.poll.records)"},
-      {"work", "duration", "2ms", "a consumer needs so long for each record"},
-      {"poll", "timeout", "100ms", "an idle consumer asks this often"},
+      {"partitions", "count", "3",
+       "number of input partitions; a record's partition is its value modulo this number"},
+      {"batch_max", "count", "10", "maximum records per fetch (max.poll.records)"},
+      {"work", "duration", "2ms", "time that a consumer needs to process one record"},
+      {"poll", "timeout", "100ms", "polling interval of an idle consumer"},
       {"session", "timeout", "600ms",
-       "a member that does not fetch for so long is expelled (session.timeout.ms and "
-       "max.poll.interval.ms in one)"},
-      {"request_timeout", "timeout", "100ms", "a request without an answer is sent again"},
+       "a member that does not fetch for this long is expelled (combines session.timeout.ms and "
+       "max.poll.interval.ms)"},
+      {"request_timeout", "timeout", "100ms", "a request is retried after this timeout"},
   };
 }
 
@@ -83,7 +86,7 @@ Options options_of(const Cluster& cluster) {
 ProtocolSpec spec() {
   ProtocolSpec spec;
   spec.name = "consumer_group";
-  spec.about = "consumers that share a log as Kafka's do: at most, at least or exactly once";
+  spec.about = "Kafka consumer groups: at-most-once, at-least-once or exactly-once processing";
   spec.paper =
       "G. Wang and others: Consistency and Completeness: Rethinking Distributed Stream Processing "
       "in Apache Kafka, 2021";

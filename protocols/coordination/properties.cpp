@@ -62,8 +62,8 @@ void ZabProperties::on_told(const Told& fact, const sim::Node& node) {
            std::to_string(remembered);
   });
   expect(acknowledged_is_kept_, fact.standing >= told, [&] {
-    return node.name() + " has all up to " + text(fact.standing) + ", and has acknowledged " +
-           text(words_[node.id()].told);
+    return node.name() + " has transactions up to " + text(fact.standing) +
+           ", and has acknowledged " + text(words_[node.id()].told);
   });
   told = std::max(told, fact.standing);
 }
@@ -105,7 +105,8 @@ void ZabProperties::on_delivered(const Delivered& fact, const sim::Node& node) {
     }
     expect(same_order_, order_[place].fingerprint == fingerprint, [&] {
       return node.name() + " delivered " + text(history.end(place)) + " as transaction " +
-             std::to_string(place) + ", and somebody else has delivered others up to there";
+             std::to_string(place) +
+             ", but another server delivered a different sequence up to there";
     });
   }
 }
@@ -118,7 +119,7 @@ void ZabProperties::on_locked(const Locked& fact, const sim::Node& client) {
   expect(writers_are_alone_, rival == lock.queue.end(), [&] {
     return client.name() + (fact.is_shared ? " shares " : " takes ") + fact.path + " as number " +
            std::to_string(fact.number) + ", while " + (fact.is_shared ? "writer " : "number ") +
-           std::to_string(*rival) + " has not given it back";
+           std::to_string(*rival) + " has not released it";
   });
 }
 
@@ -154,13 +155,15 @@ void ZabProperties::finish() {
     const Server* server = node.program<Server>();
     if (server == nullptr) continue;
     const std::uint64_t tree = server->tree().fingerprint();
-    expect(trees_agree_, trees.try_emplace(server->delivered(), tree).first->second == tree,
-           [&] { return node.name() + " has other znodes than a server that delivered the same"; });
+    expect(trees_agree_, trees.try_emplace(server->delivered(), tree).first->second == tree, [&] {
+      return node.name() +
+             " has different znodes than a server that delivered the same transactions";
+    });
     if (world_.now() - healed_at_ < kCatchUp) continue;
     expect(all_deliver_, server->delivered() >= delivered_when_healed_, [&] {
       return node.name() + " has delivered " + std::to_string(server->delivered()) +
              " transactions, and " + std::to_string(delivered_when_healed_) +
-             " were before the faults were mended";
+             " were delivered before the faults were healed";
     });
   }
 }

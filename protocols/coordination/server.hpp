@@ -9,10 +9,10 @@
 // delayed, doubled and out of order; clocks and pauses of any kind. As in ZooKeeper, a leader whose
 // disk stalls still answers its followers and is not replaced: see LeaderCondition.
 //
-//   election.cpp   phase 0: who leads        leader.cpp     phases 1 to 3, as the leader
-//   history.cpp    what is on disk           follower.cpp   the same three, as a follower
-//   tree.cpp       what clients change       service.cpp    what clients ask
-//   sessions.cpp   who is there still        locks.cpp      locks, and with them elections
+//   election.cpp   phase 0: leader election  leader.cpp     phases 1 to 3, as the leader
+//   history.cpp    the durable history       follower.cpp   the same three, as a follower
+//   tree.cpp       the znode tree            service.cpp    client requests
+//   sessions.cpp   session expiry            locks.cpp      locks, and with them elections
 //                                            recipes.cpp    groups, barriers, watches
 //
 // Simpler than ZooKeeper: only sequential znodes have a parent, and their numbers count those

@@ -14,46 +14,48 @@ namespace {
 const std::vector<Variant<Rules>>& variants() {
   static const std::vector<Variant<Rules>> rows = {
       {{"promise_without_sync",
-        "an epoch is promised before it is on disk: after a crash the server follows an older one"},
+        "a server promises an epoch before syncing it: after a crash it follows an older epoch"},
        &Rules::promise_is_synced},
       {{"count_without_epoch",
-        "whoever has counted furthest leads, whatever epoch that was in: what was decided since is "
-        "lost"},
+        "the election compares transaction counters and ignores epochs: transactions committed in "
+        "later epochs are lost"},
        &Rules::epoch_comes_first},
       {{"keep_the_tail",
-        "a follower keeps what its new leader does not have: its order is another one"},
+        "a follower does not truncate transactions that its new leader lacks: their histories "
+        "diverge"},
        &Rules::tail_is_cut},
       {{"epoch_before_history",
-        "a follower is in the new epoch before it has the history: after a crash it is taken for "
-        "the one who knows most (ZOOKEEPER-4643)"},
+        "a follower stores the new epoch before the history: after a crash it appears to be the "
+        "most up to date (ZOOKEEPER-4643)"},
        &Rules::history_comes_with_epoch},
       {{"acknowledge_without_sync",
-        "a transaction is acknowledged before it is on disk: after a crash nobody may know it"},
+        "a server acknowledges a transaction before syncing it: a crash may lose it"},
        &Rules::ack_is_synced},
       {{"sync_with_the_leader_alone",
-        "a sync asks the leader how far it is, and nobody else, as ZooKeeper's does: one that was "
-        "replaced answers with what is old"},
+        "sync contacts only the leader, not a quorum, as in ZooKeeper: a deposed leader causes a "
+        "stale read"},
        &Rules::sync_takes_its_place},
       {{"forget_what_was_seen",
-        "a server answers with what it knows, and the client may have seen more: time goes back"},
+        "a server answers a client that has already seen a newer state: reads are not monotonic"},
        &Rules::client_is_not_ahead},
       {{"end_session_at_the_leader",
-        "the leader alone removes what a session leaves: whoever waits for it elsewhere waits on"},
+        "only the leader removes an ended session's ephemeral znodes: clients waiting at other "
+        "servers wait forever"},
        &Rules::session_ends_everywhere},
       {{"gone_means_mine",
-        "who waits for a lock has it when the one before it is gone, although that one did not "
-        "have it: two do"},
+        "a waiter takes the lock when its predecessor disappears, even if the predecessor was only "
+        "waiting: two clients hold the lock"},
        &Rules::waiter_looks_again},
       {{"writes_without_fence",
-        "files take every token: a holder that was paused overwrites what its successor wrote"},
+        "files accept any fencing token: a paused lock holder overwrites its successor's write"},
        &Rules::writes_are_fenced},
       {{"reader_follows_reader",
-        "a reader has the lock when the one before it reads, too: that one may be waiting for a "
-        "writer"},
+        "a reader takes the lock if its predecessor is a reader, although that reader may be "
+        "waiting for a writer"},
        &Rules::reader_minds_all_writers},
       {{"barrier_only_counts",
-        "everybody counts who is at a barrier: the first to pass leaves, and a slow one waits for "
-        "ever"},
+        "each client only counts the clients at a barrier: the first to pass leaves, and a slow "
+        "client waits forever"},
        &Rules::barrier_stays_open},
   };
   return rows;
@@ -66,9 +68,11 @@ std::string object(const Settings& given, std::size_t) {
   const sim::Duration answer = settings.duration("answer_timeout", defaults.answer_timeout);
   const sim::Duration silence = settings.duration("silence", defaults.silence);
   if (answer <= heartbeat) {
-    return "answer_timeout is not longer than heartbeat: followers would not wait for their leader";
+    return "answer_timeout must be longer than heartbeat, or followers time out on an idle leader";
   }
-  return silence > answer ? "" : "silence is not longer than answer_timeout: nobody asks twice";
+  return silence > answer
+             ? ""
+             : "silence must be longer than answer_timeout, or no request is ever retried";
 }
 
 // Returns the diagram row for a server: the epochs of its most recent transactions, with the
@@ -114,7 +118,7 @@ Options options_of(const Cluster& cluster) {
 ProtocolSpec spec() {
   ProtocolSpec spec;
   spec.name = "coordination";
-  spec.about = "znodes as ZooKeeper has them: changes in one order by Zab, reads at any server";
+  spec.about = "ZooKeeper: znodes with updates ordered by Zab and reads served by any server";
   spec.paper =
       "F. Junqueira, B. Reed, M. Serafini: Zab: High-performance broadcast for primary-backup "
       "systems, 2011";
@@ -128,16 +132,15 @@ ProtocolSpec spec() {
   };
   spec.settings = {
       {"reads", "local|sync", "sync",
-       "what a read sees: what its server knows, as with ZooKeeper, or, after a sync, whatever was "
-       "over before it"},
-      {"heartbeat", "timeout", "50ms", "a leader without news answers its followers after so long"},
-      {"answer_timeout", "timeout", "100ms",
-       "a question that was not answered for so long is asked again"},
+       "a read returns its server's local state, as in ZooKeeper, or syncs first and sees every "
+       "update completed before it"},
+      {"heartbeat", "timeout", "50ms", "an idle leader replies to its followers after this long"},
+      {"answer_timeout", "timeout", "100ms", "a request is retried after this timeout"},
       {"silence", "timeout", "300ms",
-       "who hears nothing of its leader, or of a majority of followers, for so long elects a new "
-       "leader"},
+       "a server starts an election after this long without contact with its leader or, as leader, "
+       "with a majority"},
       {"session_timeout", "timeout", "1s",
-       "a client that is not heard for so long loses its locks"},
+       "the session of a client that is silent for this long expires, and its locks are released"},
   };
   spec.workloads = {"register", "lock", "recipes"};
   spec.messages = {"Vote",   "FollowerInfo", "NewEpoch",  "AckEpoch", "NewLeader",

@@ -43,8 +43,8 @@ void GossipProperties::on_change(const Record& record, const sim::Node& node) {
   const Change& change = record.change;
   last_change_ = world_.now();
   expect(names_are_new_, change.dot.count > names_[node.id()], [&] {
-    return node.name() + " makes its change " + std::to_string(change.dot.count) +
-           " after it has acknowledged " + std::to_string(names_[node.id()]);
+    return node.name() + " assigns sequence number " + std::to_string(change.dot.count) +
+           " to a change after it has acknowledged " + std::to_string(names_[node.id()]);
   });
   // Only acknowledged requests count: an update that was lost in a crash may be applied again.
   expect(requests_count_once_, !requests_.contains({record.process, record.serial}), [&] {
@@ -78,9 +78,8 @@ void GossipProperties::check_insert(const Change& change, const sim::Node& node)
   const Dot left = place == order.begin() ? Dot{} : *std::prev(place);
   expect(writes_follow_what_they_saw_, left == anchor.behind, [&] {
     const std::string where =
-        anchor.behind == Dot{}
-            ? "at the front"
-            : "behind " + std::to_string(before.elements.at(anchor.behind).value);
+        anchor.behind == Dot{} ? "at the front"
+                               : "after " + std::to_string(before.elements.at(anchor.behind).value);
     return node.name() + " inserts " + std::to_string(element.value) + " " + where + " in " +
            told(before) + ", and gets " + told(after);
   });
@@ -97,7 +96,8 @@ void GossipProperties::finish() {
       const bool is_mistaken = member.belief.standing == Standing::dead && peer(other) != nullptr &&
                                world_.now() - beliefs_[{id, other}].second >= kSettling;
       expect(the_living_are_members_, !is_mistaken, [&, who = other] {
-        return node.name() + " still holds " + world_.node(who).name() + " dead, which is up";
+        return node.name() + " still considers " + world_.node(who).name() +
+               " dead, although it is up";
       });
     }
     if (!is_quiet) continue;
@@ -119,13 +119,13 @@ void GossipProperties::finish() {
 void GossipProperties::check_store(const sim::Node& node, const Store& store) {
   Store with_all_kept = store;
   expect(nothing_kept_is_lost_, !merge(with_all_kept, kept_), [&] {
-    return node.name() + " lacks what was acknowledged: " +
+    return node.name() + " lacks an acknowledged change: " +
            describe_difference(store, with_all_kept, " (a removed element is back)");
   });
   Store with_all_held = done_;
   expect(nothing_is_invented_, !merge(with_all_held, store), [&] {
-    return node.name() +
-           " has what nobody did: " + describe_difference(store, done_, " (an extra element)");
+    return node.name() + " has a change that no client made: " +
+           describe_difference(store, done_, " (an extra element)");
   });
 }
 
@@ -207,8 +207,8 @@ void GossipProperties::before_healing() {
       const sim::Time since = std::max({beliefs_[{id, other}].second, moved_[id], moved_[other]});
       if (world_.is_up(other) || world_.now() - since < options_.found_within()) continue;
       expect(the_dead_are_found_, peer(id)->members().holds_dead(other), [&] {
-        return world_.node(id).name() + " does not hold " + world_.node(other).name() +
-               " dead, which has been down since " +
+        return world_.node(id).name() + " does not consider " + world_.node(other).name() +
+               " dead, although it has been down since " +
                sim::seconds_text(moved_[other].time_since_epoch());
       });
     }
@@ -222,14 +222,14 @@ std::vector<Finding> GossipProperties::findings() const {
   const auto range = [](const Spans& spans) {
     return sim::seconds_text(spans.shortest) + " to " + sim::seconds_text(spans.longest);
   };
-  Finding finding{"Who was taken for what", {}};
+  Finding finding{"Failure detector accuracy", {}};
   if (found_.count > 0) {
-    finding.lines.push_back("down, and held dead: " + times(found_.count) + ", after " +
+    finding.lines.push_back("down, and declared dead: " + times(found_.count) + ", after " +
                             range(found_));
   }
   if (suspected_ > 0) finding.lines.push_back("up, and suspected: " + times(suspected_));
   if (mistaken_.count > 0) {
-    finding.lines.push_back("up, and held dead: " + times(mistaken_.count) + ", for " +
+    finding.lines.push_back("up, and declared dead: " + times(mistaken_.count) + ", for " +
                             range(mistaken_));
   }
   if (finding.lines.empty()) return {};

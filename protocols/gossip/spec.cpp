@@ -15,39 +15,42 @@ namespace {
 const std::vector<Variant<Rules>>& variants() {
   static const std::vector<Variant<Rules>> rows = {
       {{"merge_adds",
-        "who hears of a counter adds what it hears: the same additions count again each time"},
+        "merging adds a received counter to the local one: the same increments are counted on "
+        "every merge"},
        &Rules::greater_tally_wins},
       {{"remove_by_value",
-        "a removal removes the value, and so what somebody else has put in again meanwhile"},
+        "a remove deletes by value, so it also deletes a concurrent add of that value"},
        &Rules::removal_names_changes},
       {{"forget_the_removed",
-        "nothing is left of an element that was removed: it comes back from a node that has it"},
+        "a removed element leaves no tombstone: it comes back from a node that still has it"},
        &Rules::removed_is_remembered},
       {{"stamp_by_clock",
-        "a write has the time of its node's clock: it may be older than what its writer has read"},
+        "a write is stamped with the node's wall clock: it may be older than a value that its "
+        "writer has read"},
        &Rules::stamp_follows_seen},
       {{"change_without_sync",
-        "a change is acknowledged before it is on the disk: after a crash the node counts from "
-        "where it was, and others take the new changes for the old ones"},
+        "a change is acknowledged before it is synced: after a crash the node reuses sequence "
+        "numbers, and peers mistake new changes for old ones"},
        &Rules::change_is_synced},
-      {{"count_copies", "a request that the network has doubled counts twice"},
+      {{"count_copies", "a request duplicated by the network is counted twice"},
        &Rules::request_counts_once},
-      {{"bear_suspicion", "whoever hears that it is suspected says nothing, and is held dead"},
+      {{"bear_suspicion", "a suspected node does not refute the suspicion and is declared dead"},
        &Rules::accused_refutes},
-      {{"dead_for_good", "who was held dead stays dead, whatever it says in a later incarnation"},
+      {{"dead_for_good",
+        "a node declared dead stays dead, even if it announces a later incarnation"},
        &Rules::later_incarnation_wins},
       {{"forget_the_dead",
-        "nobody pings who is held dead: two sides of a cut never hear of each other again"},
+        "nodes declared dead are never pinged: the two sides of a partition never reconnect"},
        &Rules::dead_are_asked},
-      {{"suspect_for_ever", "a suspicion never ends, and nobody is ever held dead"},
+      {{"suspect_for_ever", "a suspicion never times out, so no node is ever declared dead"},
        &Rules::suspicion_ends},
       {{"order_by_name",
-        "elements behind the same one stand in the order of their names: all agree, and an insert "
-        "lands elsewhere than it was meant"},
+        "elements inserted after the same element are ordered by ID: replicas converge, but an "
+        "insert lands at the wrong position"},
        &Rules::newer_insert_is_nearer},
       {{"learn_from_outages",
-        "phi takes the time that a node was down for one between heartbeats: its next crash goes "
-        "unnoticed for long"},
+        "the phi accrual detector counts an outage as a heartbeat interval: the node's next crash "
+        "is detected late"},
        &Rules::outage_is_no_interval},
   };
   return rows;
@@ -56,35 +59,38 @@ const std::vector<Variant<Rules>>& variants() {
 std::vector<SettingSpec> settings() {
   return {
       {"type", "counter|set|register|sequence", "counter",
-       "what a key holds: a counter, for the workload counter; a set, for set, and for register, "
-       "where a write replaces what its node has seen and keeps what was written elsewhere "
-       "meanwhile; the last write, for register; or a list, which is a set that keeps its order"},
-      {"rumours", "duration", "50ms", "how often a node tells another one its news; 0s: never"},
+       "the CRDT of each key: a counter (workload counter); a set (workload set, or register, "
+       "where a write replaces the values that its node has seen and keeps concurrent ones); a "
+       "last-writer-wins register (workload register); or a list (an ordered set)"},
+      {"rumours", "duration", "50ms",
+       "how often a node gossips its recent changes to a peer; 0s: never"},
       {"interest", "count", "2",
-       "a node tells a change no more when so many others have known it already"},
+       "a node stops spreading a change after this many peers already had it"},
       {"anti_entropy", "duration", "200ms",
-       "how often a node compares all that it has with another one; 0s: never"},
+       "how often a node compares its full state with a peer (anti-entropy); 0s: never"},
       {"detector", "swim|timeout|phi", "swim",
-       "a node asks who lives; or it hears heartbeats, and holds dead who is silent for "
-       "`suspicion`, or for unusually long"},
+       "the failure detector: SWIM probes, or heartbeats with a fixed timeout (`suspicion`) or an "
+       "adaptive one (phi accrual)"},
       {"phi", "count", "8",
-       "a node is held dead when one living node in 10^phi is silent for so long"},
-      {"period", "timeout", "100ms", "how often a node pings another one, or sends heartbeats"},
+       "a node is declared dead when a live node would be silent for this long with probability "
+       "10^-phi"},
+      {"period", "timeout", "100ms", "how often a node pings a peer or sends heartbeats"},
       {"answer_timeout", "timeout", "25ms",
-       "who does not answer for so long is silent; more than a round trip and a sync"},
-      {"helpers", "0|1|2|3", "2", "how many others are asked to ping who is silent"},
-      {"suspicion", "timeout", "500ms", "a suspect that does not refute for so long is held dead"},
+       "timeout for a reply; must exceed a round trip and a sync"},
+      {"helpers", "0|1|2|3", "2", "number of peers asked to ping an unresponsive node"},
+      {"suspicion", "timeout", "500ms",
+       "a suspected node that does not refute within this time is declared dead"},
   };
 }
 
 std::vector<CommandSpec> commands() {
   return {{"remove",
-           "takes an element out of a set or a sequence, as far as the node has seen it",
+           "removes the occurrences of an element that the node has seen from a set or sequence",
            "{operator: remove, key: cart, element: 1, at: n1}",
            {{"key"}, {"element"}, {"at", "node"}},
            true},
           {"insert",
-           "puts an element into a sequence, behind so many that the node sees",
+           "inserts an element into a sequence, at a position in the node's local copy",
            "{operator: insert, key: text, element: 9, position: 2, at: n1}",
            {{"key"}, {"element"}, {"position"}, {"at", "node"}},
            true}};
@@ -99,13 +105,13 @@ std::optional<std::int64_t> number_of(const std::string& text) {
 
 std::string operate(const Cluster& cluster, sim::Node& admin, const Command& command) {
   const std::optional<std::int64_t> element = number_of(command.words.at("element"));
-  if (!element) return "element is a number";
+  if (!element) return "element must be a number";
   // Give each operator request a process id that no client uses.
   const std::uint64_t process = (std::uint64_t{1} << 32) + admin.kernel().trace().count();
   Update request{process, 1, Action::remove, command.words.at("key"), *element};
   if (command.name == "insert") {
     const std::optional<std::int64_t> position = number_of(command.words.at("position"));
-    if (!position || *position < 0) return "position is a number from 0";
+    if (!position || *position < 0) return "position must be a non-negative number";
     request.action = Action::add;
     request.position = static_cast<std::uint64_t>(*position);
   }
@@ -146,8 +152,9 @@ void watch_states(sim::World& world, const StateCallback& report_state) {
 
 std::vector<Prerequisite> prerequisites() {
   return {
-      {{"merge_adds"}, "type", "counter"},
-      {{"remove_by_value", "forget_the_removed"}, "type", "set|sequence"},
+      {{"workload register"}, "type", "set|register|sequence"},
+      {{"merge_adds", "workload counter"}, "type", "counter"},
+      {{"remove_by_value", "forget_the_removed", "workload set"}, "type", "set|sequence"},
       {{"stamp_by_clock"}, "type", "register"},
       {{"order_by_name"}, "type", "sequence"},
       {{"interest"}, "rumours", "!0s"},
@@ -189,7 +196,7 @@ Options options_of(const Cluster& cluster) {
 ProtocolSpec spec() {
   ProtocolSpec spec;
   spec.name = "gossip";
-  spec.about = "counters, sets and registers that merge, and who is down, without any agreement";
+  spec.about = "CRDT counters, sets and registers spread by gossip, with SWIM failure detection";
   spec.paper =
       "M. Shapiro and others: Conflict-free Replicated Data Types, 2011; A. Demers and others: "
       "Epidemic Algorithms for Replicated Database Maintenance, 1987; A. Das, I. Gupta, A. "

@@ -57,9 +57,9 @@ void IsolationProperties::on_committed(const Committed& fact, const sim::Node& n
     if (!has_snapshot && !is_serial) continue;
     const Stamp right = last_write(key, has_snapshot ? fact.began : fact.ended);
     expect(one_moment_is_seen_, version == right, [&, &key = key, version = version] {
-      return name(fact.transaction) + " has seen " + key + " as commit " +
-             (version == kUncommitted ? "of nobody" : std::to_string(version)) +
-             " left it, and not as commit " + std::to_string(right) + " did, the last before it " +
+      return name(fact.transaction) + " read " + key + " from commit " +
+             (version == kUncommitted ? "(none)" : std::to_string(version)) +
+             " instead of commit " + std::to_string(right) + ", the last before it " +
              (has_snapshot ? "began" : "committed");
     });
   }
@@ -68,8 +68,8 @@ void IsolationProperties::on_committed(const Committed& fact, const sim::Node& n
     if (has_snapshot) {
       const Stamp last = last_write(key, fact.ended);
       expect(no_update_is_lost_, last <= fact.began, [&] {
-        return name(fact.transaction) + " replaces what commit " + std::to_string(last) +
-               " has written to " + key + ", and has not seen it";
+        return name(fact.transaction) + " overwrites the write of commit " + std::to_string(last) +
+               " to " + key + " without having seen it";
       });
     }
     const std::vector<Version>& versions = store(node).versions().all().at(key);
@@ -79,8 +79,8 @@ void IsolationProperties::on_committed(const Committed& fact, const sim::Node& n
     const auto below = own + 1;
     const bool is_over_another = below != versions.rend() && below->committed == kUncommitted;
     expect(no_dirty_writes_, !is_over_another, [&] {
-      return name(fact.transaction) + " has written " + key + " over what " + name(below->writer) +
-             " wrote, which has not ended";
+      return name(fact.transaction) + " has written " + key + " over the write of " +
+             name(below->writer) + ", which has not ended";
     });
     writes_[key].push_back(fact.ended);
   }
@@ -102,7 +102,7 @@ void IsolationProperties::on_told(const Told& fact) {
 void IsolationProperties::on_recovered(const Recovered& fact) {
   expect(reported_outcome_is_stable_, fact.latest >= must_stay_, [&] {
     return "after the crash the last commit is " + std::to_string(fact.latest) +
-           ", and somebody was told of what commit " + std::to_string(must_stay_) + " had written";
+           ", but a client has seen the writes of commit " + std::to_string(must_stay_);
   });
   for (auto& [key, stamps] : writes_) {
     std::erase_if(stamps, [&](Stamp stamp) { return stamp > fact.latest; });
@@ -116,8 +116,9 @@ void IsolationProperties::on_recovered(const Recovered& fact) {
 void IsolationProperties::on_blocked(const Blocked& fact, const sim::Node& node) {
   ++blocked_;
   held(waited_for_a_lock_);
-  expect(no_deadlock_, !is_youngest_in_a_circle(store(node).waits(), fact.transaction),
-         [&] { return name(fact.transaction) + " waits for others that wait for it"; });
+  expect(no_deadlock_, !is_youngest_in_a_circle(store(node).waits(), fact.transaction), [&] {
+    return name(fact.transaction) + " is deadlocked: it waits for transactions that wait for it";
+  });
 }
 
 Stamp IsolationProperties::last_write(const std::string& key, Stamp moment) const {
@@ -135,7 +136,8 @@ void IsolationProperties::finish() {
     expect(silent_ones_are_ended_, now - transaction.heard < 2 * options_.silence_max,
            [&, &id = id] {
              return name(id) +
-                    " goes on, and its client has been silent for more than twice silence_max";
+                    " is still active, although its client has been silent for more than twice "
+                    "silence_max";
            });
   }
 }
@@ -144,8 +146,8 @@ std::vector<Finding> IsolationProperties::findings() const {
   static const std::map<Status, std::string> words = {
       {Status::done, "committed"},
       {Status::overdrawn, "aborted: an account would be overdrawn"},
-      {Status::deadlock, "aborted: waited in a circle"},
-      {Status::conflict, "aborted: somebody had committed first"},
+      {Status::deadlock, "aborted: deadlock victim"},
+      {Status::conflict, "aborted: another transaction committed first"},
       {Status::pivot, "aborted: would have made a pivot"},
       {Status::unknown, "aborted: the client was silent, or gave up"},
   };

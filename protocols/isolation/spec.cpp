@@ -16,43 +16,45 @@ namespace {
 const std::vector<Variant<Rules>>& variants() {
   static const std::vector<Variant<Rules>> rows = {
       {{"unlock_after_write",
-        "a lock for writing is given back with the write: two transactions write over each other, "
-        "and each wins somewhere"},
+        "a write lock is released right after the write: two transactions overwrite each other on "
+        "different keys (dirty write)"},
        &Rules::writes_stay_locked},
-      {{"wait_in_a_circle", "who waits for each other waits until one of them is given up"},
+      {{"wait_in_a_circle",
+        "deadlocks are not detected: the transactions wait until one of them times out"},
        &Rules::circles_are_broken},
       {{"snapshot_moves",
-        "a read sees what was committed last, and not when its transaction began: two reads are of "
-        "two moments"},
+        "a read sees the latest commit instead of the transaction's snapshot: two reads see "
+        "different states"},
        &Rules::snapshot_is_kept},
       {{"snapshot_of_the_client",
-        "a transaction sees what its client knew of: that is serializable, and old"},
+        "the snapshot is the last state that the client knew: serializable, but stale"},
        &Rules::snapshot_is_latest},
       {{"last_committer_wins",
-        "two may replace the same value: what the first has written is lost"},
+        "two concurrent transactions may overwrite the same version: the first update is lost"},
        &Rules::first_committer_wins},
       {{"forget_past_conflicts",
-        "only who commits now may be a pivot: one that has committed already is found out too "
-        "late"},
+        "only the committing transaction is checked for being a pivot: a pivot that has already "
+        "committed is missed"},
        &Rules::past_conflicts_count},
       {{"compare_beginnings",
-        "a transaction is validated against those that began after it: one that began earlier and "
-        "committed meanwhile is missed"},
+        "a transaction is validated only against those that began after it: one that began earlier "
+        "and committed meanwhile is missed"},
        &Rules::finish_counts},
       {{"validate_then_commit",
-        "others commit between a transaction's validation and its commit: it is valid no more"},
+        "validation and commit are not atomic: a commit between them invalidates the transaction"},
        &Rules::validation_is_commit},
-      {{"repeat_steps", "a copy of a write is one more write"}, &Rules::step_is_done_once},
+      {{"repeat_steps", "a duplicated write request is executed again"}, &Rules::step_is_done_once},
       {{"wait_for_the_silent",
-        "a transaction whose client is gone goes on for ever, and so do its locks"},
+        "a transaction whose client is gone never times out and keeps its locks"},
        &Rules::silence_ends},
       {{"forget_outcomes",
-        "who asks again how its transaction ended hears that it was aborted, though it committed"},
+        "a client that asks again for the outcome of a committed transaction is told that it "
+        "aborted"},
        &Rules::outcome_is_remembered},
-      {{"commit_without_sync", "a commit is told before it is on disk: a crash takes it back"},
+      {{"commit_without_sync", "a commit is acknowledged before it is synced: a crash undoes it"},
        &Rules::commit_is_synced},
       {{"reader_trusts_memory",
-        "who has only read does not wait for the disk: a crash takes back what it has seen"},
+        "a read-only transaction does not wait for the sync: a crash undoes data that it has read"},
        &Rules::reader_waits_for_disk},
   };
   return rows;
@@ -127,7 +129,8 @@ Options options_of(const Cluster& cluster) {
 ProtocolSpec spec() {
   ProtocolSpec spec;
   spec.name = "isolation";
-  spec.about = "one transactional store, and many ways to isolate its transactions";
+  spec.about =
+      "a single-node transactional store: isolation by locking, MVCC or optimistic validation";
   spec.paper =
       "K. Eswaran and others, 1976; H. Kung, J. Robinson, 1981; H. Berenson and others, 1995; M. "
       "Cahill, U. Roehm, A. Fekete, 2008";
@@ -135,20 +138,22 @@ ProtocolSpec spec() {
   spec.prerequisites = prerequisites();
   spec.settings = {
       {"isolation", names_of_isolations(), std::string(kDefaultIsolation.name),
-       "locks that are held for longer and longer; or nobody waits, and a transaction is validated "
-       "when it wants to commit"},
+       "concurrency control: locking, with locks held longer at stricter levels, or lock-free "
+       "execution with validation at commit"},
       {"lock_patience", "duration", "20ms",
-       "the store says after so long that a transaction still waits for a lock"},
+       "after this long the store replies that a transaction is still waiting for a lock"},
       {"silence_max", "timeout", "1s",
-       "a transaction whose client says nothing for so long is given up"},
+       "a transaction is aborted when its client has been silent for this long"},
       {"answer_timeout", "timeout", "100ms",
-       "a client asks again after so long; more than lock_patience, a round trip and a sync"},
+       "a client retries after this timeout; must exceed lock_patience plus a round trip and a "
+       "sync"},
   };
   spec.workloads = {"list-append", "rw-register", "bank"};
   spec.messages = {"Begin", "TransactionId", "Read", "Write", "Commit", "Answer", "Rollback"};
   spec.roles = std::vector<std::string>{};
   spec.object = [](const Settings&, std::size_t nodes) {
-    return nodes == 1 ? "" : "the store is one node, and there are " + std::to_string(nodes);
+    return nodes == 1 ? ""
+                      : "the store needs exactly one node, but there are " + std::to_string(nodes);
   };
   spec.boot = [](const Cluster& cluster, sim::NodeId) {
     return sim::runs<Store>(options_of(cluster));

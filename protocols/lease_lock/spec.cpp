@@ -14,16 +14,19 @@ namespace {
 const std::vector<Variant<Rules>>& variants() {
   static const std::vector<Variant<Rules>> rows = {
       {{"restart_forgets_leases",
-        "a restarted lock server grants locks at once: who had one still writes"},
+        "a restarted lock server grants locks immediately, while earlier holders are still "
+        "writing"},
        &Rules::restart_waits},
       {{"token_without_sync",
-        "a token is told before it is on disk: after a crash it is given to somebody else"},
+        "a fencing token is issued before it is synced: after a crash it is issued again to "
+        "another client"},
        &Rules::token_is_synced},
       {{"writes_without_fence",
-        "files ask for no token: a holder that was paused overwrites what its successor wrote"},
+        "files do not check fencing tokens: a paused lock holder overwrites its successor's write"},
        &Rules::writes_are_fenced},
       {{"fence_without_sync",
-        "the greatest token of a file is only in memory: after a crash a stale holder gets in"},
+        "a file's highest fencing token is kept only in memory: after a crash a stale holder can "
+        "write"},
        &Rules::fence_is_synced},
   };
   return rows;
@@ -75,12 +78,13 @@ void watch_states(sim::World& world, const StateCallback& report_state) {
 ProtocolSpec spec() {
   ProtocolSpec spec;
   spec.name = "lease_lock";
-  spec.about = "locks that end by themselves, and fencing tokens against holders that are late";
+  spec.about = "a lock service with leases, and fencing tokens to reject stale lock holders";
   spec.paper =
       "C. Gray, D. Cheriton: Leases: An Efficient Fault-Tolerant Mechanism for Distributed File "
       "Cache Consistency, 1989";
   spec.variants = rows_of(variants());
-  spec.settings = {{"lease", "duration", "1s", "after so long a lock is free again by itself"}};
+  spec.settings = {{"lease", "duration", "1s",
+                    "lease duration: a lock is released automatically after this long"}};
   spec.workloads = {"lock"};
   spec.roles.emplace();  // the protocol has no roles
   spec.messages = {"Acquire",  "Grant",   "Release",   "Released",

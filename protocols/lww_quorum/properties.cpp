@@ -139,7 +139,7 @@ void StoreProperties::on_numbered(const Numbered& fact, sim::Node& node) {
   Key& key = keys_[fact.key];
   const std::size_t place = place_of(key, fact.version.id);
   expect(value_was_written_, place != kNone, [&] {
-    return node.name() + " made a version of " + fact.key + " out of a write that nobody began";
+    return node.name() + " made a version of " + fact.key + " from a write that no client began";
   });
   if (place == kNone) return;
   Write& write = key.writes[place];
@@ -191,8 +191,9 @@ void StoreProperties::on_gained(const Gained& fact, sim::Node& replica) {
     return replica.name() + " has a version of " + fact.key + " that no coordinator made";
   });
   if (!was_written) return;
-  expect(keys_stay_with_theirs_, ring_.keeps(replica.id(), fact.key),
-         [&] { return replica.name() + " was given " + fact.key + ", of which it is no replica"; });
+  expect(keys_stay_with_theirs_, ring_.keeps(replica.id(), fact.key), [&] {
+    return replica.name() + " was given " + fact.key + ", of which it is not a replica";
+  });
   const Peer* peer = replica.program<Peer>();
   if (peer != nullptr && peer->store().at(fact.key).size() > 1) held(siblings_met_);
   // A deleted version must not be resurrected after its tombstone is purged. A new write that has
@@ -217,16 +218,16 @@ void StoreProperties::on_replaced(const Replaced& fact, sim::Node& replica) {
   const bool may = may_go(key, loser, by);
   if (precedence_.is_by_stamp()) {
     expect(newest_stamp_wins_, may, [&] {
-      return replica.name() + " gave up " + text(key, loser) + " for " + text(key, by) +
+      return replica.name() + " discarded " + text(key, loser) + " for " + text(key, by) +
              ", which has an older stamp";
     });
     expect(cause_does_not_win_, !follows(key, loser, by), [&] {
-      return replica.name() + " gave up " + text(key, loser) + " for " + text(key, by) +
+      return replica.name() + " discarded " + text(key, loser) + " for " + text(key, by) +
              ", which its client had seen when it wrote";
     });
   } else {
     expect(siblings_are_not_lost_, may, [&] {
-      return replica.name() + " gave up " + text(key, loser) + " for " + text(key, by) +
+      return replica.name() + " discarded " + text(key, loser) + " for " + text(key, by) +
              ", whose client had not seen it";
     });
   }

@@ -17,39 +17,41 @@ namespace {
 const std::vector<Variant<Rules>>& variants() {
   static const std::vector<Variant<Rules>> rows = {
       {{"per_server_vectors",
-        "a version has one vector with an entry for each server, and no dot of its own: of two "
-        "writes that did not see each other the second replaces the first (figure 44)"},
+        "versions have per-server version vectors without dots: the second of two concurrent "
+        "writes replaces the first (Raptis, Distributed Systems for Practitioners, figure 44)"},
        &Rules::dot_is_apart},
       {{"repair_overwrites",
-        "read repair stores what it brings without looking at what is there: a newer version that "
-        "came meanwhile is gone"},
+        "read repair overwrites without comparing versions: a newer version that arrived meanwhile "
+        "is lost"},
        &Rules::repair_merges},
       {{"acknowledge_at_once",
-        "a write is acknowledged when the coordinator has it, whatever W says"},
+        "a write is acknowledged as soon as the coordinator has it, regardless of W"},
        &Rules::acks_are_awaited},
       {{"keep_without_sync",
-        "a replica says that it has what is not on its disk: after a crash it has not"},
+        "a replica acknowledges a version before syncing it: a crash loses the version"},
        &Rules::keep_is_synced},
       {{"dot_without_sync",
-        "a coordinator tells others of a version before it is on its own disk: after a crash it "
-        "gives the dot to another write, which then passes for the first"},
+        "a coordinator sends a version before syncing it: after a crash it reuses the dot, and the "
+        "new write is mistaken for the old one"},
        &Rules::dot_is_synced},
       {{"buried_too_soon",
-        "tombstones are forgotten after the grace, whether or not every replica has them: what was "
-        "deleted comes back from one that was away"},
+        "tombstones are dropped after the grace period even if a replica lacks them: that replica "
+        "resurrects the deleted value"},
        &Rules::burial_asks_all},
-      {{"hints_never_delivered", "hints are taken and kept: who missed a write is never told"},
+      {{"hints_never_delivered",
+        "hints are stored but never handed off: a replica that missed a write does not receive it"},
        &Rules::hints_are_delivered},
       {{"first_child_only",
-        "anti-entropy goes down only into the first child of what differs: most differences stay"},
+        "anti-entropy descends only into the first child of a differing Merkle tree node: most "
+        "differences remain"},
        &Rules::all_children_differ},
       {{"stamp_ignores_read",
-        "a Lamport stamp is above those of the coordinator, not above those that the client read: "
-        "what the client wrote in answer is older than what it answers"},
+        "a Lamport timestamp ignores the versions that the client read: a write may be ordered "
+        "before a write that it depends on"},
        &Rules::stamp_follows_read},
       {{"too_few_is_failure",
-        "a client takes a write that reached fewer than W replicas for one that did not happen "
-        "(figure 61): it may well be read"},
+        "a client reports a write that reached fewer than W replicas as failed, although it may be "
+        "read (Raptis, Distributed Systems for Practitioners, figure 61)"},
        &Rules::too_few_is_doubt},
   };
   return rows;
@@ -68,23 +70,23 @@ constexpr std::array<std::string_view, 3> kReadRepairs{"none", "after", "before"
 std::vector<SettingSpec> settings() {
   return {
       {"order", "wall|lamport|siblings|clients", "wall",
-       "which version replaces which: the one with the later stamp, by wall clock or by Lamport "
-       "clock; or only those that its writer had seen, by dotted version vectors of the servers or "
-       "by an entry for each client"},
+       "conflict resolution: last writer wins, by wall clock or Lamport clock; or a write replaces "
+       "only the versions that it has seen, by dotted version vectors or per-client version "
+       "vectors"},
       {"n", "count", "3", "replicas of each key"},
       {"r", "count", "2", "replicas that must answer a read"},
       {"w", "count", "2", "replicas that must have a write before it is acknowledged"},
-      {"tokens", "count", "8", "places of each node on the ring"},
+      {"tokens", "count", "8", "virtual nodes per node on the hash ring"},
       {"read_repair", "none|after|before", "after",
-       "whether a read tells replicas that are behind, after it has answered or before"},
+       "whether a read repairs stale replicas, and whether before or after it replies"},
       {"answer_timeout", "timeout", "50ms",
-       "a replica that does not answer for so long is not waited for; more than a round trip and a "
-       "sync"},
-      {"handoff", "duration", "200ms", "how often hints are tried; 0s: none are taken"},
+       "timeout for a replica's reply; must exceed a round trip and a sync"},
+      {"handoff", "duration", "200ms",
+       "how often hinted handoff is attempted; 0s: no hints are stored"},
       {"anti_entropy", "duration", "500ms",
-       "how often a node compares with every other, at most; 0s: never"},
+       "minimum interval between a node's anti-entropy rounds with all its peers; 0s: never"},
       {"grace", "timeout", "10s",
-       "how long tombstones are kept, at least; longer than a message may be under way"},
+       "minimum time that tombstones are kept; must exceed the maximum message delay"},
   };
 }
 
@@ -185,7 +187,8 @@ Options options_of(const Cluster& cluster) {
 ProtocolSpec spec() {
   ProtocolSpec spec;
   spec.name = "lww_quorum";
-  spec.about = "a Dynamo-style store: any node takes any question, and asks N, R or W replicas";
+  spec.about =
+      "a Dynamo-style leaderless store with N, R and W quorums, read repair and hinted handoff";
   spec.paper = "G. DeCandia and others: Dynamo: Amazon's Highly Available Key-value Store, 2007";
   spec.variants = rows_of(variants());
   spec.prerequisites = prerequisites();
@@ -198,7 +201,7 @@ ProtocolSpec spec() {
                    "Kept", "Forget",   "AskHashes", "Hashes",   "SyncRanges", "RangesSynced"};
   spec.failpoints = {"write_unsynced"};
   spec.commands = {{"delete",
-                    "deletes a key, after what is there",
+                    "deletes a key, superseding its current versions",
                     "{operator: delete, key: x}",
                     {{"key"}, {"through", "node", false}},
                     true}};

@@ -60,7 +60,7 @@ void LogProperties::on_led(const Led& fact, const sim::Node& node) {
   expect(one_leader_an_epoch_, is_first, [&, first = place->second] {
     return node.name() + " leads " + text(fact.partition) + " in epoch " +
            std::to_string(fact.epoch) + ", in which " + world_.node(first).name() +
-           (first == node.id() ? " led it in its last life" : " led it");
+           (first == node.id() ? " led it in an earlier incarnation" : " led it");
   });
   const Partition& partition = partitions_[fact.partition];
   if (fact.epoch < partition.acknowledged_in) return;  // a stale leader that is already superseded
@@ -70,8 +70,8 @@ void LogProperties::on_led(const Led& fact, const sim::Node& node) {
                                           partition.acknowledged);
   expect(acknowledged_is_kept_, has_it, [&] {
     return node.name() + " leads " + text(fact.partition) + " with a log that ends at offset " +
-           std::to_string(fact.end) + (fact.end < end ? ", and lacks" : " and has not") +
-           " the record at " + std::to_string(end - 1) + ", which a producer was told is there";
+           std::to_string(fact.end) + (fact.end < end ? ", and lacks" : " and has replaced") +
+           " the record at " + std::to_string(end - 1) + ", which was acknowledged to a producer";
   });
 }
 
@@ -82,7 +82,7 @@ void LogProperties::on_committed(const Committed& fact, const sim::Node& node) {
   const bool is_same = last >= committed.size() || committed[last] == sim::hash_of(log.at(last));
   expect(committed_stays_, is_same, [&] {
     return "offset " + std::to_string(last) + " of " + text(fact.partition) +
-           " has another record at " + node.name() + " than when all in sync had it";
+           " has another record at " + node.name() + " than when all in-sync replicas had it";
   });
   for (Offset i = committed.size(); i <= last; ++i) committed.push_back(sim::hash_of(log.at(i)));
 }
@@ -97,7 +97,7 @@ void LogProperties::on_acknowledged(const Acknowledged& fact, const sim::Node& n
   expect(acknowledged_by_enough_, fact.in_sync >= options_.in_sync_least, [&] {
     return node.name() + " acknowledged offset " + std::to_string(fact.offset) + " of " +
            text(fact.partition) + " with " + std::to_string(fact.in_sync) + " in sync, and " +
-           std::to_string(options_.in_sync_least) + " are demanded";
+           std::to_string(options_.in_sync_least) + " are required";
   });
 }
 
@@ -113,7 +113,7 @@ void LogProperties::finish() {
   if (world_.now() - healed_at_ < kCatchUp) return;
   for (std::uint64_t i = 0; i < partitions_.size(); ++i) {
     expect(all_in_sync_, partitions_[i].was_healthy, [&] {
-      return "since the faults were mended the replicas of " + text(i) +
+      return "since the faults were healed the replicas of " + text(i) +
              " were never all in sync; now " + std::to_string(partitions_[i].in_sync) + " are";
     });
   }

@@ -15,45 +15,46 @@ namespace {
 const std::vector<Variant<Rules>>& variants() {
   static const std::vector<Variant<Rules>> rows = {
       {{"shrink_before_recorded",
-        "a leader does not wait for a follower that lags, though the controller still has it as in "
-        "sync, and may choose it: it lacks what was acknowledged"},
+        "a leader stops waiting for a lagging follower before the controller removes it from the "
+        "ISR: it may be elected without acknowledged records"},
        &Rules::shrink_is_recorded},
       {{"joiner_counts_late",
-        "a follower is let in, and what is acknowledged before the leader hears of that need not "
-        "be there"},
+        "a leader waits for a joining follower only after the controller confirms the join: the "
+        "follower may lack records acknowledged meanwhile"},
        &Rules::joiner_counts_at_once},
       {{"join_at_watermark",
-        "a follower joins with what is below its new leader's watermark, which may be behind that "
-        "of the last leader (KAFKA-7128)"},
+        "a follower joins the ISR on reaching the new leader's high watermark, which may be behind "
+        "the previous leader's (KAFKA-7128)"},
        &Rules::joiner_has_epoch},
       {{"former_life_joins",
-        "a broker is let in for what it had before it lost power (before KIP-903)"},
+        "a broker joins the ISR based on the log that it had before losing power (before KIP-903)"},
        &Rules::joiner_incarnation_is_known},
       {{"restart_stays_in_sync",
-        "who restarts still counts as in sync, and still leads: it may have lost what was never on "
-        "its disk"},
+        "a restarted broker stays in the ISR and remains leader: it may have lost unsynced "
+        "records"},
        &Rules::restart_leaves},
       {{"ignore_min_insync",
-        "a record is acknowledged however few are in sync (acks=all alone): the last one may lose "
-        "it"},
+        "a record is acknowledged however small the ISR is (acks=all alone): the last replica may "
+        "lose it"},
        &Rules::minimum_is_kept},
       {{"unclean_election",
-        "with nobody in sync anybody may lead (unclean.leader.election.enable=true): available, "
-        "and what was acknowledged is gone"},
+        "with an empty ISR any replica may lead (unclean.leader.election.enable=true): the "
+        "partition stays available but loses acknowledged records"},
        &Rules::in_sync_leads},
       {{"last_member_leads",
-        "with nobody in sync only the last leader may lead, though it lost its memory and others "
-        "have everything (before KIP-966)"},
+        "with an empty ISR only the last leader may lead, even if it lost unsynced records that "
+        "other replicas have (before KIP-966)"},
        &Rules::eligible_leads},
       {{"truncate_to_watermark",
-        "a follower drops what is above its watermark whenever there is a new leader: some of it "
-        "was acknowledged (before KIP-101)"},
+        "a follower truncates to its high watermark on every leader change: it may drop "
+        "acknowledged records (before KIP-101)"},
        &Rules::epoch_truncates},
       {{"poll_beyond_watermark",
-        "consumers see what only the leader has: it may be gone, and its offset given to another"},
+        "consumers read beyond the high watermark: such a record may be lost and its offset "
+        "reused"},
        &Rules::poll_ends_at_watermark},
       {{"retry_appends_twice",
-        "what a producer sends again is appended again (enable.idempotence=false)"},
+        "a record that a producer resends is appended again (enable.idempotence=false)"},
        &Rules::sequence_is_checked},
   };
   return rows;
@@ -107,24 +108,27 @@ void watch_states(sim::World& world, const StateCallback& report_state) {
 
 std::vector<SettingSpec> settings() {
   return {
-      {"partitions", "count", "3", "logs are kept apart in so many, each with a leader"},
-      {"replicas", "count", "3", "brokers that keep a partition (replication factor)"},
+      {"partitions", "count", "3", "number of partitions, each with its own log and leader"},
+      {"replicas", "count", "3", "brokers that store each partition (replication factor)"},
       {"min_insync", "count", "1",
-       "with fewer in sync nothing is acknowledged (min.insync.replicas)"},
+       "minimum number of in-sync replicas (ISR) needed to acknowledge a record "
+       "(min.insync.replicas)"},
       {"acks", "all|leader|none", "all",
-       "a producer is answered when all in sync have its record, or when the leader has, or never"},
+       "a record is acknowledged when all in-sync replicas have it, when the leader has it, or "
+       "never"},
       {"flush", "always|never", "never",
-       "brokers sync their logs before they tell of what is there "
-       "(log.flush.interval.messages=1), or leave that to the system, as Kafka does"},
-      {"heartbeat", "timeout", "50ms", "brokers tell the controller this often that they live"},
+       "brokers sync records before reporting them (log.flush.interval.messages=1), or leave "
+       "flushing to the operating system, as Kafka does"},
+      {"heartbeat", "timeout", "50ms", "interval between a broker's heartbeats to the controller"},
       {"session", "timeout", "400ms",
        "a broker that is silent for longer is fenced (broker.session.timeout.ms; Kafka: 9s)"},
       {"lag_max", "timeout", "500ms",
-       "who lags for longer is out of sync (replica.lag.time.max.ms; Kafka: 30s)"},
+       "a follower that lags for longer is removed from the ISR (replica.lag.time.max.ms; Kafka: "
+       "30s)"},
       {"fetch_wait", "timeout", "100ms",
-       "a leader with nothing new answers a follower after so long (replica.fetch.wait.max.ms; "
+       "a leader with no new records answers a fetch after this long (replica.fetch.wait.max.ms; "
        "Kafka: 500ms)"},
-      {"request_timeout", "timeout", "200ms", "a question without an answer is asked again"},
+      {"request_timeout", "timeout", "200ms", "a request is retried after this timeout"},
   };
 }
 
@@ -155,7 +159,7 @@ Options options_of(const Cluster& cluster) {
 ProtocolSpec spec() {
   ProtocolSpec spec;
   spec.name = "partitioned_log";
-  spec.about = "logs as Kafka keeps them: in-sync replicas, a high watermark, idempotent producers";
+  spec.about = "Kafka's replicated log: in-sync replicas, a high watermark, idempotent producers";
   spec.paper =
       "J. Kreps, N. Narkhede, J. Rao: Kafka: a Distributed Messaging System for Log Processing, "
       "2011";

@@ -149,8 +149,8 @@ void PaxosProperties::on_applied(const Applied& fact, sim::Node& node) {
     });
     if (decision.fingerprint == 0) decision.fingerprint = fingerprint;
     expect(states_agree_, decision.fingerprint == fingerprint, [&] {
-      return node.name() + " has applied other commands up to instance " + std::to_string(i) +
-             " than the first server that got there";
+      return node.name() + " has applied different commands up to instance " + std::to_string(i) +
+             " than the first server to reach that instance";
     });
   }
 }
@@ -172,7 +172,7 @@ void PaxosProperties::finish() {
     expect(all_learn_, applied >= chosen_when_healed_, [&] {
       return node.name() + " has applied the instances up to " + std::to_string(applied) +
              ", and those up to " + std::to_string(chosen_when_healed_) +
-             " were chosen before the faults were mended";
+             " were chosen before the faults were healed";
     });
   }
 }

@@ -14,50 +14,48 @@ namespace {
 const std::vector<Variant<Rules>>& variants() {
   static const std::vector<Variant<Rules>> rows = {
       {{"break_promises",
-        "an acceptor accepts whatever it is asked to: an old proposer still gets its value chosen "
-        "after a later one has had another"},
+        "an acceptor ignores its promises: an old proposer gets its value chosen after a different "
+        "value was chosen"},
        &Rules::promise_is_kept},
       {{"promise_without_sync",
-        "a promise is told before it is on disk: after a crash the acceptor does not keep it"},
+        "an acceptor sends a promise before syncing it: after a crash it breaks the promise"},
        &Rules::promise_is_synced},
       {{"vote_without_sync",
-        "an acceptor says that it has accepted what is not on its disk: after a crash nobody may "
-        "know what was chosen"},
+        "an acceptor acknowledges a proposal before syncing it: a crash may lose the chosen value"},
        &Rules::vote_is_synced},
       {{"shared_ballots",
-        "proposers count without their names: two of them use one ballot, and each gets promises "
-        "for it"},
+        "ballots do not include the proposer's ID: two proposers get promises for the same ballot"},
        &Rules::ballot_is_own},
       {{"own_value_first",
-        "a proposer proposes its own value, whatever has been accepted: two values are chosen"},
+        "a proposer proposes its own value and ignores accepted values: two values are chosen"},
        &Rules::accepted_is_taken},
       {{"any_accepted_value",
-        "a proposer takes the first accepted value that it hears of, not that of the highest "
-        "ballot: an older one replaces what was chosen"},
+        "a proposer adopts the first accepted value reported instead of the one with the highest "
+        "ballot: an older value replaces the chosen one"},
        &Rules::latest_is_taken},
       {{"quorums_miss_each_other",
-        "one promise too few is enough: a new proposer may hear nothing of what is chosen"},
+        "the phase 1 quorum is one too small: a new proposer may miss the chosen value"},
        &Rules::quorums_meet},
       {{"duel_without_pause",
-        "a proposer that was outranked tries again at once: two of them can go on for ever"},
+        "a preempted proposer retries without backoff: two proposers can duel forever (livelock)"},
        &Rules::loser_pauses},
       {{"gaps_stay_open",
-        "a new leader proposes nothing where nothing was accepted: all later commands wait for it"},
+        "a new leader does not fill gaps with no-ops: all later commands are blocked"},
        &Rules::gap_is_filled},
       {{"retry_applies_twice",
-        "a command that was chosen for two instances is applied for both: what came between them "
-        "is undone"},
+        "a command chosen for two instances is applied twice: it undoes the commands between them"},
        &Rules::retry_applies_once},
       {{"read_without_quorum",
-        "a leader answers reads from its own state without a lease, and asks nobody: one that was "
-        "replaced answers "
-        "with what has been overwritten"},
+        "a leader serves reads locally without a lease or a quorum: a deposed leader returns stale "
+        "values"},
        &Rules::read_needs_quorum},
       {{"promise_during_lease",
-        "servers help a new leader while the old one has their lease: it reads what is old"},
+        "servers promise to a new leader while the old leader's lease is valid: the old leader "
+        "returns stale values"},
        &Rules::lease_is_kept},
       {{"restart_forgets_lease",
-        "a server that restarts helps a new leader at once, although it has granted a lease"},
+        "a restarted server forgets the lease that it granted and promises to a new leader "
+        "immediately"},
        &Rules::lease_is_feared},
   };
   return rows;
@@ -87,7 +85,7 @@ std::string object(const Settings& given, std::size_t nodes) {
   const sim::Duration lease = settings.duration("lease", defaults.lease);
   const sim::Duration heartbeat = settings.duration("heartbeat", defaults.heartbeat);
   if (lease == sim::Duration::zero() || lease > 2 * heartbeat) return "";
-  return "lease is not longer than two heartbeats: it would be over before it is renewed";
+  return "lease must be longer than two heartbeats, or it expires before it is renewed";
 }
 
 // Returns the accepted ballots of the last instances for display, with applied instances marked as
@@ -138,7 +136,7 @@ Options options_of(const Cluster& cluster) {
 ProtocolSpec spec() {
   ProtocolSpec spec;
   spec.name = "paxos";
-  spec.about = "a replicated key-value store: each command is chosen by two quorums that meet";
+  spec.about = "Multi-Paxos: a replicated key-value store with one consensus instance per command";
   spec.paper = "L. Lamport: Paxos Made Simple, 2001";
   spec.variants = rows_of(variants());
   spec.prerequisites = {
@@ -147,18 +145,21 @@ ProtocolSpec spec() {
   };
   spec.settings = {
       {"proposers", "leader|anybody", "leader",
-       "who proposes: one distinguished server, or whoever a client turns to"},
+       "which server proposes: a distinguished leader, or any server that a client contacts"},
       {"accept_quorum", "majority|1|2|3|4|5|6|7|8|9", "majority",
-       "servers that must accept a value; so many must promise that the two meet"},
+       "size of the phase 2 (accept) quorum; the phase 1 quorum is sized to intersect it"},
       {"leader_timeout", "timeouts", "250ms..500ms",
-       "without a leader's word for so long, a server tries to lead; drawn anew for each"},
-      {"heartbeat", "timeout", "100ms", "a leader tells the others this often what is chosen"},
+       "a server tries to become leader after this long without hearing from one; randomized each "
+       "time"},
+      {"heartbeat", "timeout", "100ms",
+       "interval between the leader's heartbeats, which announce the chosen instances"},
       {"round_timeout", "timeout", "50ms",
-       "a question that no quorum answered for so long is asked again; more than a round trip and "
-       "a sync"},
+       "a request is retried if no quorum replies within this time; must exceed a round trip and a "
+       "sync"},
       {"pause", "durations", "0ms..50ms",
-       "with proposers: anybody, who was outranked tries again after so long"},
-      {"lease", "duration", "0ms", "for so long a leader answers reads by itself; 0ms: never"},
+       "with proposers: anybody, the backoff before a preempted proposer retries"},
+      {"lease", "duration", "0ms",
+       "duration of the lease under which the leader serves reads locally; 0ms: no lease"},
   };
   spec.workloads = {"register"};
   spec.messages = {"Prepare", "Promise", "Accept",  "Accepted",

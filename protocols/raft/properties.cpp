@@ -141,7 +141,8 @@ void RaftProperties::check_leases(const sim::Node& elected, Term term) {
     if (server->current_term() > term) continue;
     expect(*lease_excludes_others_, !server->reads_by_lease(), [&] {
       return elected.name() + " leads term " + number(term) + ", while " + node.name() +
-             ", leader of term " + number(server->current_term()) + ", still reads by its lease";
+             ", leader of term " + number(server->current_term()) +
+             ", still serves reads under its lease";
     });
   }
 }
@@ -184,7 +185,7 @@ void RaftProperties::on_appended(const Appended& fact, sim::Node& node) {
     LogIndex& last_index = leaderships_[server.current_term()].last_index;
     expect(leader_append_only_, fact.first == last_index + 1, [&] {
       return node.name() + ", leader of term " + number(server.current_term()) +
-             ", wrote at index " + number(fact.first) + " behind " + number(last_index);
+             ", wrote at index " + number(fact.first) + " after " + number(last_index);
     });
     last_index = fact.last;
   }
@@ -244,7 +245,7 @@ void RaftProperties::on_committed(const Committed& fact, sim::Node& node) {
   const std::uint64_t fingerprint = server.machine().fingerprint();
   expect(state_machine_safety_, fingerprint == shadow_[fact.through].fingerprint, [&] {
     return node.name() + " applied the entries up to index " + number(fact.through) +
-           " and is not in the state that they make";
+           " and is not in the state that they produce";
   });
 }
 
@@ -295,7 +296,7 @@ void RaftProperties::finish() {
     expect(all_catch_up_, server->commit_index() >= committed_when_healed_, [&] {
       return node.name() + " has applied entries up to index " + number(server->commit_index()) +
              ", and those up to index " + number(committed_when_healed_) +
-             " were committed before the faults were mended";
+             " were committed before the faults were healed";
     });
   }
 }

@@ -69,38 +69,38 @@ std::string operate(const Cluster& cluster, sim::Node& admin, const protocols::C
     const Function change = command.name == "add" ? Function::add : Function::remove;
     is_done = ask_leader(cluster, admin, ChangeMembers{change, server("server")});
   }
-  return is_done ? "" : "no leader did it: " + command.name;
+  return is_done ? "" : "no leader completed the command: " + command.name;
 }
 
 std::vector<SettingSpec> settings() {
   return {
       {"election_timeout", "timeouts", "150ms..300ms",
-       "without a leader's word for so long, a server starts an election; drawn anew for each"},
-      {"heartbeat", "timeout", "50ms", "an idle leader speaks this often"},
+       "a server starts an election after this long without hearing from a leader; randomized each "
+       "time"},
+      {"heartbeat", "timeout", "50ms", "interval between an idle leader's heartbeats"},
       {"rpc_timeout", "timeout", "50ms",
-       "a server asks again when it had no answer for so long; more than a round trip and a sync"},
-      {"batch_max", "count", "64", "log entries in one message"},
+       "a request is retried after this timeout; must exceed a round trip and a sync"},
+      {"batch_max", "count", "64", "maximum log entries per message"},
       {"pipeline", "count", "1",
-       "so many messages with entries may be under way to a follower that keeps up"},
+       "maximum AppendEntries messages in flight to an up-to-date follower (pipelining)"},
       {"snapshot_every", "count", "1000000000",
-       "a server takes a snapshot when it has applied so many entries since the last one, and "
-       "forgets those before that; by default never"},
-      {"piece_max", "count", "65536", "bytes of a snapshot in one message"},
+       "a server takes a snapshot after applying this many entries since the last one, and "
+       "discards the entries before that one; by default never"},
+      {"piece_max", "count", "65536", "maximum snapshot bytes per message"},
       {"members", "count", "1000",
-       "so many of the nodes, the first ones, vote at first; the others learn the log, and can be "
-       "added"},
+       "number of nodes (the first ones) that are initially voters; the rest are learners and can "
+       "be added"},
       {"replacement", "joint|one_by_one", "joint",
-       "the operator's replace is one change by joint consensus, or adds a member and removes one"},
+       "the replace command uses joint consensus, or adds one member and then removes one"},
       {"pre_vote", "off|on", "off",
-       "a server stands for election only when a majority says that it hears no leader"},
+       "PreVote: a server starts an election only if a majority has not heard from a leader"},
       {"check_quorum", "off|on", "off",
-       "a leader steps down when no majority has answered it for an election timeout"},
+       "CheckQuorum: a leader steps down if no majority replies within an election timeout"},
       {"follower_reads", "off|on", "off",
-       "followers answer reads, when the leader has told them how far they must have come"},
+       "followers serve reads after getting a read index from the leader"},
       {"leases", "off|on", "off",
-       "a leader answers reads without asking anybody while no other can have been elected"},
-      {"drift_max", "count", "1000",
-       "with leases: clocks run wrong by no more than so many parts per million"},
+       "a leader serves reads locally while its lease guarantees that no other leader exists"},
+      {"drift_max", "count", "1000", "with leases: maximum clock drift in parts per million"},
   };
 }
 
@@ -121,19 +121,19 @@ LeaderCondition leader_condition(const Settings& given) {
 
 std::vector<CommandSpec> commands() {
   return {{"transfer",
-           "the leader hands over to another server",
+           "transfers leadership to another server",
            "{operator: transfer, to: n2}",
            {{"to", "node"}}},
           {"add",
-           "a server that has learned the log becomes a member",
+           "promotes a learner to a voting member",
            "{operator: add, server: n4}",
            {{"server", "node"}}},
           {"remove",
-           "a member becomes one that only learns",
+           "demotes a voting member to a learner",
            "{operator: remove, server: n1}",
            {{"server", "node"}}},
           {"replace",
-           "a server that has learned the log takes the place of a member",
+           "replaces a voting member with a learner",
            "{operator: replace, server: n1, by: n4}",
            {{"server", "node"}, {"by", "node"}}}};
 }
@@ -208,7 +208,8 @@ Options options_of(const Cluster& cluster) {
 ProtocolSpec spec() {
   ProtocolSpec spec;
   spec.name = "raft";
-  spec.about = "a replicated key-value store: one leader, a log on every server";
+  spec.about =
+      "Raft: a replicated key-value store with an elected leader and a log on every server";
   spec.paper = "D. Ongaro, J. Ousterhout: In Search of an Understandable Consensus Algorithm, 2014";
   spec.variants = rows_of(variants());
   spec.prerequisites = prerequisites();

@@ -47,8 +47,8 @@ void ReplicationProperties::on_led(const Led& fact, const sim::Node& node) {
   expect(acknowledged_is_kept_, position == last && fingerprint == acknowledged_[last], [&] {
     return node.name() + " leads view " + std::to_string(fact.standing.view) + " with " +
            std::to_string(fact.standing.position) + " updates, and lacks " +
-           (position < last ? "number " : "what was number ") + std::to_string(last) +
-           ", which a client was told is done";
+           (position < last ? "number " : "the original update number ") + std::to_string(last) +
+           ", which was acknowledged to a client";
   });
 }
 
@@ -59,7 +59,7 @@ void ReplicationProperties::on_answered(const Answered& fact, const sim::Node& n
   if (known == 0) known = fact.fingerprint;
   expect(one_history_, known == fact.fingerprint, [&] {
     return node.name() + " acknowledges update " + std::to_string(fact.position) +
-           ", and another command was acknowledged as that";
+           ", but a different command was acknowledged at that position";
   });
 }
 
@@ -68,7 +68,7 @@ void ReplicationProperties::on_followed(const Followed& fact, const sim::Node& n
   const bool is_exact = link != written_.end() && link->second.position == fact.position;
   expect(copies_are_exact_, is_exact, [&] {
     return node.name() + " has " + std::to_string(fact.position) +
-           " updates, and no leader ever had the same ones";
+           " updates, a sequence that no leader ever had";
   });
 }
 
@@ -81,7 +81,7 @@ void ReplicationProperties::before_healing() {
 void ReplicationProperties::finish() {
   if (world_.now() - healed_at_ < kCatchUp) return;
   expect(all_join_view_, was_healthy_, [&] {
-    return "since the faults were mended no view had all " + std::to_string(servers_) +
+    return "since the faults were healed no view had all " + std::to_string(servers_) +
            " servers; now there are " + std::to_string(members_);
   });
 }

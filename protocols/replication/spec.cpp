@@ -14,33 +14,34 @@ namespace {
 const std::vector<Variant<Rules>>& variants() {
   static const std::vector<Variant<Rules>> rows = {
       {{"update_without_sync",
-        "a server says that it has what is not on its disk: after a crash nobody may have it"},
+        "a server acknowledges an update before syncing it: a crash may lose the update"},
        &Rules::update_is_synced},
       {{"retry_applies_twice",
-        "a command that its client sends again is applied again: what came in between is undone"},
+        "a retried command is applied twice: it undoes the commands in between"},
        &Rules::retry_applies_once},
       {{"obey_old_leader",
-        "backups go on helping a leader that was replaced: what it acknowledges is lost"},
+        "backups keep accepting updates from a deposed leader: the updates that it acknowledges "
+        "are lost"},
        &Rules::old_view_is_refused},
       {{"restart_in_old_view",
-        "who restarts goes on in the view that it was in, and has forgotten what it told the "
-        "others in it"},
+        "a restarted server stays in its old view, although it has forgotten what it sent in that "
+        "view"},
        &Rules::new_incarnation_needs_view},
       {{"skip_the_silent",
-        "a leader does not wait for a backup that keeps silent, though it is still in the view and "
-        "can lead the next: it lacks what was acknowledged"},
+        "a leader stops waiting for an unresponsive backup that is still in the view: that backup "
+        "may lead the next view without acknowledged updates"},
        &Rules::removal_comes_first},
       {{"joiner_counts_late",
-        "a leader asks to let a server in, and answers clients without it until it hears that it "
-        "is in: it may lead by then"},
+        "a leader waits for a joining server only after the view service confirms the join: that "
+        "server may already lead, without acknowledged updates"},
        &Rules::joiner_counts_at_once},
       {{"outsider_leads",
-        "any server may lead the next view, also one that was not in the last and lacks what was "
-        "done there"},
+        "any server may lead the next view, even one that was not in the previous view and lacks "
+        "its updates"},
        &Rules::member_leads},
       {{"first_in_line_leads",
-        "the first backup leads, not the most advanced: with one acknowledgment that is the one "
-        "that lacks it"},
+        "the first backup becomes leader instead of the most up-to-date one: with one "
+        "acknowledgment it may lack the update"},
        &Rules::most_advanced_leads},
   };
   return rows;
@@ -50,7 +51,7 @@ std::string object(const Settings& given, std::size_t) {
   const SettingsReader settings(given);
   const bool is_chain = settings.word("shape", "star") == "chain";
   if (is_chain && settings.word("acknowledged_by", "all") != "all") {
-    return "acknowledged_by is for a star: a chain answers when its tail has the command";
+    return "acknowledged_by needs shape: star; a chain replies when its tail has the command";
   }
   if (!is_chain && settings.word("reads", "in_order") == "tail") {
     return "reads: tail needs shape: chain";
@@ -59,7 +60,8 @@ std::string object(const Settings& given, std::size_t) {
   const bool is_patient = settings.duration("patience", defaults.failure_timeout) >
                           2 * settings.duration("round_timeout", defaults.round_timeout);
   return is_patient ? ""
-                    : "patience is not longer than two round_timeouts: one lost message ends it";
+                    : "patience must be longer than two round_timeouts, or one lost message causes "
+                      "a failover";
 }
 
 std::string operate(const Cluster& cluster, sim::Node& admin, const protocols::Command& command) {
@@ -117,30 +119,32 @@ Options options_of(const Cluster& cluster) {
 ProtocolSpec spec() {
   ProtocolSpec spec;
   spec.name = "replication";
-  spec.about = "one leader and its backups, or a chain: acknowledged by all, by one or by none";
+  spec.about = "primary-backup or chain replication: synchronous, semi-synchronous or asynchronous";
   spec.paper =
       "N. Budhiraja, K. Marzullo, F. Schneider, S. Toueg: The Primary-Backup Approach, 1993; R. "
       "van Renesse, F. Schneider: Chain Replication, 2004";
   spec.variants = rows_of(variants());
   spec.settings = {
       {"shape", "star|chain", "star",
-       "the leader tells all backups, or each server tells the next"},
+       "the leader sends updates to all backups (primary-backup), or each server forwards them to "
+       "the next (chain replication)"},
       {"acknowledged_by", "all|one|none", "all",
-       "the backups that must have a command before its client is answered"},
+       "the backups that must have a command before the client gets a reply"},
       {"reads", "in_order|tail|anybody", "in_order",
-       "a read takes its place among the updates; or the tail of a chain, or whoever is asked, "
-       "answers from what it has"},
+       "reads are ordered with the updates, or served from the local state of the chain's tail or "
+       "of any server"},
       {"failover", "automatic|manual", "automatic",
-       "a silent leader is replaced, or waits for an operator to promote another"},
-      {"heartbeat", "timeout", "50ms", "servers tell the view service this often that they live"},
+       "failover is automatic, or waits for an operator to promote a server"},
+      {"heartbeat", "timeout", "50ms",
+       "interval between a server's heartbeats to the view service"},
       {"round_timeout", "timeout", "100ms",
-       "a backup that did not answer for so long is told again; more than a round trip and a sync, "
-       "in a chain for each server"},
-      {"patience", "timeout", "400ms", "who was silent for so long is replaced"},
+       "an update is resent to a backup after this timeout; must exceed a round trip and a sync "
+       "(in a chain, per server)"},
+      {"patience", "timeout", "400ms", "a server that is silent for this long is replaced"},
   };
   spec.workloads = {"register"};
   spec.commands = {{"promote",
-                    "lets that server lead, and replaces the leader there is",
+                    "makes the given server the leader in place of the current one",
                     "{operator: promote, server: n2}",
                     {{"server", "node"}}}};
   spec.messages = {"Command", "ClientReply", "Copy",    "Update",   "Held", "Alive",

@@ -43,8 +43,9 @@ void TimestampProperties::on_decided(const Decided& fact) {
   told_ = std::max(told_, fact.outcome.stamp);
   if (options_.uncertainty == sim::Duration::zero()) return;
   expect(stamps_follow_the_time_, fact.outcome.stamp > before, [&] {
-    return name(fact.transaction) + " has a stamp " + std::to_string(before - fact.outcome.stamp) +
-           " ns below that of one which was over before it asked to commit";
+    return name(fact.transaction) + " has a timestamp " +
+           std::to_string(before - fact.outcome.stamp) +
+           " ns below that of a transaction that finished before it asked to commit";
   });
 }
 
@@ -63,7 +64,7 @@ void TimestampProperties::on_concluded(const Concluded& fact, const sim::Node& n
     const Stamp moment = read_below_[key];
     expect(reads_bind_, fact.outcome.stamp > moment, [&] {
       return name(fact.transaction) + " commits a change of " + key + " at " +
-             std::to_string(fact.outcome.stamp) + " ns, and somebody has read it without at " +
+             std::to_string(fact.outcome.stamp) + " ns, but a read missed it at " +
              std::to_string(moment) + " ns";
     });
   }

@@ -15,20 +15,22 @@ namespace {
 const std::vector<Variant<Rules>>& variants() {
   static const std::vector<Variant<Rules>> rows = {
       {{"answer_at_once",
-        "a commit is told before its stamp is past: who begins later, by a slower clock, comes "
-        "before it"},
+        "commit wait is skipped: a later transaction on a slower clock gets an earlier timestamp"},
        &Rules::uncertainty_is_waited_out},
       {{"read_past_the_prepared",
-        "a reader does not wait for what may still commit below its moment: it sees one part of it "
-        "and not the other"},
+        "a read does not wait for prepared transactions that may commit below its timestamp: it "
+        "sees only part of one"},
        &Rules::reader_waits_for_prepared},
       {{"commit_below_reads",
-        "a commit gets a stamp below a moment that somebody has read: the reader has missed it"},
+        "a commit gets a timestamp below that of an earlier read: the read has missed it"},
        &Rules::reads_bind},
-      {{"crash_forgets_reads", "the same, where a crash lies between the two"},
+      {{"crash_forgets_reads",
+        "a shard forgets its read timestamps in a crash: a commit gets a timestamp below that of "
+        "an earlier read"},
        &Rules::reads_bind_over_crashes},
       {{"commit_unseen",
-        "a transaction commits though what it has read was replaced: the other change is lost"},
+        "a transaction commits although a value that it read was overwritten: the other update is "
+        "lost"},
        &Rules::versions_are_compared},
   };
   return rows;
@@ -64,7 +66,8 @@ Options options_of(const Cluster& cluster) {
 ProtocolSpec spec() {
   ProtocolSpec spec;
   spec.name = "timestamps";
-  spec.about = "a transactional store over many nodes, in the order of their clocks";
+  spec.about =
+      "Spanner: a sharded MVCC store, with transactions ordered by TrueTime or hybrid clocks";
   spec.paper =
       "J. Corbett and others: Spanner: Google's Globally-Distributed Database, 2012; hybrid "
       "clocks: "
@@ -75,12 +78,12 @@ ProtocolSpec spec() {
   };
   spec.settings = {
       {"uncertainty", "duration", "7ms",
-       "every wall clock is so near to the true time, and commits wait it out; 0ms: hybrid clocks, "
-       "and nobody waits"},
+       "TrueTime's bound on clock error, which commits wait out; 0ms: hybrid logical clocks, "
+       "without commit wait"},
       {"answer_timeout", "timeout", "50ms",
-       "whoever does not answer for so long is silent; more than a round trip and a sync"},
+       "timeout for a reply; must exceed a round trip and a sync"},
       {"inquiry_interval", "timeout", "100ms",
-       "a participant that hears nothing of a transaction for so long asks what became of it"},
+       "a participant asks for a transaction's outcome after this long without a message about it"},
   };
   spec.workloads = {"list-append", "rw-register", "bank"};
   spec.messages = {"Read", "ReadAt",  "Seen",   "Commit", "Known",

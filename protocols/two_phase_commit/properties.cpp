@@ -72,7 +72,7 @@ void CommitProperties::watch_commitment() {
     expect(damage_is_the_operators_, transactions_[fact.transaction].forced.contains(node.id()),
            [&] {
              return node.name() + " has ended " + name(fact.transaction) +
-                    " otherwise than its coordinator, and no operator told it to";
+                    " differently from its coordinator, without an operator command";
            });
   });
 }
@@ -119,7 +119,8 @@ void CommitProperties::on_decided(const Decided& fact, const sim::Node& node) {
     const bool all_said_yes =
         !fact.participants.empty() && fact.yes.size() == fact.participants.size();
     expect(all_yes_commits_, !all_said_yes, [&] {
-      return node.name() + " aborts " + name(fact.transaction) + ", and every participant said yes";
+      return node.name() + " aborts " + name(fact.transaction) +
+             ", although every participant voted yes";
     });
     if (std::any_of(its.votes.begin(), its.votes.end(), [](const auto& v) { return !v.second; })) {
       held(aborted_by_a_no_);
@@ -129,7 +130,7 @@ void CommitProperties::on_decided(const Decided& fact, const sim::Node& node) {
   for (const sim::NodeId participant : fact.participants) {
     const auto vote = its.votes.find(participant);
     expect(commit_needs_every_yes_, vote != its.votes.end() && vote->second, [&] {
-      return node.name() + " commits " + name(fact.transaction) + " without a yes of " +
+      return node.name() + " commits " + name(fact.transaction) + " without a yes vote from " +
              world_.node(participant).name();
     });
   }
@@ -275,12 +276,13 @@ void CommitProperties::look_at_sites() {
     for (const TransactionId& transaction : committed_when_healed_) {
       if (transaction.coordinator != node.id()) continue;
       expect(commits_are_forgotten_, !site->is_announcing(transaction), [&, id = transaction] {
-        return node.name() + " still tells that " + name(id) + " is committed";
+        return node.name() + " is still announcing that " + name(id) + " is committed";
       });
     }
     if (!options_.rules.space_is_reserved) continue;
     expect(places_are_given_back_, site->has_its_places(), [&] {
-      return node.name() + " has other places set aside in its log than it has promised to need";
+      return node.name() +
+             " has reserved a different amount of log space than its pending records need";
     });
   }
 }
@@ -309,7 +311,7 @@ void CommitProperties::look_for_lasting_circles() {
   }
   for (const auto& [waiter, holder] : edges) {
     expect(no_circle_lasts_, !is_youngest_in_a_circle(edges, waiter), [&, who = waiter] {
-      return name(who) + " waits for itself: a deadlock that nobody breaks";
+      return name(who) + " waits for itself: a deadlock that is never resolved";
     });
   }
   held(no_circle_lasts_);

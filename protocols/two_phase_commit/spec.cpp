@@ -17,69 +17,66 @@ namespace {
 const std::vector<Variant<Rules>>& variants() {
   static const std::vector<Variant<Rules>> rows = {
       {{"execute_twice",
-        "a copy of a transaction that arrives late is executed like another one: its money moves "
-        "twice"},
+        "a delayed duplicate of a transaction is executed as a new one: its money moves twice"},
        &Rules::executes_once},
       {{"silence_is_yes",
-        "a participant that does not answer in time is taken to agree: it may have nothing to "
+        "the coordinator counts a timeout as a yes vote: the participant may have nothing to "
         "commit"},
        &Rules::silence_is_no},
       {{"decision_without_sync",
-        "a commit is told before its record is durable: after a crash the coordinator presumes "
-        "that it was aborted, and tells others so"},
+        "a commit is announced before its record is durable: after a crash the coordinator "
+        "presumes abort and tells other participants so"},
        &Rules::decision_is_synced},
       {{"forget_at_once",
-        "a coordinator tells a commit once and forgets it: who missed it asks, and hears that it "
-        "was aborted"},
+        "the coordinator sends a commit once and forgets it: a participant that missed it is later "
+        "told to abort"},
        &Rules::remembers_until_done},
       {{"remember_for_ever",
-        "a coordinator remembers a commit though every writer has it: one day neither memory nor "
-        "log has a place left"},
+        "the coordinator remembers a commit after every writer has acknowledged it: its memory and "
+        "log eventually fill up"},
        &Rules::forgets_when_done},
       {{"presume_commit",
-        "what a coordinator does not know counts as committed, though nothing is written down of "
-        "what was aborted"},
+        "the coordinator presumes that unknown transactions committed, although it does not log "
+        "aborts"},
        &Rules::unknown_was_aborted},
       {{"keep_places",
-        "what is set aside in the log for a decision to commit stays so when it is to abort: the "
-        "disk is full of nothing"},
+        "log space reserved for a commit decision is not released on abort: reservations fill the "
+        "disk"},
        &Rules::places_are_returned},
       {{"read_without_lock",
         "reads take no locks: a transaction sees one account before a transfer and the other after "
-        "it"},
+        "it (read skew)"},
        &Rules::reads_are_locked},
       {{"vote_for_an_echo",
-        "a participant votes for whatever it has of a transaction, though it be the echo of work "
-        "that a crash has lost"},
+        "a participant votes yes on any state that it has for a transaction, even state rebuilt "
+        "from a duplicate message after a crash lost the original"},
        &Rules::branch_is_numbered},
       {{"vote_without_sync",
-        "a yes is told before its record is durable: after a crash the participant knows nothing "
-        "of what it promised"},
+        "a yes vote is sent before its record is durable: after a crash the participant forgets "
+        "that it prepared"},
        &Rules::vote_is_synced},
       {{"done_without_sync",
         "a commit is acknowledged before its record is durable: after a crash the participant asks "
-        "a coordinator that has forgotten"},
+        "a coordinator that has forgotten the transaction"},
        &Rules::commit_is_synced},
       {{"unlock_at_vote",
-        "locks for writing are released with the vote: others read what is not committed yet, and "
-        "replace it"},
+        "write locks are released at the vote: other transactions read and overwrite uncommitted "
+        "data"},
        &Rules::in_doubt_keeps_locks},
       {{"unlock_at_restart",
-        "a restarted participant does not lock again what it is in doubt about"},
+        "a restarted participant does not reacquire the locks of its in-doubt transactions"},
        &Rules::restart_keeps_locks},
       {{"disk_full_at_commit",
-        "a yes does not set the outcome's place on the disk aside: the participant cannot commit "
-        "what it promised"},
+        "a yes vote reserves no disk space for the outcome record: a prepared participant may be "
+        "unable to commit"},
        &Rules::space_is_reserved},
-      {{"abort_alone_in_doubt",
-        "a participant that has voted yes and hears nothing aborts by itself"},
+      {{"abort_alone_in_doubt", "a participant that voted yes aborts unilaterally after a timeout"},
        &Rules::yes_is_kept},
       {{"take_over_by_guess",
-        "participants in doubt that reach each other and not the coordinator abort, when none of "
-        "them has heard the outcome: one that is away may have"},
+        "in-doubt participants abort when the coordinator is unreachable and no reachable peer "
+        "knows the outcome: an unreachable peer may have committed"},
        &Rules::peers_must_know},
-      {{"wait_for_ever", "nobody looks for circles of waiting transactions"},
-       &Rules::deadlocks_are_broken},
+      {{"wait_for_ever", "deadlocks are never detected"}, &Rules::deadlocks_are_broken},
   };
   return rows;
 }
@@ -87,22 +84,21 @@ const std::vector<Variant<Rules>>& variants() {
 std::vector<SettingSpec> settings() {
   return {
       {"roles", "all|apart", "all",
-       "every node coordinates and keeps keys; or the first one coordinates, and the others keep "
-       "them"},
+       "every node coordinates and stores keys, or the first node coordinates and the others store "
+       "keys"},
       {"deadlocks", "detection|wound_wait|ordered", "detection",
-       "circles are found in the wait-for graph, and their youngest given up; or an older "
-       "transaction has a younger one given up instead of waiting; or locks are taken in the order "
-       "of keys"},
+       "deadlock handling: detect cycles in the wait-for graph and abort the youngest transaction; "
+       "wound-wait; or acquire locks in key order"},
       {"asks", "everybody|coordinator", "everybody",
-       "whom a participant in doubt asks while the coordinator is silent"},
+       "the nodes that an in-doubt participant asks for the outcome while the coordinator is "
+       "unresponsive"},
       {"answer_timeout", "timeout", "100ms",
-       "whoever does not answer for so long is silent; more than lock_patience, a round trip and a "
-       "sync"},
+       "timeout for a reply; must exceed lock_patience plus a round trip and a sync"},
       {"lock_patience", "duration", "20ms",
-       "a participant says after so long that a transaction still waits for a lock"},
-      {"deadlock_interval", "timeout", "50ms", "how often a participant looks for circles"},
+       "after this long a participant replies that a transaction is still waiting for a lock"},
+      {"deadlock_interval", "timeout", "50ms", "how often a participant runs deadlock detection"},
       {"inquiry_interval", "timeout", "200ms",
-       "a participant that hears nothing of a transaction for so long asks what became of it"},
+       "a participant asks for a transaction's outcome after this long without a message about it"},
       {"log_max", "count", "1000000000", "records that fit on a node's disk"},
   };
 }
@@ -193,7 +189,8 @@ Options options_of(const Cluster& cluster) {
 ProtocolSpec spec() {
   ProtocolSpec spec;
   spec.name = "two_phase_commit";
-  spec.about = "a transactional key-value store over many nodes: all commit, or none does";
+  spec.about =
+      "a sharded transactional key-value store with two-phase commit and two-phase locking";
   spec.paper =
       "J. Gray: Notes on Data Base Operating Systems, 1978; presumed abort: C. Mohan, "
       "B. Lindsay, R. Obermarck, 1986";
@@ -206,7 +203,8 @@ ProtocolSpec spec() {
   spec.settings = settings();
   spec.workloads = {"bank", "list-append", "rw-register"};
   spec.commands = {{"decide",
-                    "ends whatever is in doubt at a node, without its coordinator",
+                    "forces an outcome on a node's in-doubt transactions without the coordinator "
+                    "(a heuristic decision)",
                     "{operator: decide, at: n2, outcome: abort}",
                     {{"at", "node"}, {"outcome", "commit|abort"}}}};
   spec.messages = {"Begin",    "TransactionId", "Execute", "Executed", "Work",   "Worked",
@@ -227,7 +225,7 @@ ProtocolSpec spec() {
   spec.object = [](const Settings& settings, std::size_t nodes) -> std::string {
     const bool are_apart = SettingsReader(settings).word("roles", "all") == "apart";
     return are_apart && nodes < 2
-               ? "roles apart need a node that coordinates and one that keeps keys"
+               ? "roles: apart needs at least two nodes, a coordinator and a participant"
                : "";
   };
   spec.operate = operate;

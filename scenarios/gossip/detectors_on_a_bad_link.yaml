@@ -2,8 +2,8 @@
 sim: 1
 scenario: detectors_on_a_bad_link
 about: >-
-  Run this scenario with each value of `detector`, and compare the report section "Who was taken for
-  what". See Raptis, Distributed Systems for Practitioners, on heartbeat and accrual failure
+  Run this scenario with each value of `detector`, and compare the report section "Failure detector
+  accuracy". See Raptis, Distributed Systems for Practitioners, on heartbeat and accrual failure
   detectors.
 nodes: {count: 5, run: gossip, settings: {detector: phi, phi: 3}}
 clients: {count: 0}

@@ -2,14 +2,13 @@
 sim: 1
 scenario: upgrade_changes_the_heartbeat
 about: >-
-  Each version works on its own. Rolling out `patient` first and then `quiet` is safe. See Raptis,
+  Each version works on its own. Raising `suspicion` in an earlier upgrade is safe. See Raptis,
   Distributed Systems for Practitioners, section on compatibility patterns.
 nodes:
   count: 3
   run: gossip
   settings: {detector: timeout, period: 1s, suspicion: 3s}
   versions:
-    patient: {settings: {suspicion: 15s}}
     quiet: {settings: {period: 5s, suspicion: 15s}}
 clients: {count: 0}
 time: {run: 60s, recover: 0s}

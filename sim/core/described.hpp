@@ -81,8 +81,8 @@ struct IsDuration<std::chrono::duration<R, P>> : std::true_type {};
 template <class T>
 constexpr bool require_described() {
   static_assert(Described<T>,
-                "messages and notes are described structs: write BOOST_DESCRIBE_STRUCT(Name, (), "
-                "(its, fields)) behind this one");
+                "messages and notes must be described structs: write BOOST_DESCRIBE_STRUCT(Name, "
+                "(), (its, fields)) after the struct");
   return Described<T>;
 }
 

@@ -17,13 +17,13 @@ const char* failure_kind_text(FailureKind kind) {
     case FailureKind::exception:
       return "uncaught exception";
     case FailureKind::script:
-      return "the script went otherwise";
+      return "the script failed";
     case FailureKind::signal:
       return "killed by a signal";
     case FailureKind::exit:
       return "exit called";
     case FailureKind::program:
-      return "a node's program went wrong";
+      return "a node's program failed";
   }
   return "?";
 }

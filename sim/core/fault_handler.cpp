@@ -82,10 +82,10 @@ void on_fault(int signal, siginfo_t* info, void* context) {
 
 [[noreturn]] void on_terminate() {
   if (current_kernel != nullptr && current_kernel->running_fiber() != nullptr) {
-    end(FailureKind::exception,
-        current_kernel->is_ending()
-            ? "a destructor that waited when its life ended, or another throw out of noexcept"
-            : "a throw out of a destructor or another noexcept function");
+    end(FailureKind::exception, current_kernel->is_ending()
+                                    ? "a destructor that waited when its incarnation ended, or "
+                                      "another throw out of noexcept"
+                                    : "a throw out of a destructor or another noexcept function");
   }
   if (terminate_before != nullptr) terminate_before();
   std::abort();

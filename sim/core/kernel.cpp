@@ -247,7 +247,7 @@ void Kernel::in_hub(Task action) {
     taken_at_instant_ = 0;
   } else if (++taken_at_instant_ > limits_.events_per_instant_max) {
     failure_ = endless(FailureKind::livelock, std::to_string(limits_.events_per_instant_max) +
-                                                  " events without time going on");
+                                                  " events without time advancing");
   }
   if (++taken_ > limits_.events_max) {
     failure_ = endless(FailureKind::never_ends,
@@ -338,7 +338,7 @@ Failure Kernel::endless(FailureKind kind, std::string message) const {
 void Kernel::fail_with(std::exception_ptr failure, const Fiber* fiber) {
   if (failure_) return;
   FailureKind kind = FailureKind::exception;
-  std::string message = "an exception that is no std::exception";
+  std::string message = "an exception not derived from std::exception";
   try {
     std::rethrow_exception(failure);
   } catch (const ContractFailed& contract) {

@@ -79,7 +79,7 @@ void Disk::apply(std::string& content, const Change& change) {
 
 void Disk::rename(const std::string& from, const std::string& to) {
   if (kernel_.is_ending()) return;
-  require(exists(from), "a file that is renamed exists");
+  require(exists(from), "a file must exist to be renamed");
   if (from == to) return;
   kernel_.record(EventKind::disk, node_, kNoNode, fold(hash_bytes(from), hash_bytes(to)), kRename);
   opened_ = nullptr;
@@ -143,7 +143,7 @@ bool Disk::has(SyncFaults::Kind kind, const std::string& name) const {
 
 void Disk::end(const SyncFaults& trouble) {
   const auto found = std::find(troubles_.begin(), troubles_.end(), trouble);
-  require(found != troubles_.end(), "trouble that ends has begun");
+  require(found != troubles_.end(), "a disk fault must begin before it ends");
   troubles_.erase(found);
   for (const Waiter& waiter : std::exchange(stalled_, {})) kernel_.wake_soon(waiter);
 }
@@ -171,7 +171,7 @@ std::vector<std::string> Disk::files() const {
 
 void Disk::flip(const std::string& name, std::uint64_t bit) {
   std::string& content = files_.at(name)->durable;
-  require(bit / 8 < content.size(), "a bit that flips is in the file");
+  require(bit / 8 < content.size(), "a flipped bit must be inside the file");
   kernel_.record(EventKind::disk, node_, kNoNode, fold(bit, hash_bytes(name)), kFlip);
   content[bit / 8] =
       static_cast<char>(static_cast<unsigned char>(content[bit / 8]) ^ 1U << bit % 8);

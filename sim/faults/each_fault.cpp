@@ -13,7 +13,7 @@ std::shared_ptr<const Fault> make_one(const std::string& kind, const std::string
   const Target target = Target::of_node(node);
   if (kind == "crash") return std::make_shared<Crash>(target);
   if (kind == "pause") return std::make_shared<Pause>(target, ClocksInPause::run);
-  require(kind == "isolate", "each fault befalls one node");
+  require(kind == "isolate", "each fault must target one node");
   return std::make_shared<Isolate>(target);
 }
 

@@ -26,7 +26,7 @@ FaultDriver::FaultDriver(World& world, std::vector<NodeId> nodes, std::vector<Pl
     : stage_(world, std::move(nodes)), plan_(std::move(plan)) {
   std::set<std::string> ids;
   for (const PlannedFault& planned : plan_) {
-    require(ids.insert(planned.id).second, "two planned faults have one id");
+    require(ids.insert(planned.id).second, "planned faults must have unique ids");
   }
 }
 
@@ -203,7 +203,7 @@ void FaultDriver::end(std::size_t planned) {
 
 void FaultDriver::inject_fault(PlannedFault unplanned, bool in_a_step) {
   for (const PlannedFault& planned : plan_) {
-    require(planned.id != unplanned.id, "two planned faults have one id");
+    require(planned.id != unplanned.id, "planned faults must have unique ids");
   }
   plan_.push_back(std::move(unplanned));
   begin(plan_.size() - 1, in_a_step, stage_.world().kernel().here(), kNoNode);

@@ -288,7 +288,7 @@ class Draw {
                                                                           : 500'000);
     if (kind == "loss") return std::make_shared<Loss>(share, links);
     if (kind == "duplicate") return std::make_shared<Duplicate>(share, links);
-    require(kind == "reorder", "a generator draws the kinds of the fault table");
+    require(kind == "reorder", "a generator may draw only registered fault kinds");
     const Duration most =
         duration("by", std::chrono::milliseconds(1), std::chrono::milliseconds(100));
     return std::make_shared<Reorder>(share, Distribution::uniform({}, most), links);
@@ -321,7 +321,7 @@ class Generators {
       require(!generator.kinds.empty() && generator.every_least > Duration::zero() &&
                   generator.every_greatest >= generator.every_least &&
                   generator.lasts_greatest >= generator.lasts_least,
-              "a generator has kinds, a gap above zero, and ranges the right way round");
+              "a generator needs fault kinds, a positive interval, and ranges with min <= max");
       generators_.push_back(with_character(decisions, generator));
     }
   }

@@ -59,7 +59,7 @@ void notify_watchers(const std::vector<Network::MessageWatch>& watches, MessageP
 }  // namespace
 
 Network::Channel& Network::channel(NodeId from, NodeId to, const PayloadType& type) {
-  require(to.value < kernel_.machine_count(), "a message is sent to a node of this world");
+  require(to.value < kernel_.machine_count(), "a message must be sent to a node of this world");
   const std::uint64_t link = static_cast<std::uint64_t>(from.value) << 32 | to.value;
   const std::uint64_t key = mix(link * 0x9e3779b97f4a7c15ULL ^ type.name_hash);
   const auto [position, fresh] = channels_.try_emplace(key);

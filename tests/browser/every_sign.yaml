@@ -1,4 +1,4 @@
-# Each kind of fault, so that the picture of this run has each of its signs: see pages.mjs.
+# Injects every kind of fault, so that the diagram of this run contains every symbol: see pages.mjs.
 sim: 1
 scenario: every_sign
 about: Whatever befalls messages, links, machines and clocks, soon after one another.

@@ -1,5 +1,5 @@
-// pages.mjs FOLDER: opens each page below it as a reader would. Complains of anything that goes wrong there,
-// and prints how long it took.
+// pages.mjs FOLDER: opens each HTML report below FOLDER in a browser and operates it as a user would.
+// Prints any errors and the time taken.
 import { readdirSync, statSync } from "node:fs";
 import { createRequire } from "node:module";
 import { resolve } from "node:path";
@@ -8,7 +8,7 @@ const { chromium } = createRequire(`${resolve("build/browser")}/`)("playwright-c
 const folder = process.argv[2];
 const kBytesMax = 2 << 20;
 const kDrawnMax = 8000;  // a long run has a hundred thousand events
-const kEverySign = ["lost", "late", "held back", "doubled", "links cut", "what a wrong clock shows"];
+const kEverySign = ["lost", "late", "held back", "doubled", "links cut", "skewed clock reading"];
 let failed = 0;
 
 function holds(page, what, is) {
@@ -67,10 +67,10 @@ async function read(browser, name, width, scheme) {
   await page.keyboard.press("m");
   holds(name, "m returns to the moment that matters", (await said())[0] === first);
 
-  // Two moments that are apart never print alike.
+  // Distinct times must have distinct labels.
   const alike = await page.evaluate(() => {
     const { from, at, number } = JSON.parse(document.querySelector("#run").textContent);
-    const times = new Map();  // by address
+    const times = new Map();  // keyed by URL fragment
     for (let i = 0, time = from, last = 0; i < at.length; ++i) {
       times.set(`#e=${last += number[i]}`, time += at[i]);
     }
@@ -87,7 +87,7 @@ async function read(browser, name, width, scheme) {
   });
   holds(name, `moments that are apart print apart: ${alike}`, alike === "");
 
-  // Through all of it, from the whole run to a few messages.
+  // Zoom through all levels, from the whole run down to a few messages.
   const devtools = await context.newCDPSession(page);
   await devtools.send("Performance.enable", { timeDomain: "threadTicks" });
   const frame = await page.evaluate(async () => {
@@ -113,8 +113,8 @@ async function read(browser, name, width, scheme) {
   return { paint, frame, work, drawn };
 }
 
-// The most that one step draws, and the longest that it keeps the page's thread busy, in its own time: the
-// first is the same on every machine.
+// The most elements drawn in one step, and the longest time that a step keeps the page's thread busy, in
+// task time. The element count is the same on every machine.
 async function longestWork(devtools, page) {
   const busy = async () => (await devtools.send("Performance.getMetrics")).metrics
     .find(({ name }) => name === "TaskDuration").value * 1000;
@@ -147,7 +147,7 @@ function countDrawing() {
   for (const name of ["lineTo", "arc"]) count(Path2D.prototype, name);
 }
 
-// As a preview of a mail shows it.
+// Render the report as an email preview would.
 async function readWithoutScripts(browser, name) {
   const context = await browser.newContext({ viewport: { width: 700, height: 700 }, javaScriptEnabled: false });
   const page = await context.newPage();

@@ -300,7 +300,7 @@ std::size_t operations_max() {
 
 }  // namespace
 
-TEST_CASE("all small histories of one object are judged as all orders say") {
+TEST_CASE("verdicts on all small single-object histories match brute force") {
   for (const Alphabet& alphabet : kAlphabets) {
     CAPTURE(alphabet.model);
     for (std::size_t count = 1; count <= operations_max(); ++count) {

@@ -115,7 +115,7 @@ bool is_nightly() { return std::getenv("ORDEAL_NIGHTLY") != nullptr; }
 
 }  // namespace
 
-TEST_CASE("all small histories in which values are repeated are judged as the definitions say") {
+TEST_CASE("verdicts on all small histories with repeated values match the definitions") {
   const std::span<const Kind> all(kKinds);
 #ifdef ORDEAL_SANITIZED
   const std::size_t most = 2;

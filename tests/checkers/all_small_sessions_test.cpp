@@ -129,7 +129,7 @@ std::size_t steps_max() {
 
 }  // namespace
 
-TEST_CASE("all small histories of processes are judged as each model's definition says") {
+TEST_CASE("verdicts on all small session histories match each model's definition") {
   for (std::size_t count = 1; count <= steps_max(); ++count) {
     AllSessions all(count);
     all.run();

@@ -237,7 +237,7 @@ std::size_t steps_of_three() { return std::getenv("ORDEAL_NIGHTLY") == nullptr ?
 
 }  // namespace
 
-TEST_CASE("all small histories of transactions are judged as each level's definition says") {
+TEST_CASE("verdicts on all small transactional histories match each level's definition") {
   for (const bool registers : {true, false}) {
     CAPTURE(registers);
 #ifdef ORDEAL_SANITIZED

@@ -137,23 +137,23 @@ void check_surprises(const Enumeration& all) {
 
 }  // namespace
 
-TEST_CASE("single operations: no smaller history tells two models apart") {
+TEST_CASE("single operations: each atlas history is the smallest that separates its models") {
   const Enumeration all(Of::kOperations, size_wanted(4, kEnumeratedOperations));
   check_pairs(all, Of::kOperations);
   check_surprises(all);
 }
 
-TEST_CASE("transactions: no smaller history tells two models apart") {
+TEST_CASE("transactions: each atlas history is the smallest that separates its models") {
   const Enumeration all(Of::kTransactions, size_wanted(4, kEnumeratedTransactions));
   check_pairs(all, Of::kTransactions);
   check_surprises(all);
 }
 
-TEST_CASE("a level and a model of single operations: no smaller history tells them apart") {
+TEST_CASE("a level and a single-operation model: the atlas history is the smallest") {
   check_pairs(Enumeration(Of::kBoth, size_wanted(3, kEnumeratedOfBoth)), Of::kBoth);
 }
 
-TEST_CASE("the lattice claims what no history of the atlas refutes, but for what none can show") {
+TEST_CASE("the lattice has all unrefuted implications except those about predicates or cursors") {
   // These implications differ only in predicates and cursors, or in what Adya's weaker levels leave
   // unspecified about them.
   const std::map<std::string_view, std::set<std::string_view>> not_claimed = {
@@ -176,7 +176,7 @@ TEST_CASE("the lattice claims what no history of the atlas refutes, but for what
   }
 }
 
-TEST_CASE("what surprised is so") {
+TEST_CASE("each listed non-implication between models has a valid counterexample") {
   for (const AtlasNonImplication& surprise : atlas_surprises()) {
     CAPTURE(surprise.history.lanes);
     for (const std::string_view model : surprise.together) {
@@ -187,7 +187,7 @@ TEST_CASE("what surprised is so") {
   }
 }
 
-TEST_CASE("causal means another model of transactions, and is understood of both") {
+TEST_CASE("causal selects transactional-causal for a history of transactions") {
   const AtlasHistory* history = smallest_between("causal", "transactional-causal");
   REQUIRE(history != nullptr);
   const HistoryFile file = history_of(written_for("transactional-causal", history->lanes));

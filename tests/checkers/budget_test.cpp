@@ -63,7 +63,7 @@ Report evaluated(const History& history, std::string_view checker,
 }  // namespace
 
 // Modeled on Porcupine's c50-bad, whose first key took forty seconds and a gigabyte.
-TEST_CASE("a hard key does not hold up the violation of an easy one") {
+TEST_CASE("a hard key does not delay finding a violation on an easy key") {
   HistoryBuilder builder;
   const auto text = [&](const std::string& characters) {
     return builder.values().string(characters);
@@ -91,7 +91,7 @@ TEST_CASE("a hard key does not hold up the violation of an easy one") {
   CHECK_FALSE(report.exhausted);
 }
 
-TEST_CASE("whoever says stop gets an unknown that is about time") {
+TEST_CASE("a cancelled check returns unknown with time as the reason") {
   CheckOptions options;
   options.steps_max = 20'000;
   const History history = hard_history();
@@ -116,7 +116,7 @@ TEST_CASE("whoever says stop gets an unknown that is about time") {
   CHECK(evaluated(history, "linearizable", options).exhausted->setting == "budget");
 }
 
-TEST_CASE("what is stopped is never wrong: nothing, a verdict, or a witness that is larger") {
+TEST_CASE("cancellation never causes a wrong verdict, at worst a larger witness") {
   const History stale = history_of("1 write 1 0 1\n2 write 2 2 3\n3 write 3 0 3\n1 read 1 4 5\n");
   for (std::uint64_t poll_budget = 0; poll_budget < 20; ++poll_budget) {
     CAPTURE(poll_budget);
@@ -134,7 +134,7 @@ TEST_CASE("what is stopped is never wrong: nothing, a verdict, or a witness that
   }
 }
 
-TEST_CASE("memory that runs out is told as that, not as steps") {
+TEST_CASE("memory exhaustion is not reported as step exhaustion") {
   CheckOptions options;
   options.memory_max = 20'000;
   const Report report = evaluated(hard_history(), "linearizable", options);
@@ -144,7 +144,7 @@ TEST_CASE("memory that runs out is told as that, not as steps") {
   CHECK(report.exhausted->limit == 20'000);
 }
 
-TEST_CASE("a cache never wants more than it may have, not even while its index moves") {
+TEST_CASE("a cache stays within its memory limit, even while its index is resized") {
   constexpr std::uint64_t kMax = 300'000;
   ConfigurationCache cache(2, 1, kMax);
   for (std::uint32_t i = 0;; ++i) {
@@ -158,7 +158,7 @@ TEST_CASE("a cache never wants more than it may have, not even while its index m
   CHECK(cache.bytes() > kMax / 3);
 }
 
-TEST_CASE("a checker is found by what the field calls it") {
+TEST_CASE("a checker can be looked up by its standard name") {
   for (const CheckerAlias& alias : checker_aliases()) {
     CAPTURE(alias.name);
     const CheckerSpec* row = find_checker(alias.name);

@@ -30,7 +30,7 @@ Report evaluated(const std::string& model, const History& history, std::uint64_t
 
 }  // namespace
 
-TEST_CASE("causal copies: what is planted among them is found, and told by a few operations") {
+TEST_CASE("causal replicas: planted anomalies are found and have small witnesses") {
   const std::map<std::string, std::vector<std::string>> violated = {
       {"read-your-writes", {"read-your-writes", "pram", "causal", "causal-convergence"}},
       {"monotonic-reads", {"monotonic-reads", "pram", "causal", "causal-memory"}},
@@ -60,7 +60,7 @@ TEST_CASE("causal copies: what is planted among them is found, and told by a few
   }
 }
 
-TEST_CASE("causal copies: the sources of reads are found where five values come again and again") {
+TEST_CASE("causal replicas: reads are matched to writes when five values repeat") {
   CopiesPlan plan;
   plan.operations = kMany / 40;
   plan.processes = 5;
@@ -75,7 +75,7 @@ TEST_CASE("causal copies: the sources of reads are found where five values come 
   }
 }
 
-TEST_CASE("a violation of a session model or a workload comes with its part as its proof") {
+TEST_CASE("a session or workload violation has a subhistory as its certificate") {
   CheckOptions options;
   options.keep_order = true;
   const History history = history_of("1 write 1 0 1\n1 write 2 2 3\n2 read 2 4 5\n2 read 1 6 7\n");

@@ -214,7 +214,7 @@ TEST_CASE("single objects: every verdict is certified, and no tampered certifica
   }
 }
 
-TEST_CASE("a certificate is refused where the question makes no sense") {
+TEST_CASE("a certificate is rejected when the model does not apply") {
   HistoryBuilder builder;
   builder.invoke({.process = Value::integer(0), .function = Function::kRead});
   builder.complete({.process = Value::integer(0), .output = Value::integer(7)});
@@ -230,7 +230,7 @@ TEST_CASE("a certificate is refused where the question makes no sense") {
   CHECK(outcome("no-such-model") == Outcome::kRefused);
 }
 
-TEST_CASE("what is too large to try is not verified, and said to be so") {
+TEST_CASE("a certificate that is too large to check is reported as unverified") {
   HistoryBuilder builder;
   for (std::int64_t i = 0; i < 24; ++i) {
     builder.invoke({.process = Value::integer(i),
@@ -249,7 +249,7 @@ TEST_CASE("what is too large to try is not verified, and said to be so") {
 
 // If only one of the two writes were included, the read that contains both would wrongly appear
 // impossible.
-TEST_CASE("a part has both writes of a text that was written twice") {
+TEST_CASE("a subhistory includes both writes of a string that was written twice") {
   const History history = one_by_one(
       "0 write nil \"ab\" \"ab\" ok\n0 append nil \"aab\" nil ok\n0 read nil nil \"aab\" ok\n"
       "0 append nil \"aaaab\" nil ok\n0 append nil \"aaaab\" nil ok\n"
@@ -262,8 +262,7 @@ TEST_CASE("a part has both writes of a text that was written twice") {
   CHECK(certify(history, options, report).verification.outcome == Outcome::kVerified);
 }
 
-TEST_CASE(
-    "a counter that was read too low after 3,000 additions: they are added up, and verified") {
+TEST_CASE("a low counter read after 3,000 additions is verified by summing them") {
   std::string text;
   for (int i = 0; i < 3'000; ++i) {
     const std::string process = std::to_string(i % 5);

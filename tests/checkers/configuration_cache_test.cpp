@@ -10,7 +10,7 @@ namespace ordeal::checkers::testing {
 
 using Visit = ConfigurationCache::Visit;
 
-TEST_CASE("configurations that share a hash are told apart") {
+TEST_CASE("configurations with the same hash are distinguished") {
   // With this many configurations, some collide in the 32 hash bits that the index uses.
   ConfigurationCache cache(1, 0, std::uint64_t{1} << 30);
   constexpr std::uint32_t kMany = 400'000;
@@ -26,7 +26,7 @@ TEST_CASE("configurations that share a hash are told apart") {
   CHECK(cache.visit(5, 6, live, {}) == Visit::kNew);
 }
 
-TEST_CASE("one that used more optional operations than a remembered one is seen, less is new") {
+TEST_CASE("the cache subsumes configurations that used more optional operations, not fewer") {
   ConfigurationCache cache(0, 1, std::uint64_t{1} << 20);
   const auto visit = [&](std::uint64_t used) {
     const std::array<std::uint64_t, 1> words = {used};

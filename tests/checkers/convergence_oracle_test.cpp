@@ -109,7 +109,7 @@ bool has_diverged(const History& history) {
 
 }  // namespace
 
-TEST_CASE("convergence: keys have diverged exactly where the definition says so") {
+TEST_CASE("convergence: divergent keys match the definition") {
   for (const Kind kind : {Kind::kRegister, Kind::kSet, Kind::kCounter}) {
     Counts seen;
     for (std::uint64_t seed = 0; seed < histories_wanted(5'000); ++seed) {

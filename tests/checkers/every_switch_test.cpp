@@ -117,7 +117,7 @@ TEST_CASE("with any switches, the models of objects agree with the verifier and 
   }
 }
 
-TEST_CASE("what rough histories have found: each certificate is verified") {
+TEST_CASE("regressions from irregular histories: each certificate is verified") {
   const char* const kFound[] = {
       // An intermediate read of a list to which the reader then appended.
       "0 0 2: append x 1, r x [3 1]\n1 1 3: append x 3, append x 4\n",

@@ -68,7 +68,7 @@ const Told kTold[] = {
      {0, 1},
      1,
      "The read of x by c2 returned \"11\" (3.000).\n"
-     "append x 1 by c1 happened once, and is there twice.\n"},
+     "append x 1 by c1 happened once, and appears twice.\n"},
     {"1 append 1 0 -\n"
      "2 append 2 0 -\n"
      "3 append 3 0 -\n"
@@ -238,7 +238,7 @@ const Told kTold[] = {
 
 }  // namespace
 
-TEST_CASE("strings: code, witness, culprit and reasons of each way to be impossible") {
+TEST_CASE("strings: each kind of violation has its code, witness, culprit and reasons") {
   for (const Told& told : kTold) {
     CAPTURE(told.history);
     const Report report = check_string(history_of(told.history));
@@ -251,7 +251,7 @@ TEST_CASE("strings: code, witness, culprit and reasons of each way to be impossi
   }
 }
 
-TEST_CASE("strings: of a long text its ends are told, and a sentence begins with a capital") {
+TEST_CASE("strings: explanations abbreviate long values and start with a capital") {
   const std::string a(50, 'a');
   const std::string c(50, 'c');
   const Report report = check_string(

@@ -11,7 +11,7 @@
 #include "tests/checkers/interleave.hpp"
 
 namespace ordeal::checkers::testing {
-TEST_CASE("each rule of an object has a story of its own, told by its canonical history") {
+TEST_CASE("each object rule has its own explanation, shown by its canonical history") {
   for (const Canonical& one : canonical_objects()) {
     CAPTURE(one.model);
     CAPTURE(one.history);
@@ -28,7 +28,7 @@ TEST_CASE("each rule of an object has a story of its own, told by its canonical 
   }
 }
 
-TEST_CASE("a value that shows it by itself is the whole witness, however hard the others are") {
+TEST_CASE("a value that violates the model alone is the whole witness") {
   // Four concurrent clients insert the same three values, so many orders are possible.
   HistoryBuilder builder;
   const auto invoke = [&](std::int64_t process, Function function, Value input) {
@@ -61,7 +61,7 @@ TEST_CASE("a value that shows it by itself is the whole witness, however hard th
   CHECK(report.witness_is_minimal);
 }
 
-TEST_CASE("two reads of a set of which neither can be the earlier one") {
+TEST_CASE("two set reads that cannot be ordered either way are a violation") {
   // Both adds and both reads are concurrent.
   HistoryBuilder builder;
   const auto list = [&](std::int64_t one) {
@@ -82,7 +82,7 @@ TEST_CASE("two reads of a set of which neither can be the earlier one") {
   CHECK(report.code == kReadsDisagree);
 }
 
-TEST_CASE("what was taken in doubt is no proof that something was left inside") {
+TEST_CASE("an indeterminate removal does not prove that an element remained") {
   CheckOptions options;
   options.model = "queue";
   // Valid: the indeterminate dequeue removed 1.
@@ -104,7 +104,7 @@ TEST_CASE("a witness of a string leaves out the writes that no read shows, thoug
   CHECK(report.witness.size() == 2);
 }
 
-TEST_CASE("a set whose elements come and go again is judged element by element") {
+TEST_CASE("a set with repeated adds and removes is checked element by element") {
   // Twenty concurrent clients each use their own element. The last read is wrong.
   HistoryBuilder builder;
   for (const Function function :

@@ -189,7 +189,7 @@ const Foreign kForeign[] = {
 
 }  // namespace
 
-TEST_CASE("histories of others get the verdict that those would give") {
+TEST_CASE("third-party histories get the verdicts of their original checkers") {
   for (const Foreign& row : kForeign) {
     CAPTURE(row.why);
     const HistoryFile file = read_text(row.history);

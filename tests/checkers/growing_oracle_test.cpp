@@ -332,7 +332,7 @@ TEST_CASE("strings of a key: decider, search, orders and witnesses agree with br
 
 // In these seeds, removing an impossible read leaves another read that shows a string written
 // twice. Only a search can determine whether the read is removable.
-TEST_CASE("strings of a key: no read of a witness can go where the texts do not tell either") {
+TEST_CASE("strings of a key: witness reads are minimal even when values are ambiguous") {
   for (const std::uint64_t seed : {178119U, 546797U}) compare_one(Kind::kText, seed);
 }
 

@@ -10,7 +10,7 @@
 
 namespace ordeal::checkers::testing {
 
-TEST_CASE("who is nobody is said by a search and by the verifiers, each in a word of its own") {
+TEST_CASE("the search and the verifiers use the same sentinel for no operation") {
   CHECK(kNoOperationId == kNoOne);
 }
 

@@ -71,7 +71,7 @@ TEST_CASE("values of one pool are equal when they are written equally") {
   CHECK(pool.text_of(pool.string("777")) == "777");
 }
 
-TEST_CASE("operations are called by the words of the page") {
+TEST_CASE("operations are formatted as in the report") {
   const History history = history_of(
       "1 write 3  0 1\n 2 read 3  2 3\n 3 cas 3 7  4 5 fail\n 4 read nil  6 -\n 5 enqueue:q 4  7 "
       "8");
@@ -91,7 +91,7 @@ TEST_CASE("operations are called by the words of the page") {
   CHECK(count_text(0, "read") == "0 reads");
 }
 
-TEST_CASE("times of less than a millisecond in all are the numbers of events") {
+TEST_CASE("timestamps that span less than a millisecond are treated as event numbers") {
   const auto began = [](std::int64_t nanoseconds) {
     HistoryBuilder builder;
     const Value process = Value::integer(1);
@@ -105,7 +105,7 @@ TEST_CASE("times of less than a millisecond in all are the numbers of events") {
   CHECK(began(1'000'000) == "0.001");
 }
 
-TEST_CASE("what is written is read back the same, and written again byte for byte") {
+TEST_CASE("a history round-trips through a file byte for byte") {
   for (std::uint64_t seed = 1; seed <= 50; ++seed) {
     CAPTURE(seed);
     Splitmix random(seed);
@@ -123,7 +123,7 @@ TEST_CASE("what is written is read back the same, and written again byte for byt
   }
 }
 
-TEST_CASE("every kind of value and text survives the file") {
+TEST_CASE("every kind of value and text round-trips through a file") {
   HistoryBuilder builder;
   const Value list = builder.values().list(
       std::vector{Value::integer(-1), Value::nil(), builder.values().string("\"q\"\n\xc3\xa9")});
@@ -164,7 +164,7 @@ TEST_CASE("a selection keeps its event numbers and says that it is one") {
   CHECK_FALSE(history.select(std::vector<OperationId>{0, 1, 2}).is_partial());
 }
 
-TEST_CASE("the builder refuses what is not a history and keeps what it had") {
+TEST_CASE("the builder rejects invalid events and keeps its state") {
   HistoryBuilder builder;
   const Value one = Value::integer(1);
   CHECK(builder.complete({.process = one})->message ==
@@ -190,7 +190,7 @@ TEST_CASE("operations are grouped by key in order of first appearance") {
   CHECK(history.key_text(history.operation(groups[1][0]).key) == "a");
 }
 
-TEST_CASE("lists that are not indexed are told apart by what they hold") {
+TEST_CASE("unindexed lists are compared by content") {
   ValuePool pool;
   const auto number = [](std::int64_t n) { return Value::integer(n); };
   const Value first = pool.unindexed_list(std::vector{number(1), number(2)});
@@ -205,7 +205,7 @@ TEST_CASE("lists that are not indexed are told apart by what they hold") {
   CHECK(pool.list(std::vector{number(1), number(2)}) == indexed);
 }
 
-TEST_CASE("versions of a list share their elements, and others begin anew") {
+TEST_CASE("versions of a list share storage, and unrelated lists do not") {
   ValuePool pool;
   const Value key = Value::integer(5);
   std::vector<std::pair<Value, std::vector<Value>>> made;
@@ -236,7 +236,7 @@ TEST_CASE("versions of a list share their elements, and others begin anew") {
   }
 }
 
-TEST_CASE("elements stay where they are while a pool grows, those of long lists too") {
+TEST_CASE("elements keep their addresses while a pool grows, even in long lists") {
   ValuePool pool;
   std::vector<Value> lists;
   std::vector<const Value*> places;

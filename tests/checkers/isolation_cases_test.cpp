@@ -136,7 +136,7 @@ bool is_found_in_large(std::uint64_t seed, const std::vector<Level>& levels) {
 
 }  // namespace
 
-TEST_CASE("random histories whose order hardly shows: each verdict has its certificate") {
+TEST_CASE("random histories with little ordering evidence have certified verdicts") {
   Counts counts;
   for (std::uint64_t seed = 0; seed < histories_wanted(300); ++seed) {
     CAPTURE(seed);
@@ -156,7 +156,7 @@ TEST_CASE("random histories whose order hardly shows: each verdict has its certi
   CHECK(counts.largest_witness > 8);
 }
 
-TEST_CASE("a ring of forced orders takes all of its transactions, and a case for each two") {
+TEST_CASE("a cycle of forced orders needs all its transactions and a case per pair") {
   for (const int size : {3, 5, 12, 40}) {
     CAPTURE(size);
     const auto lines = ring_of(size);
@@ -175,7 +175,7 @@ TEST_CASE("a ring of forced orders takes all of its transactions, and a case for
 }
 
 // The history is too large to shrink as a whole, so the anomaly must be located first.
-TEST_CASE("who shows an anomaly is few, whatever they read besides of how many others") {
+TEST_CASE("a witness stays small however many other transactions its members read from") {
   std::vector<std::string> lines = {"w x 1", "r x 1, w y 1", "r y 1, r x nil"};
   for (std::size_t i = 0; i < 90; ++i) {
     const std::string noise = " n" + std::to_string(i) + " 1";
@@ -191,7 +191,7 @@ TEST_CASE("who shows an anomaly is few, whatever they read besides of how many o
   CHECK(certify(large, options, report).verification.outcome == Outcome::kVerified);
 }
 
-TEST_CASE("long forks in a large history are no snapshots but parallel ones, with an order") {
+TEST_CASE("long forks in a large history violate snapshot isolation but satisfy PSI") {
   const std::vector<std::string> forks = {"w a 1",          "w b 1",        "r a 1, r b nil",
                                           "r a nil, r b 1", "w c 1, w d 1", "r c 1, w c 2",
                                           "r d 1, w d 2",   "r c 2, r d 1", "r c 1, r d 2"};
@@ -210,7 +210,7 @@ TEST_CASE("long forks in a large history are no snapshots but parallel ones, wit
   }
 }
 
-TEST_CASE("what takes many transactions to show is found in a large history, and nothing else") {
+TEST_CASE("anomalies with large witnesses are found in a large history, and no others") {
   int planted_ones = 0;
   for (std::uint64_t seed = 0; seed < histories_wanted(60) && planted_ones < 8; ++seed) {
     planted_ones += is_found_in_large(

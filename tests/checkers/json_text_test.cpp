@@ -12,7 +12,7 @@
 namespace ordeal::checkers {
 namespace {
 
-TEST_CASE("a text put together by hand is the one that a JSON tree would print") {
+TEST_CASE("hand-built JSON text equals the output of a JSON library") {
   testing::Splitmix random(7);
   for (int i = 0; i < 20'000; ++i) {
     std::string text(random.below(12), ' ');

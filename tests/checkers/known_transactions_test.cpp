@@ -114,7 +114,7 @@ bool shows(const Report& report, const std::string& anomaly) {
 
 }  // namespace
 
-TEST_CASE("Elle's cases: the anomalies it found are found, and where we differ is said") {
+TEST_CASE("Elle's cases: the same anomalies are found, apart from listed differences") {
   for (const ElleCase& row : elle_cases()) {
     CAPTURE(row.file);
     const Report report = evaluated(known_history(shared_data("elle") / row.file), row);

@@ -130,7 +130,7 @@ History as_transactions(const History& history) {
 
 }  // namespace
 
-TEST_CASE("the table is an order, and knows every checker of a model") {
+TEST_CASE("the lattice is a partial order and covers every model checker") {
   for (const LatticeSpec& a : lattice()) {
     CHECK(find_in_lattice(a.name) == &a);
     for (const LatticeSpec& b : lattice()) {
@@ -158,7 +158,7 @@ TEST_CASE("the table is an order, and knows every checker of a model") {
   CHECK_FALSE(model_implies("no-such-model", "linearizable", false));
 }
 
-TEST_CASE("the next weaker models of the table say all that is implied") {
+TEST_CASE("the direct edges of the lattice generate all implications") {
   for (const LatticeSpec& a : lattice()) {
     for (const LatticeSpec& b : lattice()) {
       if (a.name == b.name) continue;
@@ -174,7 +174,7 @@ TEST_CASE("the next weaker models of the table say all that is implied") {
   }
 }
 
-TEST_CASE("transactions: what a stronger model accepts, a weaker one accepts") {
+TEST_CASE("transactions: a history valid under a model is valid under weaker models") {
   for (const bool registers : {false, true}) {
     std::uint64_t pairs = 0;
     for (std::uint64_t seed = 0; seed < histories_wanted(3'000); ++seed) {
@@ -188,7 +188,7 @@ TEST_CASE("transactions: what a stronger model accepts, a weaker one accepts") {
   }
 }
 
-TEST_CASE("single objects: what a stronger model accepts, a weaker one accepts") {
+TEST_CASE("single objects: a history valid under a model is valid under weaker models") {
   for (std::uint64_t seed = 0; seed < histories_wanted(400); ++seed) {
     CAPTURE(seed);
     Splitmix random(seed);
@@ -211,7 +211,7 @@ TEST_CASE("single objects: what a stronger model accepts, a weaker one accepts")
   }
 }
 
-TEST_CASE("a long history is not judged again unless that is asked for") {
+TEST_CASE("a long history is rechecked only on request") {
   const History history = transactions_of(
       "1 0 2: r x nil, w y 1\n"
       "2 1 3: r y nil, w x 1\n");
@@ -232,7 +232,7 @@ TEST_CASE("a long history is not judged again unless that is asked for") {
   CHECK(far.models_undecided.empty());
 }
 
-TEST_CASE("where nothing is known, nothing is said") {
+TEST_CASE("the lattice reports nothing without a known verdict") {
   const History failed = transactions_of("1 0 1 fail: w x 1\n");
   Report report = find_checker("serializable")->check(failed, {});
   HistoryChecker history_checker(failed, {});
@@ -245,7 +245,7 @@ TEST_CASE("where nothing is known, nothing is said") {
   CHECK(refused.models_satisfied.empty());
 }
 
-TEST_CASE("the border of a workload is that of the models its history fits") {
+TEST_CASE("a workload's strongest satisfied models are among those that fit its history") {
   const auto border_of = [](const std::string& text, const char* checker) {
     const History history = one_by_one(text);
     HistoryChecker history_checker(history, {});

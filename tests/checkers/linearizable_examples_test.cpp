@@ -38,14 +38,14 @@ TEST_CASE(
   CHECK(check("1 write 3  0 5\n 2 write 4  1 6\n 3 read 3  7 8\n").verdict == Verdict::kValid);
 }
 
-TEST_CASE("a write in doubt may take effect late, or never") {
+TEST_CASE("an indeterminate write may take effect late, or never") {
   CHECK(check("1 write 3  0 1 info\n 2 read nil  2 3\n 2 read 3  4 5").verdict == Verdict::kValid);
   CHECK(check("1 write 3  0 -\n 2 read nil  2 3\n 2 read nil  4 5").verdict == Verdict::kValid);
   CHECK(check("1 write 3  0 1 info\n 2 read 3  2 3\n 2 read nil  4 5").verdict ==
         Verdict::kInvalid);
 }
 
-TEST_CASE("LIN001: the stale read of the page of UX section 5") {
+TEST_CASE("LIN001: a stale read") {
   const Report report = check(
       "1 write 3  10 12\n 4 write:y 1  1 2\n"
       "5 read nil  3 4\n 5 read 3  13 14\n"
@@ -87,7 +87,7 @@ TEST_CASE("LIN001: the initial value is seen after a write returned") {
   CHECK(report.reasons[1] == "nil was the initial value, and nothing wrote it again.");
 }
 
-TEST_CASE("LIN002: a value that nobody wrote, whose write failed, or had not begun") {
+TEST_CASE("LIN002: a read of a value whose write is missing, failed or had not begun") {
   Report report = check("1 write 3  0 1\n 2 read 9  2 3");
   CHECK(report.code == kUnwrittenValue);
   CHECK(report.witness == std::vector<OperationId>{1});
@@ -155,7 +155,7 @@ TEST_CASE("LIN004: a cas succeeds against a value that is gone, was never there,
                "1 write wrote it.", "2 cas that replace 3 succeeded: one too many."}));
 }
 
-TEST_CASE("LIN000: what no short story explains is told by its dead end") {
+TEST_CASE("LIN000: other violations are explained by the dead end of the search") {
   // Both values are written twice, so no single overwrite is certain.
   const Report report = check(
       "1 write 1  0 50\n 2 write 1  1 51\n 3 write 2  2 52\n"
@@ -210,7 +210,7 @@ TEST_CASE("one invalid key makes the history invalid, whatever the others are") 
   CHECK(report.keys[1].verdict == Verdict::kInvalid);
 }
 
-TEST_CASE("the switches decide what fail, nil and the beginning mean, and are recorded") {
+TEST_CASE("switches define failures, nil and initial values, and are recorded") {
   const std::string failed = "1 write 3  0 1\n 2 cas 3 4  2 3 fail\n 2 read 3  4 5";
   CheckOptions options;
   CHECK(check(failed).verdict == Verdict::kValid);
@@ -249,13 +249,13 @@ TEST_CASE("evidence is counted, and too little of it is a warning, never an inva
   CHECK(report.warnings[0].text == "0 of 2 cas succeeded; the history says nothing about cas");
 }
 
-TEST_CASE("what cannot be judged is refused by name") {
+TEST_CASE("unsupported input is rejected by name") {
   Report report = check("1 rotate 3  0 1");
   CHECK(report.verdict == Verdict::kUnknown);
   const std::string models =
       "; models: register cas-register queue stack priority-queue mutex set counter append-list kv "
       "multi-register";
-  CHECK(report.refusal == "no model has all functions of this history (rotate)" + models);
+  CHECK(report.refusal == "no model supports all functions in this history (rotate)" + models);
   CheckOptions options;
   options.model = "register";
   report = check("1 write 3  0 1\n1 cas 3 4  2 3", options);
@@ -268,7 +268,7 @@ TEST_CASE("what cannot be judged is refused by name") {
   CHECK(find_checker("linearisable") == nullptr);
 }
 
-TEST_CASE("an operation that no state of the model explains is refused, not judged") {
+TEST_CASE("an operation that no model state explains is rejected without a verdict") {
   const auto refusal = [](const char* model, const std::string& operation) {
     CheckOptions options;
     options.model = model;
@@ -292,7 +292,7 @@ TEST_CASE("an operation that no state of the model explains is refused, not judg
   CHECK(refusal("counter", "1 increment x nil nil ok") == "judged");
 }
 
-TEST_CASE("what a client of a set repeats of its request is no answer") {
+TEST_CASE("a set client's echo of its request is not treated as a result") {
   const auto event = [](const std::string& type, const std::string& rest) {
     return "{:process 0 :type :" + type + " :f :" + rest + "}\n";
   };
@@ -329,7 +329,7 @@ struct Counter {
 
 }  // namespace
 
-TEST_CASE("who asks for something in doubt matters where the model looks at it") {
+TEST_CASE("the process of an indeterminate operation matters if the model uses it") {
   // Two indeterminate releases have the same arguments, but only the holder's release lets the
   // second client acquire the lock.
   HistoryBuilder builder;
@@ -347,7 +347,7 @@ TEST_CASE("who asks for something in doubt matters where the model looks at it")
   CHECK(check_linearizable(builder.finish(), options).verdict == Verdict::kValid);
 }
 
-TEST_CASE("a model of the user's own is ten lines") {
+TEST_CASE("a user-defined model takes ten lines") {
   static constexpr std::array functions = {Function::kIncrement, Function::kRead};
   constexpr ModelSpec counter = model_row<Counter>("counter", "counts", functions);
   const auto evaluate = [&](const std::string& text) {

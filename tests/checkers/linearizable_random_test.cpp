@@ -53,7 +53,7 @@ bool is_observed_writer(const History& history, std::span<const OperationId> ids
 
 }  // namespace
 
-TEST_CASE("a register that works is never accused, and its orders pass the verifier") {
+TEST_CASE("a correct register gives no false positives, and its orders pass the verifier") {
   for (std::uint64_t seed = 1; seed <= 400; ++seed) {
     CAPTURE(seed);
     Splitmix random(seed);

@@ -46,7 +46,7 @@ TEST_CASE("every anomaly is found by name in its canonical history") {
   }
 }
 
-TEST_CASE("of long lists the beginning and the end are told, and where two of them part") {
+TEST_CASE("explanations of long lists show both ends and the point of divergence") {
   const auto list = [](int in_the_middle) {
     std::string text = "[1";
     for (int i = 2; i <= 1001; ++i) text += ' ' + std::to_string(i == 500 ? in_the_middle : i);
@@ -68,7 +68,7 @@ TEST_CASE("of long lists the beginning and the end are told, and where two of th
   for (const std::string& reason : report.reasons) CHECK(reason.size() < 200);
 }
 
-TEST_CASE("what failed is in doubt when the switch says so") {
+TEST_CASE("a switch makes failed transactions indeterminate") {
   const History history = transactions_of("1 0 1 fail: append x 1\n2 2 3: r x [1]\n");
   CheckOptions options;
   CHECK(find_checker("read-committed")->check(history, options).verdict == Verdict::kInvalid);
@@ -76,7 +76,7 @@ TEST_CASE("what failed is in doubt when the switch says so") {
   CHECK(find_checker("read-committed")->check(history, options).verdict == Verdict::kValid);
 }
 
-TEST_CASE("without a real-time order, strict levels are violated by what weaker ones forbid") {
+TEST_CASE("without real-time order, strict levels still forbid the anomalies of weaker ones") {
   const std::string good =
       "{:type :ok, :process 0, :value [[:append :x 1]]}\n"
       "{:type :ok, :process 1, :value [[:r :x nil]]}\n";
@@ -89,7 +89,7 @@ TEST_CASE("without a real-time order, strict levels are violated by what weaker 
   CHECK(evaluate(history_read(bad), "strict-serializable").verdict == Verdict::kInvalid);
 }
 
-TEST_CASE("what cannot be judged is refused in words, or unknown") {
+TEST_CASE("unsupported input is rejected with a message or gives unknown") {
   const auto refusal = [](const std::string& text, const std::string& model) {
     CheckOptions options;
     options.model = model;
@@ -101,7 +101,7 @@ TEST_CASE("what cannot be judged is refused in words, or unknown") {
         "1 to key x is written twice (operations 0 and 1): who wrote what was read cannot be told; "
         "values of a key must differ");
   CHECK(refusal("1 0 1: w x 1\n", "list-append") ==
-        "operation 0 (event 0): [\"w\" \"x\" 1] is no micro-operation of the model list-append");
+        "operation 0 (event 0): [\"w\" \"x\" 1] is not a micro-operation of the model list-append");
   CHECK(refusal("1 0 1: append x 1\n2 2 3: r x 7\n", "list-append") ==
         "operation 1 (event 2): a read of a list returned 7");
   CHECK(refusal("1 0 1: foo x 1\n", "") ==

@@ -51,7 +51,7 @@ void check_told_by(std::size_t transactions, const History& history, const std::
 
 }  // namespace
 
-TEST_CASE("a list that grew for long between two transactions is one step") {
+TEST_CASE("a long chain of appends between two transactions is one step") {
   Lines read_skew;
   read_skew.add(1, "append x 0, append y 1");
   for (int i = 1; i < kLength; ++i) read_skew.add(1, "append x " + std::to_string(i));
@@ -74,7 +74,7 @@ TEST_CASE("a list that grew for long between two transactions is one step") {
   check_told_by(3, circular_flow.history(), "read-committed");
 }
 
-TEST_CASE("a process that did much between two transactions is one step") {
+TEST_CASE("a long chain of process order between two transactions is one step") {
   for (const bool registers : {false, true}) {
     CAPTURE(registers);
     const std::string write = registers ? "w" : "append";
@@ -94,7 +94,7 @@ TEST_CASE("a process that read its own write on the way is still one step") {
   CHECK(report.named == std::vector<OperationId>{2, 0});
 }
 
-TEST_CASE("where real time says the same in fewer steps than what was read, it is told") {
+TEST_CASE("a real-time edge is reported when it is shorter than the read dependencies") {
   Lines lines;
   lines.add(1, "w x 0, w y 1");
   for (int i = 1; i < kLength; ++i) {

@@ -78,7 +78,7 @@ class AllOrders {
 
 }  // namespace
 
-TEST_CASE("transactions that write values again are strict serializable if some order says so") {
+TEST_CASE("transactions with repeated values are strict serializable if a valid order exists") {
   std::uint64_t valid = 0;
   std::uint64_t invalid = 0;
   for (std::uint64_t seed = 0; seed < kHistories; ++seed) {

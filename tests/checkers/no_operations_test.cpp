@@ -13,7 +13,7 @@
 
 namespace ordeal::checkers::testing {
 
-TEST_CASE("nothing is judged where nothing was done, and no checker refuses that as another's") {
+TEST_CASE("no checker gives a verdict on an empty history or rejects it as the wrong type") {
   const History nothing = history_of("");
   REQUIRE(nothing.operations().empty());
   for (const CheckerSpec& checker : checkers()) {
@@ -27,7 +27,7 @@ TEST_CASE("nothing is judged where nothing was done, and no checker refuses that
 
 // The histories have operations for every checker, but all are indeterminate or failed, so none is
 // known to have taken effect.
-TEST_CASE("nothing is judged where nothing succeeded, whichever checker is asked") {
+TEST_CASE("no checker gives a verdict when no operation succeeded") {
   const char* const kHistories[] = {"1 write 1 0 1 ENDED\n2 read nil 2 3 ENDED\n",
                                     "1 enqueue 1 0 1 ENDED\n2 dequeue nil 2 3 ENDED\n",
                                     "1 add 1 0 1 ENDED\n2 read nil 2 3 ENDED\n",

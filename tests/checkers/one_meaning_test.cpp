@@ -96,7 +96,7 @@ std::string did(const std::string& function, const std::string& input, const std
 
 }  // namespace
 
-TEST_CASE("a read of nothing says that there was nothing") {
+TEST_CASE("a read of nil means that the key was absent") {
   const std::string lost = did("write", "3", "3") + did("read", "nil", "nil");
   CHECK(checked_everywhere(lost) == "linearizable register: invalid LIN001");
   CHECK(checked_everywhere(did("read", "nil", "nil") + did("write", "3", "3")) ==
@@ -107,7 +107,7 @@ TEST_CASE("a read of nothing says that there was nothing") {
                            did("read", "nil", "nil")) == "counter: invalid CNT003");
 }
 
-TEST_CASE("what keys held at first is what their first reads show, where nobody had written it") {
+TEST_CASE("initial values are inferred from first reads of unwritten values") {
   const std::string zero = did("read", "nil", "0");
   CHECK(checked_everywhere(zero) == "linearizable register: valid");
   CHECK(checked_everywhere(zero + did("write", "0", "0") + did("cas", "[0 4]", "[0 4]") +
@@ -127,7 +127,7 @@ TEST_CASE("what keys held at first is what their first reads show, where nobody 
         "linearizable register: invalid LIN002");
 }
 
-TEST_CASE("each key has its own beginning, in transactions too") {
+TEST_CASE("each key has its own initial value, also in transactions") {
   const auto read = [](const std::string& key, const std::string& value, int process) {
     const std::string begin = "{\"process\":" + std::to_string(process) +
                               ",\"f\":\"read\",\"key\":\"" + key + "\",\"type\":";
@@ -149,7 +149,7 @@ TEST_CASE("each key has its own beginning, in transactions too") {
         "serializable rw-register: invalid TXN013");
 }
 
-TEST_CASE("a counter may begin anywhere") {
+TEST_CASE("a counter may have any initial value") {
   CHECK(checked_everywhere(did("increment", "nil", "8") + did("increment", "nil", "9") +
                            did("read", "nil", "9")) == "linearizable counter: valid");
   CHECK(checked_everywhere(did("increment", "nil", "8") + did("increment", "nil", "8"))
@@ -167,7 +167,7 @@ TEST_CASE("a counter may begin anywhere") {
         "counter: invalid CNT002");
 }
 
-TEST_CASE("a queue is one whatever its operations are called") {
+TEST_CASE("a queue is recognized under any operation names") {
   for (const char* put : {"offer", "insert", "send", "produce", "put", "add", "push", "enq"}) {
     for (const char* take : {"poll", "take", "receive", "consume", "deq"}) {
       CAPTURE(put);
@@ -185,13 +185,13 @@ TEST_CASE("a queue is one whatever its operations are called") {
         "linearizable stack: valid");
 }
 
-TEST_CASE("logs with offsets stay logs") {
+TEST_CASE("logs with offsets are still detected as logs") {
   const std::string log = did("send", "[[:send 0 1]]", "[[:send 0 [5 1]]]") +
                           did("poll", "[[:poll]]", "[[:poll {0 [[5 1]]}]]");
   CHECK(evaluated(written(log, Notation::kNumberedEdn)) == "kafka: valid");
 }
 
-TEST_CASE("true and false are answers, not texts") {
+TEST_CASE("true and false are parsed as results, not strings") {
   const std::string add = did("add", "1", "true");
   const auto set = [](const std::string& events) {
     return checked_everywhere(events, "linearizable", "set");
@@ -223,14 +223,14 @@ TEST_CASE("true and false are answers, not texts") {
         "linearizable cas-register: valid");
 }
 
-TEST_CASE("who reads after a delete reads nothing") {
+TEST_CASE("a read after a delete returns nil") {
   const std::string deleted = did("write", "1", "1") + did("delete", "nil", "true");
   CHECK(checked_everywhere(deleted + did("read", "nil", "nil")) == "linearizable register: valid");
   CHECK(checked_everywhere(deleted + did("read", "nil", "1")) ==
         "linearizable register: invalid LIN001");
 }
 
-TEST_CASE("an operation on a counter that returns a number is held to it") {
+TEST_CASE("the number returned by a counter operation is checked") {
   const auto both = [](const std::string& function, const std::string& a, const std::string& b) {
     return "0 invoke " + function + " nil\n1 invoke " + function + " nil\n0 ok " + function + ' ' +
            a + "\n1 ok " + function + ' ' + b + '\n';
@@ -270,7 +270,7 @@ TEST_CASE("an operation on a counter that returns a number is held to it") {
             .starts_with("linearizable counter: invalid"));
 }
 
-TEST_CASE("a cas that was answered with false has met another value") {
+TEST_CASE("a cas that returned false saw a different value") {
   const std::string write = did("write", "1", "1");
   CHECK(checked_everywhere(write + did("cas", "[1 2]", "false"))
             .starts_with("linearizable cas-register: invalid"));
@@ -283,14 +283,14 @@ TEST_CASE("a cas that was answered with false has met another value") {
         "linearizable cas-register: valid");
 }
 
-TEST_CASE("what is put in may be a word that answers elsewhere") {
+TEST_CASE("an inserted value may be a word that is a status elsewhere") {
   CHECK(checked_everywhere(did("enqueue", "false", "false") + did("dequeue", "nil", "false")) ==
         "linearizable queue: valid");
   CHECK(checked_everywhere(did("setnx", "7", "1") + did("setnx", "8", "0") +
                            did("read", "nil", "7")) == "linearizable cas-register: valid");
 }
 
-TEST_CASE("a time is one whatever it is called") {
+TEST_CASE("a timestamp is recognized under any field name") {
   const auto line = [](const std::string& name, int process, const std::string& what, int time) {
     return "{\"process\":" + std::to_string(process) + ',' + what + ",\"" + name +
            "\":" + std::to_string(time) + "}\n";
@@ -306,7 +306,7 @@ TEST_CASE("a time is one whatever it is called") {
   }
 }
 
-TEST_CASE("where only final reads must know everything, others may be behind") {
+TEST_CASE("when only final reads must be complete, other reads may be stale") {
   const auto event = [](int process, const std::string& what, bool is_final = false) {
     return "{:process " + std::to_string(process) + ", " + what +
            (is_final ? ", :final? true" : "") + "}\n";

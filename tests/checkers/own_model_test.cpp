@@ -122,7 +122,7 @@ void offer_parts(const Evaluated& evaluated, Splitmix& rng) {
 
 }  // namespace
 
-TEST_CASE("a model of the caller's own certifies what it judged, and accepts nothing else") {
+TEST_CASE("a user-defined model verifies its own certificates and rejects others") {
   std::uint64_t valid = 0;
   std::uint64_t invalid = 0;
   for (const ModelSpec& model : linearizability_models()) {

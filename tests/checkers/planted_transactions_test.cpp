@@ -77,7 +77,7 @@ void find_planted(const History& good, const History& small, const std::string& 
 
 }  // namespace
 
-TEST_CASE("what is planted in a large good history is found by name, and shown by itself") {
+TEST_CASE("anomalies planted in a large valid history are named and isolated") {
   for (const Planted& planted : kPlanted) {
     CAPTURE(planted.anomaly);
     CAPTURE(planted.registers);

@@ -39,7 +39,7 @@ bool ends_inside_of_a_line(const std::string& text) { return text.back() != '\n'
 
 }  // namespace
 
-TEST_CASE("half a line at the end of a good file is no evidence against it") {
+TEST_CASE("a truncated last line does not make a valid history invalid") {
   for (const std::string& good : kGood) {
     HistoryFile whole = read_text(good);
     CAPTURE(good);
@@ -56,21 +56,21 @@ TEST_CASE("half a line at the end of a good file is no evidence against it") {
   }
 }
 
-TEST_CASE("a last line that may have been longer is refused; one that is whole need not be ended") {
+TEST_CASE("a possibly truncated last line is rejected; a complete line needs no newline") {
   CHECK(error_read("w 1 12\n=====\nr 1 @1") ==
         "the last line has no newline, and 1 may be the beginning of 12: the file was perhaps cut "
-        "off (if the line is whole, end it)");
+        "off (if the line is complete, add a newline)");
   CHECK(error_read("r 1 12\n=====\nw 1 @1") ==
         "the last line has no newline, and 1 may be the beginning of 12: the file was perhaps cut "
-        "off (if the line is whole, end it)");
+        "off (if the line is complete, add a newline)");
   CHECK(error_read("# @object atomic-queue\n[1] call deq\n[1] return @em") ==
         "the last line has no newline, and em may be the beginning of empty: the file was perhaps "
-        "cut off (if the line is whole, end it)");
+        "cut off (if the line is complete, add a newline)");
   CHECK(error_read("0 :invoke :write 12\n1 :invoke :read nil\n1 :ok :read @1") ==
         "the last line has no newline, and 1 may be the beginning of 12: the file was perhaps cut "
-        "off (if the line is whole, end it)");
+        "off (if the line is complete, add a newline)");
   CHECK(error_read("0 :invoke :read nil\n0 :ok @:read") ==
-        "expected a value behind it: the last line has no newline, the file was cut off");
+        "expected a value after it: the last line has no newline, the file was cut off");
   for (const char* whole :
        {"0 :invoke :write 12\n1 :invoke :read nil\n1 :ok :read 2", "w 1 12\n=====\nr 1 1\n",
         "w 1 12\n=====\nr 1 12", "w 2 12\n=====\nr 1 1",

@@ -93,7 +93,7 @@ void damage_at_random(EventFile& file, Splitmix& rng) {
 
 }  // namespace
 
-TEST_CASE("a lost invocation, a doubled event or a swapped pair is never judged") {
+TEST_CASE("a lost invocation, a duplicate event or a swapped pair never gets a verdict") {
   for (const WorkloadSample& sample : workload_samples()) {
     CAPTURE(sample.checker);
     const CheckerSpec& checker = *find_checker(sample.checker);
@@ -112,7 +112,7 @@ TEST_CASE("a lost invocation, a doubled event or a swapped pair is never judged"
   }
 }
 
-TEST_CASE("what is left of a damaged file crashes no checker, made for it or not") {
+TEST_CASE("a damaged file crashes no checker") {
   const std::vector<WorkloadSample> samples = workload_samples();
   std::uint64_t asked = 0;
   for (std::uint64_t seed = 0; seed < histories_wanted(6'000); ++seed) {
@@ -143,7 +143,7 @@ TEST_CASE("what is left of a damaged file crashes no checker, made for it or not
   CHECK(asked > histories_wanted(10'000));
 }
 
-TEST_CASE("a transaction that ended as what is none of a long fork's is refused") {
+TEST_CASE("long fork: a transaction with a malformed completion is rejected") {
   const HistoryFile read = read_text(
       R"({"format":"sim-history","version":1,"operations":2}
 {"index":0,"time":0,"process":0,"type":"invoke","f":"txn","value":[["w",1,1]]}
@@ -154,7 +154,7 @@ TEST_CASE("a transaction that ended as what is none of a long fork's is refused"
   REQUIRE(read.history);
   const Report report = find_checker("long-fork")->check(*read.history, {});
   CHECK(report.verdict == Verdict::kUnknown);
-  CHECK(report.refusal.find("(operation 0): its parts are no reads or writes") !=
+  CHECK(report.refusal.find("(operation 0): its parts are not reads or writes") !=
         std::string::npos);
 }
 

@@ -72,12 +72,13 @@ TEST_CASE("characters are what Clojure reads, however they are written") {
   CHECK(error_read("{:value \\\n :index @)}", "jepsen-edn") == "expected a value, found ')}'");
 }
 
-TEST_CASE("what no character is called is refused where it begins") {
+TEST_CASE("an unknown character name is rejected at its start") {
   for (const char* none : {"@\\foo", "@\\u004", "@\\u00411", "@\\ud83d", "@\\o400", "@\\o9",
                            "@\\newlin", "@\\(a", "@\\uzzzz", "@\\\xE2\x82\xAC\xE2\x82\xAC"}) {
     CAPTURE(none);
     CHECK(refusal_of(none) ==
-          "no such character: it is one alone, or a name such as \\newline, \\u with four digits, "
+          "no such character: expected a single character, a name such as \\newline, \\u with four "
+          "digits, "
           "or \\o with up to three");
     CHECK(refusal_of("[1 " + std::string(none) + "]").starts_with("no such character"));
   }
@@ -87,11 +88,11 @@ TEST_CASE("what no character is called is refused where it begins") {
 
 TEST_CASE("strings have octal escapes, regular expressions have none at all") {
   CHECK(read_as("\"\\101\\0\\78\\\\\"") == std::string("\"A\0\a8\\\"", 7));
-  CHECK(refusal_of("@\"\\400\"") == "this string has an escape that EDN has not");
+  CHECK(refusal_of("@\"\\400\"") == "this string has an invalid EDN escape");
   CHECK(read_as("#\"\\d+\\\"\"") == "\"\\d+\\\"\"");
 }
 
-TEST_CASE("numbers are the same value in every notation, and those that are not are not") {
+TEST_CASE("numbers compare by value in every notation") {
   const Notation pairs[] = {{"7N", "7"},
                             {"+7", "7"},
                             {"-7N", "-7"},
@@ -135,12 +136,12 @@ TEST_CASE("numbers are the same value in every notation, and those that are not 
   }
   for (const char* none : {"@010", "@-08", "@00", "[1 @007]", "[@01 2]", "@010N"}) {
     CAPTURE(none);
-    CHECK(refusal_of(none) == "a number with a 0 before it: to Clojure it would be octal");
+    CHECK(refusal_of(none) == "a number with a leading 0: Clojure would read it as octal");
   }
-  CHECK(refusal_of("@##nan") == "of what begins with ## there is ##NaN, ##Inf and ##-Inf alone");
+  CHECK(refusal_of("@##nan") == "only ##NaN, ##Inf and ##-Inf may begin with ##");
 }
 
-TEST_CASE("tags, metadata and what is discarded stand for nothing, wherever they are") {
+TEST_CASE("tags, metadata and discarded forms are ignored everywhere") {
   for (const char* seven :
        {"#inst \"7\"", "#uuid\"7\"", "#foo.Bar \"7\"", "^{:a 1} \"7\"", "^:a ^String \"7\"",
         "#^{:a \\}} \"7\"", "#_ #_ 1 [2] \"7\"", "#_#foo.Bar{:a 1} \"7\"",
@@ -157,13 +158,12 @@ TEST_CASE("tags, metadata and what is discarded stand for nothing, wherever they
   CHECK(read_as("#{}") == "[]");
 }
 
-TEST_CASE("what is no form of EDN is refused at its place") {
-  CHECK(refusal_of("@#(inc 1)") == "a form of EDN cannot begin with '#(inc 1) :ti'");
-  CHECK(refusal_of("@#?(:clj 1)") == "a form of EDN cannot begin with '#?(:clj 1) :'");
-  CHECK(refusal_of("@#=(f 1)") == "a form of EDN cannot begin with '#=(f 1) :tim'");
-  CHECK(refusal_of("@#<Foo bar>") == "what was printed as #<...> cannot be read back");
-  CHECK(refusal_of("@#::a{:b 1}") ==
-        "#: begins a map whose keys are of one namespace, #:name{...}");
+TEST_CASE("invalid EDN is rejected with its position") {
+  CHECK(refusal_of("@#(inc 1)") == "an EDN form cannot begin with '#(inc 1) :ti'");
+  CHECK(refusal_of("@#?(:clj 1)") == "an EDN form cannot begin with '#?(:clj 1) :'");
+  CHECK(refusal_of("@#=(f 1)") == "an EDN form cannot begin with '#=(f 1) :tim'");
+  CHECK(refusal_of("@#<Foo bar>") == "an object printed as #<...> cannot be read back");
+  CHECK(refusal_of("@#::a{:b 1}") == "#: must begin a namespaced map, #:name{...}");
   CHECK(refusal_of("[#_@]") == "expected a value, found '] :time 5}'");
   CHECK(refusal_of("[^{:a 1}@]") == "expected a value, found '] :time 5}'");
   CHECK(refusal_of("[#foo@]") == "expected a value, found '] :time 5}'");
@@ -174,7 +174,7 @@ TEST_CASE("what is no form of EDN is refused at its place") {
 }
 
 // With the smallest read buffer, a buffer boundary falls inside every token.
-TEST_CASE("notations are read the same where a window ends inside of them") {
+TEST_CASE("tokens are parsed the same across a buffer boundary") {
   const std::string all =
       "[\\u0041 \\newline \\o101 \\( \\\n \\space 0x1F 2r101 -7N 14/2 +15e-1 1.50M 100.0 "
       "#:name.space{:a 1, :b/c \\]} #'some.name/space #\"\\d\\\"+\" #^{:a 1} #tag/of ^:meta #_ #_ "
@@ -190,7 +190,7 @@ TEST_CASE("notations are read the same where a window ends inside of them") {
   }
 }
 
-TEST_CASE("a log goes on behind what old Clojure printed as #<...>") {
+TEST_CASE("log parsing continues after old Clojure's #<...> forms") {
   CHECK(operations_read("INFO jepsen.util - 0\t:invoke\t:write\t7\n"
                         "INFO jepsen.util - 0\t:info\t:write\t7\t{:e #<Foo a: b>}\n"
                         "INFO jepsen.util - 1\t:invoke\t:read\tnil\n"

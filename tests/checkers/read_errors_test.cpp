@@ -13,10 +13,11 @@ const std::string kOk = "{:index 1, :process 1, :type :ok, :f :write, :value 3}\
 
 }  // namespace
 
-TEST_CASE("EDN that is none, or is cut off") {
+TEST_CASE("invalid or truncated EDN is rejected") {
   CHECK(error_read("[" + kInvoke + kOk + "@") ==
         "the file ends where the closing ']' of the history should come: it was probably cut off");
-  CHECK(error_read("[" + kInvoke + "] @{:index 7}") == "something follows the end of the history");
+  CHECK(error_read("[" + kInvoke + "] @{:index 7}") ==
+        "unexpected text after the end of the history");
   CHECK(error_read(kInvoke + "{:index 1, :process 1, :type :ok@") ==
         "the file ends where a member of the event such as :type should come: it was probably cut "
         "off");
@@ -29,7 +30,7 @@ TEST_CASE("EDN that is none, or is cut off") {
   CHECK(error_read(kInvoke + "{:index 1, :value @\"abc") ==
         "this string has no end: the file was cut off");
   CHECK(error_read(kInvoke + "{:index 1, :value @\"a\\q\"}") ==
-        "this string has an escape that EDN has not");
+        "this string has an invalid EDN escape");
   CHECK(error_read(kInvoke + "{:index 1, :value @)}") == "expected a value, found ')}'");
   CHECK(error_read(kInvoke + "@7") == "expected '{' that begins an event, found '7'");
   CHECK(error_read(kInvoke + "{@index 1}") ==
@@ -40,7 +41,7 @@ TEST_CASE("EDN that is none, or is cut off") {
         "nested more than 64 deep");
 }
 
-TEST_CASE("events that lack something or have what they cannot have") {
+TEST_CASE("events with missing or forbidden fields are rejected") {
   CHECK(error_read(kInvoke + "@{:index 1, :process 1, :f :write}") ==
         "the event has no :type; a history is one event after the other, or a vector of them");
   CHECK(error_read(kInvoke + "{:index 1, :type @:okay}") ==
@@ -60,7 +61,7 @@ TEST_CASE("events that lack something or have what they cannot have") {
         "[:append key value]");
 }
 
-TEST_CASE("events that cannot follow each other") {
+TEST_CASE("impossible event sequences are rejected") {
   CHECK(error_read(kInvoke + kOk + "{:index 2, :process 1, :type @:ok, :f :write, :value 3}") ==
         "process c1 completes a second time: its operation of event 0 completed at event 1");
   CHECK(error_read(kInvoke + "{:index 1, :process @1, :type :invoke, :f :read}") ==
@@ -75,10 +76,10 @@ TEST_CASE("events that cannot follow each other") {
         "an invocation, but the file began with a completion that had none: either all operations "
         "have their invocation or none has (were lines cut off at the beginning?)");
   CHECK(error_read(kInvoke + "{:index @0, :process 1, :type :ok, :f :write, :value 3}") ==
-        "index 0 comes after index 0: the event is doubled or out of order");
+        "index 0 comes after index 0: the event is duplicated or out of order");
   CHECK(error_read("{:process 1 :type :invoke :f :write :value 3 :time 900000000}\n"
                    "{:process 1 :type :ok :f :write :value 3 :time @9}\n") ==
-        "time goes back from 900000000 to 9: the event is doubled or out of order");
+        "time goes back from 900000000 to 9: the event is duplicated or out of order");
   CHECK(error_read(kInvoke + "{:index 1, :process 1, :type :ok, :f @:read, :value 3}") ==
         "this completes a read, but the process invoked a write at event 0");
   CHECK(error_read(kInvoke + "{:index 1, :process 1, :type :ok, :f :write, :value @4}") ==
@@ -101,7 +102,7 @@ TEST_CASE("text logs: a line that begins as an event must be one") {
   CHECK(error_read("0\t:invoke\t:read\tnil\n0\t:ok\t:read\t@[3\n") ==
         "this list has no closing ']': the file was cut off");
   CHECK(error_read("0\t:invoke\t:read\tnil\n0\t:ok@") ==
-        "the file ends where what the operation does, such as :read should come: it was probably "
+        "the file ends where the operation's function, such as :read should come: it was probably "
         "cut off");
   CHECK(error_read("0\t:invoke\t:read\tnil\n@hello\n") ==
         "expected an event: PROCESS, :TYPE, :FUNCTION, VALUE");
@@ -109,7 +110,7 @@ TEST_CASE("text logs: a line that begins as an event must be one") {
         "process c0 completes an operation it has not invoked");
 }
 
-TEST_CASE("calls and returns that are none") {
+TEST_CASE("malformed calls and returns are rejected") {
   const std::string queue = "# @object atomic-queue\n";
   CHECK(error_read("# @object @atomic-bag\n") ==
         "expected atomic-queue or atomic-stack, found \"atomic-bag\"");
@@ -118,11 +119,11 @@ TEST_CASE("calls and returns that are none") {
   CHECK(error_read(queue + "[1@ call deq\n") == "expected the thread's number and ']'");
   CHECK(error_read(queue + "[1] @cal deq\n") == "expected call or return");
   CHECK(error_read(queue + "[1] call @peek\n") == "a queue has no method \"peek\"");
-  CHECK(error_read(queue + "[1] call enq(@)\n") == "expected the value it puts in");
+  CHECK(error_read(queue + "[1] call enq(@)\n") == "expected the value to insert");
   CHECK(error_read(queue + "[1] call deq(@3)\n") == "it takes no value");
   CHECK(error_read(queue + "[1] call enq(3@\n") == "expected ')'");
   CHECK(error_read(queue + "[1] call deq\n[1] return@")
-            .starts_with("expected what it took, or empty"));
+            .starts_with("expected the removed value, or empty"));
   CHECK(error_read(queue + "[1] call enq(3)\n[1] return @3\n") == "it returns no value");
   CHECK(error_read(queue + "@[1] return\n") ==
         "process c1 completes an operation it has not invoked");
@@ -133,7 +134,7 @@ TEST_CASE("calls and returns that are none") {
         "expected call or return (in the last line: the file was perhaps cut off)");
 }
 
-TEST_CASE("Plume's lines that are none") {
+TEST_CASE("malformed Plume lines are rejected") {
   CHECK(error_read("w 0 1\n@x 1 2\n") == "expected `r KEY VALUE`, `w KEY VALUE`, ----- or =====");
   CHECK(error_read("w 0 1\n @w1 2\n") == "expected `r KEY VALUE`, `w KEY VALUE`, ----- or =====");
   CHECK(error_read("w 0 1\n@-=-\n") == "expected `r KEY VALUE`, `w KEY VALUE`, ----- or =====");

@@ -11,7 +11,7 @@
 
 namespace ordeal::checkers::testing {
 
-TEST_CASE("Knossos: a vector of maps without an index; nobody says what keys held at first") {
+TEST_CASE("Knossos: a vector of maps without an index or initial values") {
   const std::string text =
       "; a comment\n"
       "[{:process 4, :type :invoke, :f :write, :value 2}\n"
@@ -140,7 +140,7 @@ TEST_CASE("Jepsen's text: events among other lines; a failed cas is evidence") {
   CHECK(operations_read("0\t:invoke\t:read\tnil\n\n0\t:info\t:read\tnil") == "c0 read ?\n");
 }
 
-TEST_CASE("prose that speaks of Jepsen is no log of it") {
+TEST_CASE("prose that mentions Jepsen is not detected as a log") {
   const HistoryFile file = read_text("Histories that jepsen.etcd recorded.\nThey are many.\n");
   CHECK_FALSE(file.history.has_value());
   CHECK(file.error.text() == "no line of the file is an operation of a history");
@@ -173,7 +173,7 @@ TEST_CASE("Plume: transactions in sessions that have no real-time order") {
         "c1 txn [[\"r\" 2 -5]] = [[\"r\" 2 -5]]\n");
 }
 
-TEST_CASE("a window's end falls anywhere: long files read as short ones do") {
+TEST_CASE("long files are parsed correctly wherever buffer boundaries fall") {
   std::string text = "[";
   std::string expected;
   for (int i = 0; i < 6000; ++i) {
@@ -194,7 +194,7 @@ TEST_CASE("a window's end falls anywhere: long files read as short ones do") {
         "expected a member of the event such as :type, found '7}]'");
 }
 
-TEST_CASE("integers fall across a window's end: a long file of lists reads as a short one does") {
+TEST_CASE("integers in long lists are parsed correctly across buffer boundaries") {
   std::string text;
   for (int i = 0; i < 9000; ++i) {
     const std::string read = "[[:r 1 [10 -20 " + std::to_string(i) + ", 1000000007 nil]]]";
@@ -209,7 +209,7 @@ TEST_CASE("integers fall across a window's end: a long file of lists reads as a 
   }
 }
 
-TEST_CASE("what transactions saw is read as it was written, lists that disagree as well") {
+TEST_CASE("transaction reads are parsed verbatim, including inconsistent lists") {
   Splitmix rng(3);
   for (std::uint64_t seed = 1; seed <= 20; ++seed) {
     TransactionShape shape;

@@ -48,7 +48,7 @@ class MeasuredFile : public GrowingFile {
 
 }  // namespace
 
-TEST_CASE("bytes that are no text are refused, for nobody could write them down again") {
+TEST_CASE("invalid text bytes are rejected because they cannot be written back") {
   CHECK(error_read(write_of("@\"\xC3\xA9 \xE9 ok\"")) == "this string is not UTF-8");
   CHECK(error_read(write_of("@\xFF")) == "this word is not UTF-8");
   CHECK(error_read(write_of("[1 \"\xC3\xA9\" @k\xC0\x80]")) == "this word is not UTF-8");
@@ -60,18 +60,18 @@ TEST_CASE("bytes that are no text are refused, for nobody could write them down 
   CHECK(problem_of("; \xE9\n" + write_of("7"), "knossos-edn") == "");
 }
 
-TEST_CASE("what lies beyond U+FFFF is escaped as two halves, and half of it is nothing") {
+TEST_CASE("code points above U+FFFF use surrogate pairs; a lone surrogate is invalid") {
   CHECK(operations_read(write_in_json(R"("\ud83d\ude00\u20ac")"), "jepsen-json") ==
         "c0 write \"\xF0\x9F\x98\x80\xE2\x82\xAC\" ?\n");
   for (const std::string half : {R"(@"\ud83d")", R"(@"\ude00")", R"(@"\ud83d\u0041")",
                                  R"(@"\ud83d\ud83d")", R"(@"\ud83d\u12")"}) {
     CAPTURE(half);
     CHECK(error_read(write_in_json(half), "jepsen-json") ==
-          "this string has an escape that EDN has not");
+          "this string has an invalid EDN escape");
   }
 }
 
-TEST_CASE("comments may fill more than what a format is told by") {
+TEST_CASE("leading comments may be longer than the format detection window") {
   const std::string comment = ";" + std::string(6000, '-') + "\n";
   const std::string event = "{:index 0 :time 0 :process 0 :type :invoke :f :read :value nil}\n";
   CHECK(read_text(comment + event).format == "jepsen-edn");
@@ -89,13 +89,13 @@ TEST_CASE("JSON lines say when there is no real time") {
         "\"real_time\" must be true or false");
 }
 
-TEST_CASE("what was sent in vain is read back, also where it is all that was asked for") {
+TEST_CASE("unsuccessful sends round-trip, even when they are the only operations") {
   CHECK(problem_of("{:process 0 :type :invoke :f :send :value [[:send 1 7]]}\n"
                    "{:process 0 :type :fail :f :send :value [[:send 1 7]]}\n",
                    "jepsen-edn") == "");
 }
 
-TEST_CASE("JSON lines hold what EDN does, however deep") {
+TEST_CASE("JSON lines support the same nested values as EDN") {
   CHECK(problem_of(write_of(std::string(63, '[') + std::string(63, ']')), "") == "");
   std::string map = "7";
   for (int depth = 0; depth < 63; ++depth) map = "{:k " + map + "}";
@@ -106,7 +106,7 @@ TEST_CASE("a number has one sign") {
   CHECK(operations_read(write_of("[+-5 0x-5 +5 -5]")) == "c0 write [\"+-5\" \"0x-5\" 5 -5] ?\n");
 }
 
-TEST_CASE("an error shows the same of the text wherever the window ends") {
+TEST_CASE("an error shows the same excerpt wherever the buffer ends") {
   const std::string text = "{:process 0 [surprise] 7}";
   CHECK(error_read("{:process 0 @[surprise] 7}", "jepsen-edn") ==
         "expected a member of the event such as :type, found '[surprise] 7'");
@@ -124,7 +124,7 @@ TEST_CASE("columns count characters in calls and logs, too") {
         "the last line has no newline: the file was cut off");
 }
 
-TEST_CASE("names of processes that go on after operations in doubt do not grow with each") {
+TEST_CASE("process names do not grow with each indeterminate operation") {
   const std::string in_doubt =
       "{:process 3 :type :invoke :f :read}\n{:process 3 :type :info :f :read}\n";
   std::string text;
@@ -152,7 +152,7 @@ std::string processes_of(std::initializer_list<std::string> processes) {
   return names;
 }
 
-TEST_CASE("nobody has the name that a process goes on with, be it told before or after") {
+TEST_CASE("a renamed process never collides with an earlier or later process name") {
   CHECK(processes_of({"3", "!3", "3"}) == "c3 c3' ");
   CHECK(processes_of({"\"c3'\"", "3", "!3", "3"}) == "c3' c3 c3'' ");
   CHECK(processes_of({"3", "!3", "3", "\"c3'\""}) == "c3 c3' c3'' ");
@@ -164,7 +164,7 @@ TEST_CASE("nobody has the name that a process goes on with, be it told before or
         "c3'' c3''' c3'4 c3 c3' c3'5 ");
 }
 
-TEST_CASE("a file in which every operation is of another kind is none") {
+TEST_CASE("a file in which every operation has a different kind is rejected") {
   std::string text;
   for (int i = 0; i < 1023; ++i) {  // the parser also predefines `transfer`
     text.append("{:process ").append(std::to_string(i)).append(" :type :invoke :f :f");
@@ -172,10 +172,10 @@ TEST_CASE("a file in which every operation is of another kind is none") {
   }
   CHECK(history_read(text).operations().size() == 1023);
   CHECK(error_read(text + "{:process 1024 :type :invoke :f @:g}\n") ==
-        "more than 1024 different functions that no model knows");
+        "more than 1024 distinct functions unknown to any model");
 }
 
-TEST_CASE("a header that promises too much gets no room for it") {
+TEST_CASE("an oversized count in a header causes no large allocation") {
   const std::string header = "{\"format\":\"sim-history\",\"version\":1,\"operations\":16000000}\n";
   MeasuredFile measured(header + std::string(200, '\n'), 100);
   std::istream input(&measured);
@@ -183,7 +183,7 @@ TEST_CASE("a header that promises too much gets no room for it") {
   CHECK(measured.most() < std::size_t{1} << 26);
 }
 
-TEST_CASE("a completion that does not say of what, and is no transaction, is refused") {
+TEST_CASE("a completion with no operation name is rejected unless it is a transaction") {
   const std::string invoked = "{:process 0 :type :invoke :f :txn :value [[:w 0 1]]}\n";
   for (const char* value : {"[5]", "[nil [:w 0 1]]", "[[:w]]", "[[]]", "[[:w 0 1 2]]"}) {
     CAPTURE(std::string(value));

@@ -49,13 +49,13 @@ const std::string kInvokeCas = "\"type\":\"invoke\",\"f\":\"cas\",\"key\":\"x\",
 
 }  // namespace
 
-TEST_CASE("files that are no history of ours") {
+TEST_CASE("files that are not in the native history format are rejected") {
   CHECK(error_of("") == "the file is empty");
   const std::string formats =
       "formats: jsonl, viper, operations, porcupine, jepsen-edn, jepsen-json, knossos-edn, "
       "jepsen-log, polylin, call-return, plume, polysi, dbcop, dbcop-json, dbcop-text, cobra, "
       "lanes, schedule";
-  CHECK(error_of("hello\n") == "the beginning of the file is of no format we know; " + formats);
+  CHECK(error_of("hello\n") == "the beginning of the file matches no known format; " + formats);
   std::istringstream input(kHeader);
   CHECK(read_history(input, "csv").error.message ==
         "no history format is called \"csv\"; " + formats);
@@ -68,7 +68,7 @@ TEST_CASE("wrong headers") {
         "the format is \"elle\", not \"sim-history\"");
   CHECK(error_of("@{\"format\":\"sim-history\"}\n") == "the header has no \"version\"");
   CHECK(error_of("{\"format\":\"sim-history\",\"version\":@2}\n") ==
-        "version 2 is not known here (1 is)");
+        "version 2 is not supported (only 1 is)");
   CHECK(error_of("{\"format\":\"sim-history\",\"version\":1,\"partial\":@1}\n") ==
         "\"partial\" must be true or false");
   CHECK(error_of("{\"format\":\"sim-history\",\"version\":1,\"operations\":@-1}\n") ==
@@ -134,7 +134,7 @@ TEST_CASE("values that do not fit the operation") {
   CHECK(error_in('@' + event(0, "\"type\":\"invoke\",\"f\":\"write\"")) ==
         "a write needs its \"value\"");
   CHECK(error_in(event(0, "\"type\":\"invoke\",\"f\":\"read\",\"value\":@3")) ==
-        "a read is invoked with value null; what it read belongs to its ok");
+        "a read is invoked with value null; its result belongs in the ok event");
   CHECK(error_in(event(0, "\"type\":\"invoke\",\"f\":\"cas\",\"value\":@[3]")) ==
         "a cas needs \"value\":[from,to]");
   CHECK(error_in(event(0, "\"type\":\"invoke\",\"f\":\"cas\",\"value\":@3")) ==
@@ -156,7 +156,7 @@ TEST_CASE("values that do not fit the operation") {
         "\"error\" must be a string");
 }
 
-TEST_CASE("events that cannot follow each other") {
+TEST_CASE("impossible event sequences are rejected") {
   const std::string invoke = event(0, kInvokeWrite);
   CHECK(error_in(event(0, "\"type\":@\"ok\",\"f\":\"write\"")) ==
         "process c1 completes an operation it has not invoked");
@@ -167,8 +167,8 @@ TEST_CASE("events that cannot follow each other") {
         "process c1 completes a second time: its operation of event 0 completed at event 1");
   CHECK(error_in(invoke + event(1, "\"type\":\"info\",\"f\":\"write\"") +
                  "{\"index\":2,\"time\":2,\"process\":@1," + kInvokeRead + "}\n") ==
-        "process c1 invokes after its operation of event 0 ended in info; that one may still take "
-        "effect, so the client must go on under a new process");
+        "process c1 invokes after its operation of event 0 ended in info; it may still take "
+        "effect, so the client must continue as a new process");
   CHECK(error_in(invoke + event(1, "\"type\":\"ok\",\"f\":@\"read\",\"value\":3")) ==
         "this completes a read, but the process invoked a write at event 0");
   CHECK(error_in(invoke + event(1, "\"type\":\"ok\",\"f\":\"write\",\"key\":@\"y\"")) ==
@@ -182,11 +182,11 @@ TEST_CASE("events that cannot follow each other") {
 TEST_CASE("lines that are lost, doubled or out of order") {
   const std::string invoke = event(0, kInvokeWrite);
   CHECK(error_in(invoke + "{\"index\":@0,\"time\":0,\"process\":1}\n") ==
-        "index 0 comes after index 0: the line is doubled or out of order");
+        "index 0 comes after index 0: the line is duplicated or out of order");
   CHECK(error_in("{\"index\":@1,\"time\":0,\"process\":1}\n") ==
-        "index jumps to 1, 0 is missing (a selection says \"partial\":true in its header)");
+        "index jumps to 1, 0 is missing (an excerpt needs \"partial\":true in its header)");
   CHECK(error_in(invoke + "{\"index\":@2,\"time\":0,\"process\":1}\n") ==
-        "index jumps to 2, 1 is missing (a selection says \"partial\":true in its header)");
+        "index jumps to 2, 1 is missing (an excerpt needs \"partial\":true in its header)");
   CHECK(error_in("{\"index\":@-1,\"time\":0}\n") == "index -1 is out of range");
   CHECK(error_in("{\"index\":@4294967295,\"time\":0}\n") == "index 4294967295 is out of range");
   const std::string promise = "{\"format\":\"sim-history\",\"version\":1,\"operations\":2}\n";
@@ -197,7 +197,7 @@ TEST_CASE("lines that are lost, doubled or out of order") {
         "the header promises 2 operations, the file has 3");
 }
 
-TEST_CASE("what is harmless is read: other members, a missing newline, carriage returns, a mark") {
+TEST_CASE("extra members, a missing newline, carriage returns and a BOM are accepted") {
   std::string text = "\xEF\xBB\xBF" + kHeader +
                      event(0, kInvokeWrite + ",\"link\":{\"a\":[true,1.5]}") +
                      event(1, kOkWrite + ",\"i\":7");

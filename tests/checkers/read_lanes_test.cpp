@@ -16,7 +16,7 @@ TEST_CASE("lanes: a process between bars or on a line, 0 at first") {
   CHECK_FALSE(file.history->has_real_time());
 }
 
-TEST_CASE("lanes: a bracket makes transactions of all") {
+TEST_CASE("lanes: one bracket makes all operations transactions") {
   CHECK(operations_read("[wx1 ry0] rx1 | [ry0]\n") ==
         "c0 txn [[\"w\" \"x\" 1] [\"r\" \"y\" nil]] = [[\"w\" \"x\" 1] [\"r\" \"y\" 0]]\n"
         "c1 txn [[\"r\" \"y\" nil]] = [[\"r\" \"y\" 0]]\n"
@@ -36,20 +36,20 @@ TEST_CASE("lanes: time is known where lanes hold one operation each, and after a
   CHECK(precedes(after, 1, 2));
   CHECK_FALSE(precedes(after, 0, 1));
   CHECK(error_read("wx1 rx1 | wx2 ; rx0\n") ==
-        "with a ; every lane beside another holds one operation: [wx1 ry0]");
+        "with a ; each concurrent lane must hold one operation: [wx1 ry0]");
 }
 
-TEST_CASE("lanes: what is wrong has a place") {
+TEST_CASE("lanes: errors have a position") {
   const auto error = [](const std::string& text) { return error_read(text, "lanes"); };
   CHECK(error("wx1 @x3\n") == "expected a write or a read of a register, such as wx1 or ry0");
   CHECK(error("wx1 | @r3\n") == "expected a write or a read of a register, such as wx1 or ry0");
-  CHECK(error("wx@-1\n") == "expected the value, a whole number, right behind the register");
+  CHECK(error("wx@-1\n") == "expected the value, a whole number, directly after the register");
   CHECK(error("wx@99999999999999999999\n") == "beyond 64 bits");
   CHECK(error("[wx1 ry0@\n") == "expected ], which ends the transaction");
-  CHECK(error("wx1 @[]\n") == "expected a read or a write behind the [");
+  CHECK(error("wx1 @[]\n") == "expected a read or a write after the [");
   CHECK(error("wx1 | rx1@") ==
-        "the last line has no newline: the file was perhaps cut off (if the line is whole, end "
-        "it)");
+        "the last line has no newline: the file was perhaps cut off (if the line is complete, add "
+        "a newline)");
 }
 
 }  // namespace ordeal::checkers::testing

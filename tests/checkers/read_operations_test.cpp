@@ -70,7 +70,7 @@ constexpr const char* kShapes[] = {
 
 }  // namespace
 
-TEST_CASE("an operation a line, under the names that people give its parts") {
+TEST_CASE("one operation per line, with common field names") {
   for (const char* text : kShapes) {
     CAPTURE(text);
     CHECK(read_text(text).format == "operations");
@@ -94,7 +94,7 @@ TEST_CASE("times order the operations, whatever the lines' order") {
   }
 }
 
-TEST_CASE("numbers with and without a fraction are of one clock") {
+TEST_CASE("integer and fractional timestamps share one clock") {
   // JavaScript prints 12.0 as 12.
   const std::string text =
       "{\"op\":\"write\",\"input\":1,\"client\":0,\"call\":11,\"return\":12}\n"
@@ -105,7 +105,7 @@ TEST_CASE("numbers with and without a fraction are of one clock") {
   CHECK(history_read(text).operation(2).completed_ns == 14'000'000'000);
 }
 
-TEST_CASE("what ends in the moment in which another begins overlaps it") {
+TEST_CASE("an operation that ends when another begins overlaps it") {
   const std::string text =
       "{\"op\":\"write\",\"input\":1,\"client\":0,\"call\":1,\"return\":5}\n"
       "{\"op\":\"read\",\"output\":null,\"client\":1,\"call\":5,\"return\":6}\n";
@@ -117,7 +117,7 @@ TEST_CASE("what ends in the moment in which another begins overlaps it") {
   CHECK(verdict_read(alone) == Verdict::kInvalid);
 }
 
-TEST_CASE("clients that each go on in one moment are not ordered by it") {
+TEST_CASE("equal timestamps do not order the operations of different clients") {
   // Either read may precede the completion of the other client's write.
   const std::string text =
       "{\"op\":\"write\",\"key\":1,\"input\":1,\"client\":0,\"call\":1,\"return\":5}\n"
@@ -127,8 +127,7 @@ TEST_CASE("clients that each go on in one moment are not ordered by it") {
   CHECK(verdict_read(text) == Verdict::kValid);
 }
 
-TEST_CASE(
-    "an operation without a return, or without an outcome where others have one, is in doubt") {
+TEST_CASE("an operation with a missing return or outcome is indeterminate") {
   CHECK(operations_read("{\"client\":0,\"op\":\"write\",\"input\":1,\"call\":1,\"return\":null}\n"
                         "{\"client\":0,\"op\":\"write\",\"input\":2,\"call\":3}\n"
                         "{\"client\":0,\"op\":\"write\",\"input\":3,\"call\":4,\"return\":5}\n") ==
@@ -144,13 +143,13 @@ TEST_CASE(
       "c0 write 1 ?reset\nc0' write 2 = nil\n");
 }
 
-TEST_CASE("where no client is named, or one does several things at once, each gets a name") {
+TEST_CASE("unnamed clients and concurrent operations of one client get process names") {
   CHECK(operations_read(
             "op,input,call,return\nwrite,1,1,9\nwrite,2,2,5\nwrite,3,3,6\nwrite,4,7,8\n") ==
         "c0 write 1 = nil\nc0' write 2 = nil\nc0'' write 3 = nil\nc0' write 4 = nil\n");
 }
 
-TEST_CASE("a key that is not there was read as nothing") {
+TEST_CASE("a read of a missing key returns nil") {
   const std::string write =
       R"({"Input":{"Op":1,"Key":"x","Value":"a"},"Output":{"Err":"OK"},"Call":1,"Return":2})";
   const std::string read =
@@ -161,7 +160,7 @@ TEST_CASE("a key that is not there was read as nothing") {
         "c0 read x = nil\n");
 }
 
-TEST_CASE("a cas that says no saw another value; one that failed tells nothing") {
+TEST_CASE("a cas that returns false saw another value; a failed cas gives no information") {
   const std::string write = "{\"op\":\"write\",\"input\":1,\"call\":1,\"return\":2}\n";
   const std::string cas = "{\"op\":\"cas\",\"expected\":1,\"new\":2,\"call\":3,\"return\":4,";
   CHECK(verdict_read(write + cas + "\"output\":true}\n") == Verdict::kValid);
@@ -169,7 +168,7 @@ TEST_CASE("a cas that says no saw another value; one that failed tells nothing")
   CHECK(verdict_read(write + cas + "\"outcome\":\"fail\"}\n") == Verdict::kValid);
 }
 
-TEST_CASE("without times the order of each client is all that is known") {
+TEST_CASE("without timestamps, only each client's order is known") {
   const History history = history_read(
       "{\"client\":0,\"op\":\"write\",\"key\":\"x\",\"value\":1}\n"
       "{\"client\":1,\"op\":\"read\",\"key\":\"x\",\"value\":null}\n");
@@ -177,7 +176,7 @@ TEST_CASE("without times the order of each client is all that is known") {
   CHECK_FALSE(history.has_times());
 }
 
-TEST_CASE("transactions, and workloads of more than one value, are told like any operation") {
+TEST_CASE("transactions and multi-value operations use the same line format") {
   CHECK(operations_read("{\"op\":\"txn\",\"client\":0,\"call\":1,\"return\":2,"
                         "\"value\":[[\"r\",\"x\",3],[\"w\",\"y\",4]]}\n") ==
         "c0 txn [[\"r\" \"x\" nil] [\"w\" \"y\" 4]] = [[\"r\" \"x\" 3] [\"w\" \"y\" 4]]\n");
@@ -227,7 +226,7 @@ TEST_CASE("the files of several clients are one history") {
   CHECK(file.history->operation(1).invoke_event == 1);
 }
 
-TEST_CASE("times since 1970 beside a latency in another unit are told by their size") {
+TEST_CASE("epoch timestamps and latencies in different units are recognized by magnitude") {
   for (const char* zeros : {"", "000", "000000", "000000000"}) {
     CAPTURE(zeros);
     const auto line = [&](const std::string& what, const std::string& time) {
@@ -249,7 +248,7 @@ TEST_CASE("a write that was answered with false did not happen") {
         Verdict::kInvalid);
 }
 
-TEST_CASE("events that tell their input and output apart are read so") {
+TEST_CASE("events with separate input and output fields are parsed") {
   CHECK(verdict_read(R"({"process":1,"type":"invoke","f":"enqueue","input":1}
 {"process":1,"type":"ok","f":"enqueue"}
 {"process":1,"type":"invoke","f":"dequeue"}
@@ -257,14 +256,14 @@ TEST_CASE("events that tell their input and output apart are read so") {
 )") == Verdict::kInvalid);
 }
 
-TEST_CASE("a lone time and a latency say within which times an operation was") {
+TEST_CASE("one timestamp and a latency bound the interval of an operation") {
   const std::string writes =
       "timestamp_ms;user;action;key;val;latency_ms\n1000;ann;set;x;1;5\n2000;ann;set;x;2;5\n";
   CHECK(verdict_read(writes + "3000;bob;get;x;1;5\n") == Verdict::kInvalid);
   CHECK(verdict_read(writes + "2008;bob;get;x;1;5\n") == Verdict::kValid);
 }
 
-TEST_CASE("what a delete is given is a key where others have keys, and an element else") {
+TEST_CASE("a delete's argument is a key in keyed histories and an element otherwise") {
   const std::string element = R"({"call":1,"return":2,"op":"insert","input":3}
 {"call":3,"return":4,"op":"delete","input":3}
 {"call":5,"return":6,"op":"contains","input":3,"output":)";
@@ -277,24 +276,24 @@ TEST_CASE("what a delete is given is a key where others have keys, and an elemen
   CHECK(verdict_read(key + "3}\n") == Verdict::kInvalid);
 }
 
-TEST_CASE("what is missing or wrong in an operation is named, where it is") {
+TEST_CASE("a missing or invalid operation field is reported with its position") {
   const std::string line = "{\"client\":1,\"call\":12.5,\"return\":13.1,";
   CHECK(error_read("@" + line + "\"key\":\"x\",\"input\":3}\n", "operations") ==
-        "expected what the operation does, such as \"op\":\"write\"");
+        "expected the operation's function, such as \"op\":\"write\"");
   CHECK(error_read("@" + line + "\"op\":\"write\",\"key\":\"x\"}\n") ==
-        "a write needs its input: what it writes");
+        "a write needs its input: the value written");
   CHECK(error_read("@" + line + "\"op\":\"cas\",\"key\":\"x\"}\n") ==
         "a cas needs its input [from, to], or an \"expected\" and a \"new\"");
   CHECK(error_read(line + "\"op\":\"read\",\"outcome\":@\"odd\"}\n") ==
-        "expected how it ended, ok, fail or unknown, found \"odd\"");
+        "expected an outcome (ok, fail or unknown), found \"odd\"");
   CHECK(error_read("{\"call\":@\"soon\",\"return\":13.1,\"op\":\"read\"}\n") ==
         "expected a time: nanoseconds, seconds with a fraction, or a date, found \"soon\"");
   CHECK(error_read("{\"call\":12,\"return\":@5,\"op\":\"read\"}\n") ==
-        "it returns before it is called (are both times of one clock, in one unit?)");
+        "it returns before it is called (do both times use the same clock and unit?)");
   CHECK(error_read("@{\"return\":5,\"op\":\"read\"}\n") ==
-        "the operation has no time of its call, such as \"call\":12.5");
+        "the operation has no call time, such as \"call\":12.5");
   CHECK(error_read("@{\"call\":5,\"op\":\"read\",\"outcome\":\"ok\"}\n") ==
-        "the operation is ok, but has no time of its return, such as \"return\":13.1");
+        "the operation is ok, but has no return time, such as \"return\":13.1");
   CHECK(error_read("op,key,value,call,return\nwrite,x,1,2,3\nwrite,x,1,2@\n") ==
         "expected 5 cells, as the header has, found 4");
   CHECK(error_read("op,key,value,call,return\nwrite,x,@[1,2,3\n", "operations") != "");

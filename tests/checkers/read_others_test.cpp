@@ -28,8 +28,7 @@ std::string each_after(const std::string& before) {
 
 }  // namespace
 
-TEST_CASE(
-    "a client may be called by a keyword; a nemesis says what it did, and completes nothing") {
+TEST_CASE("a client name may be a keyword; nemesis events complete no operation") {
   CHECK(operations_read("[{:process :b, :type :invoke, :f :write, :value 1}\n"
                         " {:process :b, :type :ok, :f :write, :value 1}\n"
                         " {:process :a, :type :invoke, :f :read, :value nil}\n"
@@ -47,7 +46,7 @@ TEST_CASE(
         "process c-1 completes an operation it has not invoked");
 }
 
-TEST_CASE("EDN may begin with tags, forms that are skipped and metadata; a number may be none") {
+TEST_CASE("EDN may begin with tags, discarded forms and metadata; numbers may be non-finite") {
   for (const char* before : {"#knossos.op.Op", "#jepsen.history.Op", "#_{:a 1} ", "^{:a 1} "}) {
     CAPTURE(before);
     CHECK(operations_read(each_after(before)) == kThose);
@@ -97,7 +96,7 @@ TEST_CASE("transactions of a multi-register have read and write spelled out") {
       "c0 txn [[\"r\" \":x\" nil] [\"w\" \":y\" 2]] = [[\"r\" \":x\" 0] [\"w\" \":y\" 2]]\n");
 }
 
-TEST_CASE("operations have the names that others give them") {
+TEST_CASE("operation names from other tools are recognized") {
   CHECK(operations_read("{:index 0, :process 0, :type :invoke, :f :compare-and-set, :value [1 2]}"
                         "{:index 1, :process 0, :type :ok, :f :compare-and-set, :value [1 2]}"
                         "{:index 2, :process 0, :type :invoke, :f :put, :value 3}"
@@ -108,7 +107,7 @@ TEST_CASE("operations have the names that others give them") {
   CHECK(operations_read("0\t:invoke\t:cas!\t[1 2]\n") == "c0 cas 1 -> 2 ?\n");
 }
 
-TEST_CASE("a process that goes on after an operation in doubt is another one from there on") {
+TEST_CASE("a process that continues after an indeterminate operation becomes a new process") {
   const auto event = [](const char* type, const char* f, const char* value) {
     return std::string("{:process 0 :type ") + type + " :f " + f + " :value " + value + "}\n";
   };
@@ -133,7 +132,7 @@ TEST_CASE("one number has one value, however it is written") {
   CHECK(written("N") == "c0 write \"N\" ?\n");
 }
 
-TEST_CASE("a whole test is a map that has a history") {
+TEST_CASE("a history is extracted from a complete test map") {
   const std::string history = "(" + kWriteAndRead + ")";
   CHECK(operations_read("{:name \"a test\", :nodes [\"n1\" \"n2\"], :history " + history +
                         ", :results {:valid? true}}") == kThose);
@@ -144,7 +143,7 @@ TEST_CASE("a whole test is a map that has a history") {
         "type :done is none of :invoke, :ok, :fail, :info");
 }
 
-TEST_CASE("whether a pair that is written is a key and its value, the first read tells") {
+TEST_CASE("the first read determines whether a written pair is a key and a value") {
   const std::string write =
       "{:index 0, :process 0, :type :invoke, :f :write, :value [1 2]}"
       "{:index 1, :process 0, :type :ok, :f :write, :value [1 2]}";
@@ -168,7 +167,7 @@ TEST_CASE("whether a pair that is written is a key and its value, the first read
         "c0 enqueue 1 2 = nil\nc0 dequeue 1 = 2\n");
 }
 
-TEST_CASE("JSON lines: what a transaction that came to nothing did is read, and must be its own") {
+TEST_CASE("JSON lines: an aborted transaction's operations are parsed and must match") {
   const auto text = [](const std::string& f, const std::string& asked, const std::string& ended) {
     return "{\"format\":\"sim-history\",\"version\":1}\n"
            "{\"index\":0,\"time\":0,\"process\":0,\"type\":\"invoke\",\"f\":\"" +
@@ -184,7 +183,7 @@ TEST_CASE("JSON lines: what a transaction that came to nothing did is read, and 
   CHECK(sent.value_text(sent.operation(0).output) == "[[\"send\" 1 [0 7]]]");
 }
 
-TEST_CASE("a transaction of jepsen.independent has keys of that key") {
+TEST_CASE("a jepsen.independent transaction has keys scoped to its outer key") {
   CHECK(operations_read("{:process 0, :type :invoke, :f :txn, :value [5 [[:w 0 1] [:r 1 nil]]]}"
                         "{:process 0, :type :ok, :f :txn, :value [5 [[:w 0 1] [:r 1 7]]]}"
                         "{:process 0, :type :invoke, :f :txn, :value [6 [[:append 0 1]]]}"
@@ -207,17 +206,16 @@ TEST_CASE("PolySI: sessions of transactions, mixed; values begin at 0") {
         "c0 txn [[\"r\" 2 8]] = [[\"r\" 2 8]]\n"
         "c3 txn [[\"r\" 1 7]] = [[\"r\" 1 7]]\n");
   CHECK_FALSE(history_read(text).has_real_time());
-  CHECK(error_read("w(1,7,0,1)\nw(2,7,@,1)\n") == "expected the session, an integer of 64 bits");
-  CHECK(error_read("w(1,7,0,1)\nw(2,7,0@;1)\n") == "expected ',' behind the session");
+  CHECK(error_read("w(1,7,0,1)\nw(2,7,@,1)\n") == "expected the session, a 64-bit integer");
+  CHECK(error_read("w(1,7,0,1)\nw(2,7,0@;1)\n") == "expected ',' after the session");
   CHECK(error_read("w(1,7,0,1)\n@x(2,7,0,1)\n") ==
         "expected `r(KEY,VALUE,SESSION,TXN)` or `w(KEY,VALUE,SESSION,TXN)`");
   CHECK(error_read("w(1,7,0,1)\nw(2,7,0,1)@)\n") == "expected the end of the line");
   CHECK(error_read("w(1,7,0,1)\nw(1,8,0,2)\n@w(2,7,0,1)\n") ==
-        "transaction 1 of session 0 goes on after the next one of that session began");
+        "transaction 1 of session 0 continues after the session's next transaction began");
 }
 
-TEST_CASE(
-    "Plume's text is read by the name that Plume and AWDIT give it, and AWDIT's own by both") {
+TEST_CASE("Plume's and AWDIT's text formats are selected by those tools' format names") {
   const std::string text = "w(1,7,0,10)\nr(1,7,3,5)\n";
   const HistoryFile told = read_text(text, "plume");
   CHECK(told.format == "polysi");
@@ -225,7 +223,7 @@ TEST_CASE(
   CHECK(operations_read(text, "plume") == operations_read(text));
   CHECK(operations_read("\n\n" + text, "plume") == operations_read(text));
   CHECK(error_read("w(1,7,0,1)\nw(2,7,@,1)\n", "plume") ==
-        "expected the session, an integer of 64 bits");
+        "expected the session, a 64-bit integer");
 
   const std::string own = "w 1 7\n=====\nr 1 7\n";
   CHECK(read_text(own, "plume").format == "plume");
@@ -236,12 +234,12 @@ TEST_CASE(
 }
 
 // Like AWDIT, accept separator lines of any length and whitespace around every token.
-TEST_CASE("AWDIT's text: rules and blanks are as its writer liked them") {
+TEST_CASE("AWDIT's text: separators and whitespace are flexible") {
   CHECK(operations_read("  w  1\t7 \n---\n\tr 1 7\n ======== \n \nr 1 7\t\n-\nr 1 7\n") ==
         operations_read("w 1 7\n-----\nr 1 7\n=====\nr 1 7\n-----\nr 1 7\n"));
 }
 
-TEST_CASE("Plume's text: what is of transaction -1 came to nothing; hashes are keys and values") {
+TEST_CASE("Plume's text: transaction -1 is aborted; hashes are keys and values") {
   const std::string text =
       "w(3,9,0,-1)\nw(1,7,0,10)\nw(4,9,0,-1)\nr(3,9,0,10)\nr(5,1,1,-1)\n"
       "r(13296660918851520211,18446744073709551615,-1,3)\n";
@@ -256,13 +254,11 @@ TEST_CASE("Plume's text: what is of transaction -1 came to nothing; hashes are k
   CHECK(report.verdict == Verdict::kInvalid);
   CHECK(std::ranges::find(report.anomalies, "TXN006", &AnomalyReport::code) !=
         report.anomalies.end());
-  CHECK(error_read("w(1,@18446744073709551616,0,1)\n") ==
-        "expected the value, an integer of 64 bits");
-  CHECK(error_read("w(1,2,@18446744073709551615,1)\n") ==
-        "expected the session, an integer of 64 bits");
+  CHECK(error_read("w(1,@18446744073709551616,0,1)\n") == "expected the value, a 64-bit integer");
+  CHECK(error_read("w(1,2,@18446744073709551615,1)\n") == "expected the session, a 64-bit integer");
 }
 
-TEST_CASE("what is no text is told by name, with what helps") {
+TEST_CASE("binary files are identified by type, with advice") {
   CHECK(error_read("\n \n; nothing\n") == "the file is empty");
   CHECK(error_read("\x1F\x8B\x08rest") ==
         "the file is compressed by gzip: gunzip -c FILE | sim check -");

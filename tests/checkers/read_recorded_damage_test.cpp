@@ -92,7 +92,7 @@ TEST_CASE("a file that is cut off is an error; a log between its transactions is
   }
 }
 
-TEST_CASE("a spoiled byte is an error or a history that can be judged") {
+TEST_CASE("a corrupted byte gives an error or a checkable history") {
   const auto check = [](const std::string& good, const std::string& format) {
     CAPTURE(format);
     const std::uint64_t refused =
@@ -110,12 +110,12 @@ TEST_CASE("a spoiled byte is an error or a history that can be judged") {
   check(dbcop_text(kPlainRecordedSample), "dbcop-text");
 }
 
-TEST_CASE("what is wrong with a history of dbcop is told with its place") {
+TEST_CASE("dbcop history errors have a position") {
   const std::string good = dbcop_bincode({{{{{true, 1, 7, true}}, true}}}, 0, "");
   CHECK(history_read(good).operations().size() == 1);
   const std::size_t sessions = good.size() - 1 - 18 - 8 - 8 - 8;
   REQUIRE(sessions == 116);
-  const std::string end = "byte 159: the file ends inside of ";
+  const std::string end = "byte 159: the file ends inside ";
   const auto with = [&](std::size_t at, char byte) {
     std::string text = good;
     text[at] = byte;
@@ -147,12 +147,12 @@ TEST_CASE("what is wrong with a history of dbcop is told with its place") {
         "byte 157: expected 0 or 1, whether the event succeeded, found 2");
   CHECK(with(158, 3) == "byte 158: expected 0 or 1, whether the transaction succeeded, found 3");
   CHECK(error_of(read_text(good + '\0', "dbcop")) ==
-        "byte 159: expected the end of the file behind its last session");
+        "byte 159: expected the end of the file after its last session");
   CHECK(error_of(read_text(good.substr(0, 30), "dbcop")) ==
-        "byte 30: the file ends inside of the five parameters of the run: it was cut off");
+        "byte 30: the file ends inside the five parameters of the run: it was cut off");
 }
 
-TEST_CASE("what is wrong with JSON or text of dbcop is told with its line and column") {
+TEST_CASE("dbcop JSON and text errors have a line and column") {
   const auto json = [](const std::string& text) { return error_read(text, "dbcop-json"); };
   CHECK(json("{\"params\": {},\n \"data\": @7}") ==
         "expected '[' that begins the sessions, found '7}'");
@@ -174,25 +174,25 @@ TEST_CASE("what is wrong with JSON or text of dbcop is told with its line and co
         "expected \"Read\" or \"Write\", one of them");
   CHECK(json("[[{\"events\": [@{\"Read\": {\"variable\": 1}}], \"committed\": true}]]") ==
         "an event is {\"Read\": {\"variable\": 0, \"version\": 1}}, Write, [\"r\", 0, 1] or \"w\"");
-  CHECK(json("[[]]\n@[") == "something follows the end of the history");
+  CHECK(json("[[]]\n@[") == "unexpected text after the end of the history");
   const auto text = [](const std::string& line) { return error_read(line, "dbcop-text"); };
   CHECK(text("[x:=1]\n @x:=1]\n") == "expected [, which begins a transaction, or ---");
   CHECK(text("[x:=1@\n") == "expected ], which ends the transaction");
-  CHECK(text("[\xc3\xa9:=1 x@=1]\n") == "expected := or == behind the variable");
-  CHECK(text("[x:=1 x:=@?]\n") == "expected a version, a number of 64 bits without a sign");
+  CHECK(text("[\xc3\xa9:=1 x@=1]\n") == "expected := or == after the variable");
+  CHECK(text("[x:=1 x:=@?]\n") == "expected a version, an unsigned 64-bit integer");
   CHECK(text("[x:=1@y:=2]\n") == "expected a blank or ], which ends the transaction");
   CHECK(text("[x:=1 @:=2]\n") == "expected a variable, such as in x:=1, x==1 or x==?");
   CHECK(text("[x:=1]\n[x:=2]@") ==
-        "the last line has no newline: the file was perhaps cut off (if the line is whole, end "
-        "it)");
+        "the last line has no newline: the file was perhaps cut off (if the line is complete, add "
+        "a newline)");
 }
 
-TEST_CASE("what is wrong with a log of Cobra is told with its byte and the layout it was read in") {
+TEST_CASE("Cobra log errors give the byte offset and the assumed layout") {
   const std::string plain = " (read as a log without timestamps)";
   const auto error = [](const std::string& log) { return error_of(read_text(log, "cobra")); };
   const auto record = cobra_record;
   CHECK(error(record('S', {5}) + record('W', {1, 2, 3}) + record('C', {6})) ==
-        "byte 34: transaction 0x6 ends inside of transaction 0x5" + plain);
+        "byte 34: transaction 0x6 ends inside transaction 0x5" + plain);
   CHECK(error(record('S', {5}) + record('W', {1, 2, 3}) + record('S', {6})) ==
         "byte 34: expected W, R, C or A, of transaction 0x5" + plain);
   CHECK(error(record('S', {5}) + record('C', {5}) + record('W', {1, 2, 3})) ==
@@ -201,22 +201,22 @@ TEST_CASE("what is wrong with a log of Cobra is told with its byte and the layou
         "byte 34: expected W, R, C or A, of transaction 0x5" + plain);
   CHECK(error(record('S', {5, 1'000}) + record('W', {1, 2, 3}) + "x") ==
         "byte 42: expected W, R, C or A, of transaction 0x5 (read as a log with timestamps; "
-        "without them it fits less)");
+        "it fits worse without them)");
   CHECK(error(record('S', {5}) + record('W', {1, 2, 3})) ==
-        "byte 34: the file ends inside of transaction 0x5: it was cut off" + plain);
+        "byte 34: the file ends inside transaction 0x5: it was cut off" + plain);
   CHECK(error(record('S', {5}) + record('R', {0xbebeebee, 9, 1, 2}) + record('C', {5})) ==
-        "byte 9: transaction 0xbebeebee and write 0x9 cannot belong together: one is of the "
-        "initial state, the other not" +
+        "byte 9: transaction 0xbebeebee and write 0x9 cannot belong together: only one belongs to "
+        "the initial state" +
             plain);
   CHECK(error(record('S', {5}) + record('R', {7, 0xdeadbeef, 1, 2}) + record('C', {5})) ==
-        "byte 9: transaction 0x7 and write 0xdeadbeef cannot belong together: one is of the "
-        "initial state, the other not" +
+        "byte 9: transaction 0x7 and write 0xdeadbeef cannot belong together: only one belongs to "
+        "the initial state" +
             plain);
   CHECK(error(record('S', {5}) + record('C', {5}) + record('S', {5}) + record('C', {5})) ==
-        "transaction 0x5 is there twice");
+        "transaction 0x5 appears twice");
   const std::string log = record('S', {5}) + record('W', {1, 2, 3}) + record('C', {5});
   CHECK(error_of(read_logs({log, log})) ==
-        "transaction 0x5 is there twice, in the logs of T0 and T1");
+        "transaction 0x5 appears twice, in the logs of T0 and T1");
 }
 
 }  // namespace ordeal::checkers::testing

@@ -67,7 +67,7 @@ Recorded recorded_at_random(Splitmix& rng) {
 
 }  // namespace
 
-TEST_CASE("dbcop and Cobra: sessions without real time, what failed or came to nothing") {
+TEST_CASE("dbcop and Cobra: sessions without real time, failed and aborted operations") {
   const std::string bincode = dbcop_bincode(kRecordedSample);
   CHECK(read_text(bincode).format == "dbcop");
   CHECK(read_text(bincode).semantics.initial == Value::integer(0));
@@ -105,7 +105,7 @@ TEST_CASE("dbcop and Cobra: sessions without real time, what failed or came to n
   }
 }
 
-TEST_CASE("what an integer of 64 bits cannot hold is known by its digits") {
+TEST_CASE("integers beyond 64 bits are identified by their digits") {
   const std::uint64_t large = 13'296'660'918'851'520'211U;
   const Recorded recorded = {
       {{{{true, large, large + 1, true}, {false, large, large + 1, true}}, true}}};
@@ -119,7 +119,7 @@ TEST_CASE("what an integer of 64 bits cannot hold is known by its digits") {
   CHECK(operations_read(dbcop_text(recorded)) == expected);
 }
 
-TEST_CASE("reading what failed is G1a in every format that can say so") {
+TEST_CASE("an aborted read is G1a in every format that can express it") {
   Recorded recorded = {{{{{true, 1, 7, true}}, false}}, {{{{false, 1, 7, true}}, true}}};
   const auto code_of = [](const HistoryFile& file) {
     REQUIRE(file.history);
@@ -138,7 +138,7 @@ TEST_CASE("reading what failed is G1a in every format that can say so") {
   CHECK(code_of(read_text(dbcop_bincode(recorded))) == code);
 }
 
-TEST_CASE("one history is judged the same in every format it is written in") {
+TEST_CASE("a history gets the same verdict in every format") {
   std::map<std::string, std::uint64_t> counts;
   for (std::uint64_t seed = 0; seed < histories_wanted(400); ++seed) {
     CAPTURE(seed);
@@ -168,7 +168,7 @@ TEST_CASE("one history is judged the same in every format it is written in") {
   CHECK(counts["invalid"] > histories_wanted(40));
 }
 
-TEST_CASE("Cobra: what was there at first, and marks of its garbage collection") {
+TEST_CASE("Cobra: initial values and garbage collection markers") {
   const auto record = cobra_record;
   const std::string log = record('S', {5}) + record('R', {0xbebeebee, 0xbebeebee, 1, 77}) +
                           record('R', {0xdeadbeef, 0xdeadbeef, 2, 0}) +
@@ -186,7 +186,7 @@ TEST_CASE("Cobra: what was there at first, and marks of its garbage collection")
   CHECK(read_logs({log, "", ""}).history);
 }
 
-TEST_CASE("Cobra: writes that were given no number are told apart by their values") {
+TEST_CASE("Cobra: writes without an id are distinguished by their values") {
   constexpr std::uint64_t kNone = 0xabddefee;
   const auto record = cobra_record;
   const std::string log = record('S', {5}) + record('W', {kNone, 1, 70}) +
@@ -198,7 +198,7 @@ TEST_CASE("Cobra: writes that were given no number are told apart by their value
         "c0 txn [[\"r\" 1 70] [\"r\" 3 nil]] = [[\"r\" 1 70] [\"r\" 3 nil]]\n");
 }
 
-TEST_CASE("binary histories are told apart from texts that begin as they do") {
+TEST_CASE("binary histories are distinguished from text files with the same prefix") {
   for (const std::string first :
        {"\x1F\x8B", "PK\x03\x04", "\xFF\xFE", ";", "#_", "^{", "#a", "S", "{", "["}) {
     CAPTURE(first);
@@ -212,7 +212,7 @@ TEST_CASE("binary histories are told apart from texts that begin as they do") {
     CHECK(read_text(text).history);
   }
   const auto is_unknown = [](const std::string& text) {
-    return read_text(text).error.message.starts_with("the beginning of the file is of no format");
+    return read_text(text).error.message.starts_with("the beginning of the file matches no known");
   };
   CHECK(is_unknown("S is how this text begins: \"Such A Rule Was Clear\".\n"));
   CHECK(is_unknown("[not:a transaction]\n"));

@@ -31,7 +31,7 @@ TEST_CASE("schedule: each transaction lasts from its first step to its end") {
 // Histories H1, H2, H4 and H5 from Berenson, Bernstein, Gray, Melton, O'Neil and O'Neil 1995, "A
 // Critique of ANSI SQL Isolation Levels". The initial value of x and y is 50, which only the reads
 // reveal.
-TEST_CASE("schedule: the histories of the critique of ANSI SQL are judged as it judges them") {
+TEST_CASE("schedule: verdicts match A Critique of ANSI SQL Isolation Levels") {
   struct Schedule {
     const char* text;
     bool is_committed;
@@ -54,15 +54,15 @@ TEST_CASE("schedule: the histories of the critique of ANSI SQL are judged as it 
   }
 }
 
-TEST_CASE("schedule: what is wrong has a place") {
+TEST_CASE("schedule: errors have a position") {
   const auto error = [](const std::string& text) { return error_read(text, "schedule"); };
   CHECK(error("r1[x=5] @x1[y=3]\n") == "expected a step such as r1[x=50], w1[x=10], c1 or a1");
   CHECK(error("r1[x=5] @c\n") == "expected a step such as r1[x=50], w1[x=10], c1 or a1");
   CHECK(error("r1@(x)\n") == "expected [KEY=VALUE]");
   CHECK(error("r1@[x]\n") == "expected [KEY=VALUE]");
   CHECK(error("r1[x=5] c1@") ==
-        "the last line has no newline: the file was perhaps cut off (if the line is whole, end "
-        "it)");
+        "the last line has no newline: the file was perhaps cut off (if the line is complete, add "
+        "a newline)");
 }
 
 }  // namespace ordeal::checkers::testing

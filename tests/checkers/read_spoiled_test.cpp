@@ -94,7 +94,7 @@ std::uint64_t rounds() { return std::getenv("ORDEAL_NIGHTLY") != nullptr ? 500'0
 
 }  // namespace
 
-TEST_CASE("spoiled files of every format are read, or refused at a place") {
+TEST_CASE("corrupted files of every format are parsed or rejected with a position") {
   const std::vector<SampleFile> good = sample_files();
   for (const SampleFile& sample : good) {
     CAPTURE(sample.format);
@@ -123,7 +123,7 @@ TEST_CASE("spoiled files of every format are read, or refused at a place") {
   }
 }
 
-TEST_CASE("spoiled files of unknown format do no harm either") {
+TEST_CASE("corrupted files of unknown format do not crash the reader") {
   const std::vector<SampleFile> good = sample_files();
   for (std::uint64_t seed = 1; seed <= rounds(); ++seed) {
     CAPTURE(seed);

@@ -51,7 +51,7 @@ std::string json_of(const std::string& behind_time) {
 
 }  // namespace
 
-TEST_CASE("times order events, whatever the order of their lines and the clock that they are of") {
+TEST_CASE("timestamps order events regardless of line order and clock") {
   for (const bool has_index : {false, true}) {
     for (const int unit : {1, 1'000, 1'000'000, 1'000'000'000}) {
       const std::string text = edn_of(has_index, unit);
@@ -69,7 +69,7 @@ TEST_CASE("without times, or with the same one, events are in the order of their
   CHECK(verdict_read(edn_of(true, 0)) == Verdict::kInvalid);
 }
 
-TEST_CASE("an index that tells operations inside of each other is believed, clocks are not") {
+TEST_CASE("an index that shows overlapping operations takes precedence over timestamps") {
   const std::string text =
       "{:index 0 :process 0 :type :invoke :f :write :value 1 :time 20}\n"
       "{:index 1 :process 1 :type :invoke :f :read :value nil :time 15}\n"
@@ -79,11 +79,11 @@ TEST_CASE("an index that tells operations inside of each other is believed, cloc
   CHECK(history_read(text).operation(1).invoked_ns == 20);
 }
 
-TEST_CASE("where two operations overlap, events without a process are refused, by that name") {
+TEST_CASE("overlapping events without a process are rejected, naming the missing field") {
   CHECK(error_read("{:index 0, :type :invoke, :f :read, :value nil}\n"
                    "@{:index 1, :type :invoke, :f :write, :value 4}\n") ==
-        "the event has no :process, and an operation is under way already: whose each event is "
-        "must be told where two overlap, such as :process 3");
+        "the event has no :process, and an operation is already in progress: overlapping "
+        "operations need a process, such as :process 3");
   CHECK(verdict_read("{:type :invoke, :f :write, :value 4}\n{:type :ok, :f :write, :value 4}\n"
                      "{:type :invoke, :f :read, :value nil}\n{:type :ok, :f :read, :value 4}\n") ==
         Verdict::kValid);

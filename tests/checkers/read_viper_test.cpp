@@ -73,7 +73,7 @@ TEST_CASE("Viper: a range reads all keys between its ends, those that are not th
         "[[\"r\" 4 nil] [\"r\" 1 7]]\n");
 }
 
-TEST_CASE("Viper: what nobody logged was there before, if it can have been") {
+TEST_CASE("Viper: a value with no logged write is an initial value where possible") {
   const auto verdict_of = [](const std::string& text) {
     const HistoryFile file = read_text(text, "viper");
     CheckOptions options;
@@ -103,7 +103,7 @@ TEST_CASE("Viper: a session for each log, with its name") {
   CHECK(file.history->process_text(file.history->operation(1).process) == "T2");
 }
 
-TEST_CASE("Viper's lines that are none") {
+TEST_CASE("malformed Viper lines are rejected") {
   const std::string good = transaction_of("[:w 1 7 true]");
   for (const char* none :
        {"@[:w 1]", "@[:q 1 2 true]", "@[:r [1] 2 false]", "@[:w 1 nil true]", "@[:w 1 2 3]",
@@ -117,9 +117,9 @@ TEST_CASE("Viper's lines that are none") {
     CHECK(problem_with_reading(text, read_text(text, "viper")) == "");
   }
   CHECK(error_read(good + "{@:type :info, :value []}", "viper") ==
-        "transactions are logged that are ok, and no others");
+        "the log may contain only ok transactions");
   CHECK(error_read(good + "@{:type :ok}", "viper") ==
-        "the transaction has no value, its operations");
+        "the transaction has no value (its list of operations)");
   CHECK(error_read(good + "{:value [] @:value []}", "viper") == "the value is given twice");
   CHECK(error_read(good + "{:value [[:r 1 7 true]@", "viper") ==
         "the file ends where the closing ']' of the operations should come: it was probably cut "
@@ -127,7 +127,7 @@ TEST_CASE("Viper's lines that are none") {
   CHECK(error_read(good + "@[]", "viper") == "expected '{' that begins a transaction, found '[]'");
 }
 
-TEST_CASE("Viper's JSON may begin with more blanks than a window holds") {
+TEST_CASE("Viper's JSON may begin with more whitespace than the buffer holds") {
   const std::string json = "\"value\": [[\"w\", 1, 7, true]]}\n";
   for (const std::string& blanks : {std::string(9, '\n'), std::string(5000, ' ')}) {
     const std::string text = '{' + blanks + json;

@@ -85,7 +85,7 @@ TEST_CASE("reader order: agrees with the definitions of pram and causal memory")
   CHECK(invalid * 8 > wanted);
 }
 
-TEST_CASE("reader order: a hundred thousand operations of fifty processes are judged by steps") {
+TEST_CASE("reader order: 100,000 operations of 50 processes are checked within the step budget") {
   CopiesPlan plan;
   plan.delivery = Delivery::kLastComes;
   plan.operations = kMany;
@@ -111,7 +111,7 @@ TEST_CASE("reader order: a hundred thousand operations of fifty processes are ju
   }
 }
 
-TEST_CASE("reader order: what fifty processes see of copies is verified by definition") {
+TEST_CASE("reader order: replica reads of 50 processes are verified against the definition") {
   CopiesPlan plan;
   plan.operations = 5 * kMany / 2;
   plan.copies = 10;

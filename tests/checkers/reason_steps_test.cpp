@@ -65,7 +65,7 @@ void check_step(const History& history, const Report& report, const ReasonStep& 
 
 }  // namespace
 
-TEST_CASE("causal: what a read depends on, step by step, and the write that it missed") {
+TEST_CASE("causal: the explanation lists a read's dependencies and the write that it missed") {
   const History history = history_of(
       "9 write:z 5  0 1\n1 write 1  2 3\n1 write 2  4 5\n2 read 2  6 7\n2 write:y 7  8 9\n"
       "3 read:y 7  10 11\n3 read 1  12 13\n");
@@ -79,7 +79,7 @@ TEST_CASE("causal: what a read depends on, step by step, and the write that it m
                                              {6, 2, kRw, "x", 5}});
 }
 
-TEST_CASE("what is found in a part of the history is told by the numbers of the whole") {
+TEST_CASE("anomalies in a subhistory use the operation numbers of the full history") {
   const History history = history_of(
       "9 write:z 5  0 1\n9 write:z 6  2 3\n1 write 1  4 8\n2 write:y 1  5 9\n1 read:y nil  10 12\n"
       "2 read nil  11 13\n");
@@ -95,7 +95,7 @@ TEST_CASE("what is found in a part of the history is told by the numbers of the 
   CHECK(report.steps[3].step.to == 4);
 }
 
-TEST_CASE("sessions: the history has what each step says, and a circle closes") {
+TEST_CASE("sessions: each explanation step matches the history, and the cycle closes") {
   const std::string names[] = {"causal", "causal-memory", "causal-convergence", "pram",
                                "sequential-consistency"};
   std::uint64_t with_steps = 0;
@@ -126,7 +126,7 @@ TEST_CASE("sessions: the history has what each step says, and a circle closes") 
   CHECK(circles > 20);
 }
 
-TEST_CASE("kafka: a circle of operations that polled from each other") {
+TEST_CASE("kafka: a cycle of operations that polled from each other") {
   const History history = one_by_one(
       "9 send nil [[:send_3_1]] [[:send_3_[0_1]]] ok\n"
       "0 txn nil [[:send_1_7]_[:poll]] [[:send_1_[0_7]]_[:poll_{2_[[0_8]]}]] ok\n"

@@ -133,16 +133,16 @@ void decide_large(std::string_view model, Size size, std::uint64_t steps_each) {
 
 }  // namespace
 
-TEST_CASE("repeated values: a queue is judged as the search by states judges it") {
+TEST_CASE("repeated values: queue verdicts match the state search") {
   compare_small<Queue>("queue");
 }
 
-TEST_CASE("repeated values: registers are judged as the search by states judges them") {
+TEST_CASE("repeated values: register verdicts match the state search") {
   compare_small<Register>("register");
   compare_small<Register>("cas-register");
 }
 
-TEST_CASE("repeated values: a priority queue is judged as the search by states judges it") {
+TEST_CASE("repeated values: priority queue verdicts match the state search") {
   compare_small<PriorityQueue>("priority-queue");
 }
 
@@ -151,7 +151,7 @@ TEST_CASE("repeated values: priority queues of thousands of operations are decid
   decide_large("priority-queue", {10'000, 50, 0}, 4);
 }
 
-TEST_CASE("repeated values: strings and lists are judged as the search by all states judges them") {
+TEST_CASE("repeated values: string and list verdicts match the exhaustive state search") {
   compare_small<KeyValue>("kv");
   compare_small<AppendList>("append-list");
 }
@@ -162,7 +162,7 @@ TEST_CASE("repeated values: key-value logs and lists of thousands of operations 
   decide_large("append-list", {2'000, 5, 0}, 200);
 }
 
-TEST_CASE("repeated values: reads of texts that were written once show a violation alone") {
+TEST_CASE("repeated values: reads of unique strings can prove a violation alone") {
   HistoryBuilder builder;
   const auto text = [&](const std::string& all) { return builder.values().string(all); };
   constexpr std::int64_t kClients = 60;
@@ -204,7 +204,7 @@ TEST_CASE("repeated values: registers of thousands of operations are decided") {
 
 // Cases that a less careful search gets wrong and that random histories rarely hit.
 
-TEST_CASE("repeated values: a value that a cas still expects is not seen by all already") {
+TEST_CASE("repeated values: the search keeps a value that a pending cas still expects") {
   const History history = history_of(
       "1 read 1 1 7\n"
       "2 write 2 3 6\n"
@@ -217,7 +217,7 @@ TEST_CASE("repeated values: a value that a cas still expects is not seen by all 
   CHECK(searched(history, "cas-register", semantics) == Verdict::kValid);
 }
 
-TEST_CASE("repeated values: who sees only what a value is not sees it all the same") {
+TEST_CASE("repeated values: a failed cas observes that the value differs") {
   Semantics semantics;
   semantics.failed_cas = FailedCas::kValueDiffered;
   const History history = history_of(
@@ -236,7 +236,7 @@ TEST_CASE("repeated values: who sees only what a value is not sees it all the sa
   CHECK(searched(history, "cas-register", semantics) == Verdict::kValid);
 }
 
-TEST_CASE("repeated values: a take that finds nothing is not put off by a pair that could wait") {
+TEST_CASE("repeated values: an empty dequeue is not delayed by a pair that could wait") {
   const History history = history_of(
       "1 enqueue 3 0 3\n"
       "3 enqueue 1 1 7\n"
@@ -255,7 +255,7 @@ TEST_CASE("repeated values: a take that finds nothing is not put off by a pair t
   CHECK(searched(history, "queue", {}) == Verdict::kValid);
 }
 
-TEST_CASE("repeated values: who took too soon may wait, though another could be put sooner") {
+TEST_CASE("repeated values: an early dequeue may wait although another enqueue could go first") {
   const History history = history_of(
       "1 enqueue 0 0 3\n"
       "0 dequeue 0 1 4\n"
@@ -270,7 +270,7 @@ TEST_CASE("repeated values: who took too soon may wait, though another could be 
   CHECK(check_linearizable(history, options).verdict == Verdict::kValid);
 }
 
-TEST_CASE("repeated values: what nobody is left to take was taken by who takes before it is put") {
+TEST_CASE("repeated values: a value with no later dequeue is matched to an earlier-invoked one") {
   const History history = history_of(
       "3 enqueue 2 0 10\n"
       "2 dequeue 0 1 9\n"

@@ -88,7 +88,7 @@ TEST_CASE("repeated values: levels that ask for an order agree with their defini
   }
 }
 
-TEST_CASE("where what failed may have happened, verdicts keep the order of processes") {
+TEST_CASE("verdicts respect process order when failed transactions may have committed") {
   CheckOptions options;
   options.semantics.fail = FailMeaning::kInDoubt;
   int refused = 0;
@@ -105,7 +105,7 @@ TEST_CASE("where what failed may have happened, verdicts keep the order of proce
   }
 }
 
-TEST_CASE("repeated values: a level that allows stale reads is decided rightly, or not at all") {
+TEST_CASE("repeated values: levels that allow stale reads give a correct verdict or unknown") {
   std::uint64_t refuted_by_several = 0;
   std::uint64_t undecided = 0;  // among histories valid under read committed
   for (std::uint64_t seed = 0; seed < histories_wanted(10'000); ++seed) {
@@ -155,7 +155,7 @@ TEST_CASE("repeated values: thousands of transactions at read committed are deci
   CHECK(problem_with(history, options, report) == "");
 }
 
-TEST_CASE("repeated values: the verifier accepts an order of commits only of what is allowed") {
+TEST_CASE("repeated values: the verifier accepts only commit orders that the level allows") {
   std::uint64_t verified = 0;
   for (std::uint64_t seed = 0; seed < histories_wanted(3'000); ++seed) {
     CAPTURE(seed);
@@ -180,7 +180,7 @@ TEST_CASE("repeated values: the verifier accepts an order of commits only of wha
   CHECK(verified > 1'000);
 }
 
-TEST_CASE("a value that comes again does not hide the name of what is wrong elsewhere") {
+TEST_CASE("a repeated value does not hide the name of an unrelated anomaly") {
   const std::string again = "1 0 1: w z 7\n1 2 3: w z 7\n2 4 5: r z 7\n";
   const History skewed = transactions_of(again + "3 6 8: r x nil, w y 1\n4 7 9: r y nil, w x 1\n");
   const Report skew = find_checker("serializable")->check(skewed, {});
@@ -194,7 +194,7 @@ TEST_CASE("a value that comes again does not hide the name of what is wrong else
   CHECK(problem_with(torn, {}, fractured) == "");
 }
 
-TEST_CASE("a witness does not take a value for unique whose other writer it left out") {
+TEST_CASE("a witness does not treat a value as unique by omitting its other writer") {
   // Without the third transaction, the second and fourth would also form a lost update.
   const History history = transactions_of(
       "1 0 1: w x 1\n2 2 3: r x 1, w x 2\n3 4 5: w x 1\n4 6 7: r x 1, w x 3\n"
@@ -204,7 +204,7 @@ TEST_CASE("a witness does not take a value for unique whose other writer it left
   CHECK(report.witness == std::vector<OperationId>{4, 5});
 }
 
-TEST_CASE("a read of nothing may have seen a delete, also where no times are told") {
+TEST_CASE("a read of nil may have observed a delete, even without timestamps") {
   const History history = history_read(
       "{:type :ok, :process 0, :value [[:w :x 1]]}\n"
       "{:type :ok, :process 0, :value [[:w :x nil]]}\n"

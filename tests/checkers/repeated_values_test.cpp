@@ -68,7 +68,7 @@ TEST_CASE("repeated values: every model agrees with its definition on random his
   }
 }
 
-TEST_CASE("repeated values: what a model accepts, those it implies accept") {
+TEST_CASE("repeated values: a history valid under a model is valid under implied models") {
   std::vector<std::string> models = kModels;
   models.insert(models.begin(), "linearizable");
   CheckOptions options;
@@ -96,7 +96,7 @@ TEST_CASE("repeated values: what a model accepts, those it implies accept") {
   CHECK(pairs > histories_wanted(3000));
 }
 
-TEST_CASE("repeated values: a later write of the reader's own explains nothing, if others can") {
+TEST_CASE("repeated values: a reader's own later write is not the source if another can be") {
   const auto evaluated = [](const std::string& text, const char* model) {
     return find_checker(model)->check(history_of(text), {}).verdict;
   };
@@ -108,7 +108,7 @@ TEST_CASE("repeated values: a later write of the reader's own explains nothing, 
   CHECK(evaluated(stale + "2 write 1 6 7\n", "causal-memory") == Verdict::kValid);
 }
 
-TEST_CASE("repeated values: what failed and may have happened is refused where it was seen") {
+TEST_CASE("repeated values: a read that may have seen a failed write gives unknown") {
   CheckOptions options;
   options.semantics.fail = FailMeaning::kInDoubt;
   const History history = history_of("1 write 1 0 1 fail\n2 write 1 2 3\n3 read 1 4 5\n");
@@ -122,7 +122,7 @@ TEST_CASE("repeated values: what failed and may have happened is refused where i
 const char* const kOlder =
     "1 write 1 0 1\n1 write 2 2 3\n1 write 1 4 5\n1 write 3 6 7\n2 read 3 8 9\n2 read 1 10 11\n";
 
-TEST_CASE("repeated values: what is wrong is told case by case") {
+TEST_CASE("repeated values: a violation is explained case by case") {
   const History history = history_of(kOlder);
   const Report report = find_checker("monotonic-reads")->check(history, {});
   CHECK(report.verdict == Verdict::kInvalid);
@@ -140,7 +140,7 @@ TEST_CASE("repeated values: what is wrong is told case by case") {
   CHECK(find_checker("monotonic-reads")->check(other, {}).verdict == Verdict::kValid);
 }
 
-TEST_CASE("repeated values: what runs out is named") {
+TEST_CASE("repeated values: the exhausted budget is named") {
   const History history = history_of(kOlder);
   const auto setting_to_raise = [&](const CheckOptions& options) {
     const Report report = find_checker("monotonic-reads")->check(history, options);
@@ -155,7 +155,7 @@ TEST_CASE("repeated values: what runs out is named") {
   CHECK(setting_to_raise(little) == "memory");
 }
 
-TEST_CASE("repeated values: processes that go their own ways are judged among a hundred writes") {
+TEST_CASE("repeated values: diverging processes are checked among a hundred writes") {
   // Each process has its own replica and receives the others' writes late but in order.
   for (std::uint64_t seed = 0; seed < histories_wanted(20); ++seed) {
     CAPTURE(seed);

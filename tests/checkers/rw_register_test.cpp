@@ -32,7 +32,7 @@ std::string words_of(const Report& report) {
 
 }  // namespace
 
-TEST_CASE("every anomaly of registers is found, and the levels around it are told apart") {
+TEST_CASE("every register anomaly is found and separates the adjacent levels") {
   for (const CanonicalRegisters& canonical : canonical_registers()) {
     CAPTURE(canonical.history);
     const History history = transactions_of(canonical.history);
@@ -51,14 +51,14 @@ TEST_CASE("every anomaly of registers is found, and the levels around it are tol
   }
 }
 
-TEST_CASE("who reads one failed write twice does not contradict itself") {
+TEST_CASE("reading one failed write twice is not an internal inconsistency") {
   const History history = transactions_of("1 0 1 fail: w x 7\n2 2 3: r x 7, r x 7\n");
   const Report report = evaluate(history, "read-atomic");
   CHECK(report.code == "TXN006");
   CHECK_FALSE(shows(report, "internal"));
 }
 
-TEST_CASE("a budget that runs out is an honest unknown, and names what would help") {
+TEST_CASE("an exhausted budget gives unknown and suggests a remedy") {
   CheckOptions options;
   options.steps_max = 1;
   // No serial order explains this history.
@@ -70,7 +70,7 @@ TEST_CASE("a budget that runs out is an honest unknown, and names what would hel
   CHECK(evaluate(history, "snapshot-isolation").verdict == Verdict::kValid);
 }
 
-TEST_CASE("parallel snapshots may fork, and miss nobody they know of by what they overwrite") {
+TEST_CASE("PSI allows forks but not missing a write known through an overwrite") {
   // A long fork without initial versions. Parallel snapshot isolation allows it, but snapshot
   // isolation does not.
   const History forked = transactions_of(

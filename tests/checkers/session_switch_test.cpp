@@ -58,7 +58,7 @@ History with_processes_apart(const History& history) {
 
 }  // namespace
 
-TEST_CASE("processes bind their own levels alone: to the others each transaction has its own") {
+TEST_CASE("process order applies only to session levels: other levels ignore it") {
   struct Row {
     const char* level;
     const char* definition;
@@ -93,7 +93,7 @@ TEST_CASE("processes bind their own levels alone: to the others each transaction
   }
 }
 
-TEST_CASE("processes bind their own levels alone: certificates, the lattice and the border") {
+TEST_CASE("process order applies only to session levels: certificates and the lattice") {
   std::uint64_t verdicts = 0;
   for (std::uint64_t seed = 0; seed < histories_wanted(2'000); ++seed) {
     CAPTURE(seed);
@@ -144,7 +144,7 @@ TEST_CASE("processes bind their own levels alone: certificates, the lattice and 
   CHECK(verdicts > 10 * histories_wanted(2'000));
 }
 
-TEST_CASE("processes bind their own levels alone: what a process wrote may be missed") {
+TEST_CASE("process order applies only to session levels: own writes may be missed") {
   const History missed = transactions_of("1 0 1: w x 1\n1 2 3: r x nil\n");
   for (const char* level : {"serializable", "snapshot-isolation", "read-atomic",
                             "parallel-snapshot-isolation", "repeatable-read"}) {
@@ -168,7 +168,7 @@ TEST_CASE("processes bind their own levels alone: what a process wrote may be mi
   CHECK(evaluate(skewed, "monotonic-atomic-view").verdict == Verdict::kInvalid);
 }
 
-TEST_CASE("processes bind as the recorders of a format have it, or as told") {
+TEST_CASE("process order follows the format's default unless specified") {
   const HistoryFile elle = read_text(
       "{:index 0 :process 0 :type :invoke :f :txn :value [[:w x 1]]}"
       "{:index 1 :process 0 :type :ok :f :txn :value [[:w x 1]]}");

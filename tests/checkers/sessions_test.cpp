@@ -74,7 +74,7 @@ TEST_CASE("sessions: models decided as transactions agree with their definitions
   compare(kAsTransactions, 20'000);
 }
 
-TEST_CASE("sessions: what a model accepts, those it implies accept") {
+TEST_CASE("sessions: a history valid under a model is valid under implied models") {
   std::vector<std::string> models = kDecided;
   models.insert(models.end(), kAsTransactions.begin(), kAsTransactions.end());
   CheckOptions options;
@@ -101,7 +101,7 @@ TEST_CASE("sessions: what a model accepts, those it implies accept") {
   CHECK_FALSE(model_implies("causal", "monotonic-reads", false));
 }
 
-TEST_CASE("registers: the canonical history of each anomaly has it, and nothing weaker breaks") {
+TEST_CASE("registers: each canonical history has its anomaly and violates no weaker model") {
   for (const Canonical& one : canonical_in_time()) {
     CAPTURE(one.checker);
     CAPTURE(one.history);
@@ -118,7 +118,7 @@ TEST_CASE("registers: the canonical history of each anomaly has it, and nothing 
   }
 }
 
-TEST_CASE("sessions: linearizable histories have every model, and a stale read in them is found") {
+TEST_CASE("sessions: linearizable histories satisfy every model; a stale read is found") {
   std::vector<std::string> models = kDecided;
   models.insert(models.end(), kAsTransactions.begin(), kAsTransactions.end());
   for (std::uint64_t seed = 0; seed < histories_wanted(40); ++seed) {
@@ -162,7 +162,7 @@ TEST_CASE("registers: each anomaly is found when it is planted in a large good h
   }
 }
 
-TEST_CASE("sessions: a budget that runs out is an honest unknown") {
+TEST_CASE("sessions: an exhausted budget gives unknown") {
   CheckOptions options;
   options.steps_max = 1;
   const History history = history_of("1 write 1 0 1\n2 write 2 2 3\n3 read 1 4 5\n3 read 2 6 7\n");
@@ -172,7 +172,7 @@ TEST_CASE("sessions: a budget that runs out is an honest unknown") {
   CHECK(report.exhausted->setting == "budget");
 }
 
-TEST_CASE("sessions: what real time has an order of is valid whatever the steps are") {
+TEST_CASE("sessions: a linearizable history is valid under any step budget") {
   CheckOptions options;
   options.steps_max = 1;
   const History history = history_of(

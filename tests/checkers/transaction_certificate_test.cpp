@@ -237,7 +237,7 @@ TEST_CASE("a list that shows its reader's earlier append in a wrong place is no 
 // Covers two cases: incompatible lists, one of which shows a transaction's later append without its
 // earlier one; and a list that only its reader saw, because another transaction wrote before the
 // reader committed.
-TEST_CASE("an order of versions or of snapshots has what no read contradicts") {
+TEST_CASE("a version or snapshot order is consistent with every read") {
   const char* const kHalf =
       "1 0 2: r x [2]\n"
       "2 1 3: append x 1, r x [1], append x 2\n";
@@ -256,7 +256,7 @@ TEST_CASE("an order of versions or of snapshots has what no read contradicts") {
   }
 }
 
-TEST_CASE("what can be ordered in no way is not accepted in any, and what can is in some") {
+TEST_CASE("the verifier accepts some order exactly when a valid order exists") {
   for (std::uint64_t seed = 0; seed < histories_wanted(kHistories) / 4; ++seed) {
     CAPTURE(seed);
     const bool registers = seed % 2 == 0;
@@ -298,7 +298,7 @@ TEST_CASE("parallel snapshots: the order of commits is the certificate, and no o
 
 // Two transactions have unobserved appends. In only one of their orders does neither miss a write
 // that it overwrites.
-TEST_CASE("parallel snapshots: who missed a write nobody saw comes before it") {
+TEST_CASE("parallel snapshots: a transaction that missed an unobserved write precedes it") {
   for (const bool is_turned : {false, true}) {
     const std::string forked =
         "3 0 1: append p 1\n4 2 3: append q 1\n"

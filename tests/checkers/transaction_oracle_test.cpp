@@ -137,7 +137,7 @@ TEST_CASE("list-append: levels decided by cycles agree with their definitions") 
   CHECK(prefix.invalid > 1000);
 }
 
-TEST_CASE("list-append: the levels of what is known agree with their definitions") {
+TEST_CASE("list-append: visibility-based levels agree with their definitions") {
   const std::string names[] = {"read-committed", "monotonic-atomic-view", "read-atomic",
                                "transactional-causal"};
   Tally tallies[std::size(names)];

@@ -115,7 +115,7 @@ void spoil(const History& history, const std::string& level, const Certificate& 
 
 }  // namespace
 
-TEST_CASE("write skew of two that append to one unseen list is none that snapshots allow") {
+TEST_CASE("write skew with appends to one unread list violates snapshot isolation") {
   const History history = transactions_of(kSkew);
   const Report report = find_checker("snapshot-isolation")->check(history, {});
   // Valid because z is appended to by a third transaction, so T2 missed nothing.
@@ -144,7 +144,7 @@ TEST_CASE("write skew of two that append to one unseen list is none that snapsho
   }
 }
 
-TEST_CASE("a proof by cases rests on two that appended to one list, and on nothing else") {
+TEST_CASE("a proof by cases splits only on two transactions that appended to one list") {
   const History skewed = transactions_of(
       "1 0 5: r y [], append x 1, append z 4\n"
       "2 1 6: r z [], append w 2, append y 3\n");
@@ -174,7 +174,7 @@ TEST_CASE("a proof by cases rests on two that appended to one list, and on nothi
         "operation 1 need not come before operation 0");
 }
 
-TEST_CASE("whatever nobody saw: every level agrees with its definition, and proves what it says") {
+TEST_CASE("unobserved appends: every level matches its definition and has a certificate") {
   const std::string snapshots[] = {"strong-session-snapshot-isolation",
                                    "strong-snapshot-isolation"};
   std::uint64_t by_cases = 0;

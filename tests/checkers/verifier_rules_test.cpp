@@ -13,7 +13,7 @@ namespace ordeal::checkers::testing {
 
 using enum Dependency;
 
-TEST_CASE("an order has everything that happened once, and nothing else") {
+TEST_CASE("an order contains each completed operation exactly once, and no others") {
   const char* const kRead =
       "1 write 3  0 1\n2 write 4  2 9 info\n3 read 3  4 5\n3 write 5  6 7 fail";
   const auto say = [&](std::vector<std::vector<OperationId>> orders) {
@@ -42,7 +42,7 @@ TEST_CASE("an order of one key keeps real time; of two keys each has its own") {
         "operation 0 was over before one ahead of it began");
 }
 
-TEST_CASE("a part is of one key, and has all that could explain a member") {
+TEST_CASE("a subhistory covers one key and every operation that could explain a member") {
   const char* const kStale = "1 write 3  0 1\n1 write 4  2 3\n2 read 3  4 5\n2 write:y 9  6 7\n";
   CHECK(registers_say(kStale, Verdict::kInvalid, of_part({0, 1, 2})) == "verified");
   CHECK(registers_say(kStale, Verdict::kInvalid, of_part({0, 2, 1})) ==
@@ -58,7 +58,7 @@ TEST_CASE("a part is of one key, and has all that could explain a member") {
         "operation 1 could explain a member of the part, and is missing");
 }
 
-TEST_CASE("snapshots: nobody else writes between reading and writing; serializable has none") {
+TEST_CASE("snapshots: no conflicting write between read and commit; serializable has no gap") {
   const char* const kBoth = "1 0 5: r x nil, w x 1\n2 1 6: r x nil, w x 2\n";
   CHECK(level_says(kBoth, "snapshot-isolation", Verdict::kValid, of_snapshots({0, 1, 0, 1})) ==
         "operation 1 overlaps a writer of its keys");
@@ -73,7 +73,7 @@ TEST_CASE("snapshots: nobody else writes between reading and writing; serializab
         "operation 1 is missing");
 }
 
-TEST_CASE("an order of transactions keeps what its level keeps") {
+TEST_CASE("a transaction order must respect the constraints of its level") {
   const char* const kLate = "1 0 1: append x 1\n2 2 3: r x []\n2 4 5: r x [1]\n";
   CHECK(level_says(kLate, "serializable", Verdict::kValid, ordered({{1, 0, 2}})) == "verified");
   CHECK(level_says(kLate, "strict-serializable", Verdict::kValid, ordered({{1, 0, 2}})) ==
@@ -84,7 +84,7 @@ TEST_CASE("an order of transactions keeps what its level keeps") {
         "operation 1 leaves its process's order");
 }
 
-TEST_CASE("commits: nobody reads what somebody replaced whom they know of") {
+TEST_CASE("commits: a transaction cannot read a version overwritten by a visible transaction") {
   const char* const kHalf = "1 0 1: w x 1, w y 1\n2 2 3: r x 1, r y nil\n";
   CHECK(level_says(kHalf, "read-atomic", Verdict::kValid, of_commits({0, 1})) ==
         "operation 1 missed what it knew of");
@@ -114,7 +114,7 @@ TEST_CASE("commits: nobody reads what somebody replaced whom they know of") {
                    Verdict::kValid, of_commits({1, 0})) == "verified");
 }
 
-TEST_CASE("who contradicts himself could not read so at any moment") {
+TEST_CASE("an internally inconsistent transaction is invalid at every position") {
   const std::string none = "operation 0 cannot have read that there";
   const auto say = [&](const std::string& text, const Certificate& order) {
     return level_says(text, "repeatable-read", Verdict::kValid, order);
@@ -142,7 +142,7 @@ TEST_CASE("a read of an intermediate version does not prove a write dependency")
   CHECK(level_says(text, "read-uncommitted", Verdict::kValid, of_commits({0, 1})) == "verified");
 }
 
-TEST_CASE("read uncommitted: the versions of each key are in the order that anybody has seen") {
+TEST_CASE("read uncommitted: each key's version order matches all observations") {
   const auto say = [&](const std::string& text, std::vector<OperationId> order,
                        Semantics switches = {}) {
     return level_says(text, "read-uncommitted", Verdict::kValid, of_commits(std::move(order)),
@@ -177,7 +177,7 @@ TEST_CASE("read uncommitted: the versions of each key are in the order that anyb
   CHECK(say(registers, {1, 0, 2}, blind) == "verified");
 }
 
-TEST_CASE("commits: what those knew one knows under causal, whom one overwrites under snapshots") {
+TEST_CASE("commits: visibility is transitive under causal and covers overwrites in snapshots") {
   const char* const kChain = "1 0 1: w x 1\n2 2 3: r x 1, w y 1\n3 4 5: r y 1\n3 6 7: r x nil\n";
   CHECK(level_says(kChain, "read-atomic", Verdict::kValid, of_commits({0, 1, 2, 3})) == "verified");
   CHECK(level_says(kChain, "transactional-causal", Verdict::kValid, of_commits({0, 1, 2, 3})) ==
@@ -243,7 +243,7 @@ TEST_CASE("an anomaly is there, and the level forbids it") {
         "G1b is not there");
 }
 
-TEST_CASE("a read that goes back on an earlier one saw of somebody what it then missed") {
+TEST_CASE("a non-monotonic read misses a write of a transaction that was already observed") {
   const auto say = [&](const std::string& reads) {
     return level_says("1 0 1: append x 1, append y 1\n2 2 3: " + reads + "\n",
                       "monotonic-atomic-view", Verdict::kInvalid,
@@ -259,7 +259,7 @@ TEST_CASE("a read that goes back on an earlier one saw of somebody what it then 
 
 // One reader that sees different writers' values on two keys does not prove a violation, because
 // either write may be first. Two readers with opposite views do.
-TEST_CASE("of two that wrote one register one was first, and either case has a cycle") {
+TEST_CASE("a case split on the order of two register writes needs a cycle in both cases") {
   const char* const kForced =
       "1 0 9: w x 1, w y 1\n2 1 9: w x 2, w y 2\n3 2 9: r x 1, r y 2\n4 3 9: r x 2, r y 1\n";
   const auto say = [&](std::string_view level, std::vector<CertifiedCase> cases) {
@@ -293,7 +293,7 @@ TEST_CASE("of two that wrote one register one was first, and either case has a c
 
 // Per-key ordering assumptions are not verified. With them, an order proves nothing, and a cycle
 // proves only as much as it would without them.
-TEST_CASE("an order need not keep what is assumed of keys") {
+TEST_CASE("an order need not respect per-key ordering assumptions") {
   const char* const kSeen = "1 0 1: w x 1\n2 2 3: r x 1, r x nil\n";
   for (Assumed Semantics::*const assumed :
        {&Semantics::sequential_keys, &Semantics::linearizable_keys}) {
@@ -309,7 +309,7 @@ TEST_CASE("an order need not keep what is assumed of keys") {
   }
 }
 
-TEST_CASE("what one must not miss one knows of by an earlier read, any read, or one's process") {
+TEST_CASE("required visibility comes from an earlier read, any read, or process order") {
   const auto say = [&](const std::string& last, std::string_view level, DependencyStep known) {
     return level_says("1 0 1: w x 1, w y 1\n" + last, level, Verdict::kInvalid,
                       of_cycle({{1, 0, kRw}, known}));
@@ -331,7 +331,7 @@ TEST_CASE("what one must not miss one knows of by an earlier read, any read, or 
                    of_cycle({{1, 0, kRw}, by_read})) == allows);
 }
 
-TEST_CASE("sessions: an order of all, of each process, of causes") {
+TEST_CASE("sessions: total, per-process and causal orders") {
   const char* const kStale = "1 write 1  0 1\n1 write 2  2 3\n2 read 2  4 5\n2 read 1  6 7\n";
   CHECK(sessions_say(kStale, "pram", Verdict::kValid, ordered({{0, 1, 2, 3}})) ==
         "operation 3 cannot have read that there");

@@ -12,7 +12,7 @@ namespace ordeal::checkers::testing {
 
 using enum Dependency;
 
-TEST_CASE("a value that several wrote, or that was there besides, tells nobody whom it is from") {
+TEST_CASE("a value with several possible sources does not identify its writer") {
   const auto say = [&](const std::string& history, std::vector<OperationId> order,
                        Semantics switches = {}) {
     return sessions_say(history, "pram", Verdict::kValid, ordered({std::move(order)}), switches);
@@ -62,7 +62,7 @@ TEST_CASE("a value that several wrote, or that was there besides, tells nobody w
                    Verdict::kValid, of_commits({1, 2})) == "verified");
 }
 
-TEST_CASE("what failed is in no order; where a failure may be wrong, all but a read may be") {
+TEST_CASE("failed operations are in no order, except non-reads when failures are unreliable") {
   const auto say = [&](const std::string& history, std::vector<OperationId> order,
                        FailMeaning fail) {
     Semantics switches;

@@ -37,7 +37,7 @@ const char* const kSkewOfRegisters =
 
 }  // namespace
 
-TEST_CASE("versions that go in a circle are found where keys are assumed to keep an order") {
+TEST_CASE("cyclic version orders are found under per-key ordering assumptions") {
   CHECK(evaluate(kBackInTime, "read-committed", {}).verdict == Verdict::kValid);
   CHECK(evaluate(kBackInTime, "read-committed", assuming("sequential-keys")).verdict ==
         Verdict::kValid);
@@ -58,7 +58,7 @@ TEST_CASE("the initial version does not come back where a key is sequential") {
   CHECK(evaluate(history, "read-uncommitted", assuming("sequential-keys")).code == "TXN017");
 }
 
-TEST_CASE("an assumed order of versions is a dependency, and is told as what it is") {
+TEST_CASE("an assumed version order is a dependency and is reported as an assumption") {
   const Report plain = evaluate(kSkewOfRegisters, "read-committed", {});
   const Report assumed = evaluate(kSkewOfRegisters, "serializable", assuming("sequential-keys"));
   CHECK(plain.refusal == "");
@@ -89,7 +89,7 @@ TEST_CASE("writes follow reads of their transaction unless that is switched off"
   CHECK(is_recorded);
 }
 
-TEST_CASE("levels that keep an order anyway lose nothing by assuming it of keys") {
+TEST_CASE("per-key ordering assumptions do not affect levels that already imply them") {
   for (std::uint64_t seed = 0; seed < histories_wanted(4'000); ++seed) {
     CAPTURE(seed);
     const History history = SmallTransactions(seed, true).history();
@@ -113,7 +113,7 @@ TEST_CASE("levels that keep an order anyway lose nothing by assuming it of keys"
   }
 }
 
-TEST_CASE("what is invalid stays so when more is assumed, and good histories stay good") {
+TEST_CASE("more assumptions keep invalid histories invalid and good histories valid") {
   for (std::uint64_t seed = 0; seed < histories_wanted(1'500); ++seed) {
     CAPTURE(seed);
     const History history = SmallTransactions(seed, true).history();

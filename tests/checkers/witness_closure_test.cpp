@@ -67,7 +67,7 @@ void check_witness(const History& history, const ModelSpec& model, const Semanti
 
 }  // namespace
 
-TEST_CASE("every object: parts prove what they say, witnesses are minimal") {
+TEST_CASE("every object: subhistories prove the violation and witnesses are minimal") {
   for (const char* name : {"mutex", "multi-register", "set", "queue", "stack", "priority-queue",
                            "append-list", "register", "cas-register"}) {
     const ModelSpec& model = *find_model(name);
@@ -105,7 +105,7 @@ TEST_CASE("every object: parts prove what they say, witnesses are minimal") {
   }
 }
 
-TEST_CASE("a lock that was held twice after long: the two holders show it") {
+TEST_CASE("a lock held twice late in a history has the two holders as its witness") {
   std::string text;
   for (int i = 0; i < 500; ++i) {
     const std::string process = std::to_string(i % 7);
@@ -122,7 +122,7 @@ TEST_CASE("a lock that was held twice after long: the two holders show it") {
   CHECK(report.witness == std::vector<OperationId>{1000, 1001});
 }
 
-TEST_CASE("a transaction that read what nobody had written, or what was long replaced") {
+TEST_CASE("witnesses for transactions that read unwritten or long-overwritten values") {
   std::string text;
   const auto act = [&](int process, const std::string& did) {
     const std::string asked = did.starts_with("[:r") ? "[:r :x nil]" : did;
@@ -148,7 +148,7 @@ TEST_CASE("a transaction that read what nobody had written, or what was long rep
 
 // Either 4 was read after 2 was written, or 3 after 4 was written. The write of 2 is never read,
 // but the witness needs it.
-TEST_CASE("a transaction that only replaces what others read is of the witness") {
+TEST_CASE("a transaction that only overwrites values read by others is in the witness") {
   const History history = history_read(
       "0 :invoke :txn [[:w :x 4]]\n0 :ok :txn [[:w :x 4]]\n"
       "1 :invoke :txn [[:w :y 4] [:r :x nil]]\n"

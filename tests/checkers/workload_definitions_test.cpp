@@ -158,7 +158,7 @@ Counts only(const std::vector<std::string>& codes, Counts expected) {
 
 }  // namespace
 
-TEST_CASE("queues: every value has the fate that its definition gives it") {
+TEST_CASE("queues: every value is classified according to the definition") {
   const std::vector<std::string> codes = {"QUE001", "QUE002", "QUE003", "QUE004", "QUE005"};
   Counts seen;
   for (std::uint64_t seed = 0; seed < histories_wanted(20'000); ++seed) {
@@ -189,7 +189,7 @@ TEST_CASE("locks: holders and tokens are those of the definitions") {
   check_all_seen(seen);
 }
 
-TEST_CASE("long fork: who reads a key twice has read the same keys") {
+TEST_CASE("long fork: reading a key twice does not change the set of keys read") {
   const History history = one_by_one(
       "0 txn nil [[:r_1_nil]_[:r_2_nil]_[:r_2_nil]] [[:r_1_1]_[:r_2_nil]_[:r_2_nil]] ok\n"
       "1 txn nil [[:r_1_nil]_[:r_2_nil]] [[:r_1_nil]_[:r_2_1]] ok\n");

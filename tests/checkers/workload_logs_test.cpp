@@ -126,7 +126,7 @@ const std::vector<std::string> kWithLargeGood = {
 
 }  // namespace
 
-TEST_CASE("kafka: what is no message in a poll that is in doubt says nothing") {
+TEST_CASE("kafka: non-message values in an indeterminate poll are ignored") {
   const History history = one_by_one(
       "0 send nil [[:send_1_7]] [[:send_1_[0_7]]] ok\n"
       "1 poll nil [[:poll]] [[:poll_{1_[[0_7]]}]] ok\n"
@@ -162,7 +162,7 @@ TEST_CASE("workloads: the canonical history of each anomaly is found by name, wi
   }
 }
 
-TEST_CASE("workloads: large good histories are valid, and what is planted in them is found") {
+TEST_CASE("workloads: large good histories are valid, and planted anomalies are found") {
   for (const std::string& checker : kWithLargeGood) {
     CAPTURE(checker);
     const std::string good = good_history(checker);

@@ -236,7 +236,7 @@ TEST_CASE("decisions, ids and pairs: as many anomalies as their definitions say"
   check_all_seen(seen);
 }
 
-TEST_CASE("banks: as many anomalies as the definitions say, whether or not the total is told") {
+TEST_CASE("banks: anomaly counts match the definitions, with or without a specified total") {
   Counts seen;
   for (std::uint64_t seed = 0; seed < histories_wanted(40'000); ++seed) {
     CAPTURE(seed);

@@ -182,7 +182,7 @@ TEST_CASE("causal-reverse: of two failed writes of a value, the first may have b
   CHECK(find_checker("causal-reverse")->check(history, {}).verdict != Verdict::kInvalid);
 }
 
-TEST_CASE("causal-reverse as Jepsen writes it down is known by what it holds") {
+TEST_CASE("Jepsen's causal-reverse workload is detected from its content") {
   const std::string writes = event(0, ":type :invoke, :f :write, :value [5 1]") +
                              event(1, ":type :invoke, :f :write, :value [6 1]") +
                              event(0, ":type :ok, :f :write, :value [5 1]") +
@@ -204,10 +204,10 @@ TEST_CASE("causal-reverse as Jepsen writes it down is known by what it holds") {
                                      event(0, ":type :info, :f :write, :value [5 2]") +
                                      event(3, ":type :invoke, :f :write, :value [5 2]"));
   CHECK(checker_that_fits(twice)->check(twice, {}).refusal ==
-        "2 is written twice: a read does not tell which of the two it saw");
+        "2 is written twice: a read cannot identify which write it saw");
 }
 
-TEST_CASE("Jepsen's sequential is known by what it holds, and by Jepsen's name") {
+TEST_CASE("Jepsen's sequential workload is detected from its content and by name") {
   const std::string begin = event(0, ":type :invoke, :f :write, :value 4") +
                             event(1, ":type :invoke, :f :read, :value 4") +
                             event(1, ":type :ok, :f :read, :value [4 [nil nil nil]]") +
@@ -231,7 +231,7 @@ TEST_CASE("Jepsen's sequential is known by what it holds, and by Jepsen's name")
   CHECK(find_checker("sequential")->check(thin, {}).verdict == Verdict::kUnknown);
 }
 
-TEST_CASE("registers, sets and lists are no rows") {
+TEST_CASE("register, set and list histories are not detected as row workloads") {
   for (const char* other :
        {"0 write nil 1 nil ok\n1 read nil nil 1 ok\n",
         "0 write nil [1] nil ok\n1 read nil nil [1] ok\n",

@@ -271,7 +271,7 @@ History bank_history(Splitmix& rng, std::size_t operations, const std::vector<Va
 
 }  // namespace
 
-TEST_CASE("sets: every element has the fate that its definition gives it") {
+TEST_CASE("sets: every element is classified according to the definition") {
   std::map<std::string, std::uint64_t> seen;
   for (std::uint64_t seed = 0; seed < histories_wanted(30'000); ++seed) {
     compare_sets("set-full", seed, seen);
@@ -360,7 +360,7 @@ TEST_CASE("bank: good ones are valid; a wrong total, a debt and a missing balanc
   CHECK(report.witness.size() == 1);
 }
 
-TEST_CASE("bank: debts are found and allowed where transfers do not look") {
+TEST_CASE("bank: negative balances are found, and allowed when transfers are unchecked") {
   Splitmix rng(3);
   const Report report =
       find_checker("bank")->check(bank_history(rng, 100, {Value::integer(-7)}), {});
@@ -369,7 +369,7 @@ TEST_CASE("bank: debts are found and allowed where transfers do not look") {
   CHECK(report.code == "BNK001");
 }
 
-TEST_CASE("bank: reads of all accounts are of a bank though no transfer was asked for") {
+TEST_CASE("bank: reads of all accounts identify a bank workload even without transfers") {
   const History history = one_by_one("0 read nil nil [[1_10]_[2_10]] ok\n");
   CHECK(checker_that_fits(history) == find_checker("bank"));
   CHECK_FALSE(find_checker("linearizable")->fits(history));
@@ -377,7 +377,7 @@ TEST_CASE("bank: reads of all accounts are of a bank though no transfer was aske
   CHECK_FALSE(find_checker("linearizable")->fits(one_by_one("0 read nil nil [1_2] ok\n")));
 }
 
-TEST_CASE("workloads: what a checker cannot judge is refused or unknown, not invalid") {
+TEST_CASE("workloads: unsupported input is rejected or unknown, never invalid") {
   Splitmix rng(1);
   const History counter = random_counter(rng, 10, 0);
   for (const char* name : {"bank", "set-full", "set", "kafka"}) {

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# The runner of documents, run on a document that holds and on one that must fail.
+# Tests run_document with one document that must pass and one that must fail.
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd -P)
 work=$(mktemp -d)

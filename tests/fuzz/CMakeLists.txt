@@ -1,4 +1,4 @@
-# Fuzzers: of the `fuzz` preset alone, whose objects tell libFuzzer what they run through.
+# The fuzzers are built only by the `fuzz` preset, which adds coverage instrumentation for libFuzzer.
 
 set(samples ../checkers/canonical_histories.cpp ../checkers/canonical_transactions.cpp
   ../checkers/history_files.cpp ../checkers/history_text.cpp ../checkers/interleave.cpp
@@ -10,7 +10,7 @@ add_executable(ordeal_fuzz_history EXCLUDE_FROM_ALL
 target_link_libraries(ordeal_fuzz_history PRIVATE ordeal::checkers ordeal_flags)
 target_link_options(ordeal_fuzz_history PRIVATE -fsanitize=fuzzer)
 
-# The reader of scenarios without the rest of the tools, which nothing here asks for.
+# The scenario parser without the rest of the tools, which the fuzzers do not need.
 file(GLOB scenario_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/tools/scenario/*.cpp
   ${PROJECT_SOURCE_DIR}/tools/workload/*.cpp ${PROJECT_SOURCE_DIR}/tools/workload/recording.cpp)
 add_executable(ordeal_fuzz_scenario EXCLUDE_FROM_ALL fuzz_scenario.cpp ${scenario_sources})

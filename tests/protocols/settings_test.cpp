@@ -43,7 +43,7 @@ TEST_CASE("settings are durations, ranges of them and counts") {
   CHECK(reader.count("unsaid", 3) == 3);
 }
 
-TEST_CASE("a text that is no setting of its kind is refused") {
+TEST_CASE("a setting value of the wrong type is rejected") {
   for (const std::string text :
        {"", "5", "5 ms", "ms", "-5ms", "5ms..1ms", "5ms..", "..5ms", "x"}) {
     CAPTURE(text);
@@ -63,7 +63,7 @@ TEST_CASE("a text that is no setting of its kind is refused") {
   CHECK_FALSE(is_setting("1..2", "nonsense"));
 }
 
-TEST_CASE("every room tells the truth about its settings and variants") {
+TEST_CASE("every protocol declares its settings and variants accurately") {
   for (const ProtocolSpec& spec : registry()) {
     CAPTURE(spec.name);
     CHECK(find_protocol(registry(), spec.name) == &spec);
@@ -77,7 +77,7 @@ TEST_CASE("every room tells the truth about its settings and variants") {
   CHECK(find_protocol(registry(), "no such room") == nullptr);
 }
 
-TEST_CASE("what is rare in a room is a word of it, and a setting") {
+TEST_CASE("conditional names refer to declared names and settings of their protocol") {
   const auto has = [](const auto& list, const std::string& word) {
     return std::ranges::find(list, word) != list.end();
   };
@@ -94,7 +94,7 @@ TEST_CASE("what is rare in a room is a word of it, and a setting") {
   }
 }
 
-TEST_CASE("messages of what is switched off never come") {
+TEST_CASE("disabled features send no messages") {
   using Words = std::vector<std::string>;
   const ProtocolSpec spec = raft::spec();
   const Words asked = {"Vote", "RequestPreVote", "InstallSnapshot", "TimeoutNow"};
@@ -104,7 +104,7 @@ TEST_CASE("messages of what is switched off never come") {
         Words{"Vote", "InstallSnapshot"});
 }
 
-TEST_CASE("what Raft's settings are by default is what the room says") {
+TEST_CASE("Raft's default settings match its protocol spec") {
   sim::World world({});
   Cluster plain{world, {sim::NodeId{0}}, "", {}};
   Cluster spelled = plain;
@@ -153,7 +153,7 @@ void check_rules(const ProtocolSpec& spec, Options (*options_of)(const Cluster&)
   }
 }
 
-TEST_CASE("each variant leaves out one rule, and each rule has one, and a scenario") {
+TEST_CASE("each variant omits one rule, and each rule has a variant and a scenario") {
   check_rules(raft::spec(), &raft::options_of);
   check_rules(paxos::spec(), &paxos::options_of);
   check_rules(replication::spec(), &replication::options_of);

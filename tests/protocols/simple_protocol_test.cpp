@@ -49,7 +49,7 @@ Outcome perform(const protocols::Request& request) {
 const protocols::ProtocolSpec kSpec =
     protocols::simple_protocol<Adder>("adder", "adds", {"counter"}, &perform);
 
-TEST_CASE("a client that is a function asks the first node, or the one that is named") {
+TEST_CASE("a function client calls the first node or the specified node") {
   Cluster cluster(kSpec, {.nodes = 2});
   cluster.start();
   CHECK(cluster.perform(0, add("x", 2)).value == 2);
@@ -59,7 +59,7 @@ TEST_CASE("a client that is a function asks the first node, or the one that is n
   CHECK(cluster.world.unheard().empty());
 }
 
-TEST_CASE("a message that nobody handles is told of, once") {
+TEST_CASE("an unhandled message is reported once") {
   Cluster cluster(kSpec, {.nodes = 1});
   cluster.start();
   CHECK(cluster.perform(0, read("x")).error == "timeout");

@@ -38,7 +38,7 @@ struct Pair {
   }
 };
 
-TEST_CASE("a call returns with its answer, when it comes") {
+TEST_CASE("a call returns when its response arrives") {
   Pair pair;
   Time returned{};
   pair.client.spawn("calls", [&] {
@@ -52,7 +52,7 @@ TEST_CASE("a call returns with its answer, when it comes") {
   CHECK(pair.world.kernel().queue().size() == 0);  // The call's timeout was cancelled.
 }
 
-TEST_CASE("a call without an answer returns at its timeout, and the other side has acted") {
+TEST_CASE("a call without a response times out although the callee has acted") {
   Pair pair;
   Time returned{};
   pair.client.spawn("calls", [&] {
@@ -64,7 +64,7 @@ TEST_CASE("a call without an answer returns at its timeout, and the other side h
   CHECK(pair.handled == 1);
 }
 
-TEST_CASE("a late answer is nobody's, though the next call waits in the same place") {
+TEST_CASE("a late response is not delivered to the next call") {
   Pair pair;
   bool done = false;
   pair.client.spawn("calls", [&] {
@@ -78,7 +78,7 @@ TEST_CASE("a late answer is nobody's, though the next call waits in the same pla
   CHECK(done);
 }
 
-TEST_CASE("requests and answers that come twice are handled twice and answered once") {
+TEST_CASE("a duplicated request is handled twice, and the call returns once") {
   WorldOptions options = constant_latency(1ms);
   options.network.duplicate = Probability::per_million(1'000'000);
   Pair pair(options);
@@ -96,7 +96,7 @@ TEST_CASE("requests and answers that come twice are handled twice and answered o
   CHECK(pair.handled == 100);
 }
 
-TEST_CASE("many calls at once, each gets its own answer, over a network that does everything") {
+TEST_CASE("concurrent calls each get their own response over a faulty network") {
   for (std::uint64_t seed = 0; seed < 30; ++seed) {
     CAPTURE(seed);
     WorldOptions options;
@@ -142,7 +142,7 @@ TEST_CASE("a call to oneself and a call inside a handler work") {
   CHECK(handled == 2);
 }
 
-TEST_CASE("a call with no time at all times out at once") {
+TEST_CASE("a call with a zero timeout times out immediately") {
   Pair pair;
   int returned = 0;
   pair.client.spawn("calls", [&] {
@@ -178,7 +178,7 @@ class Voter {
 };
 }  // namespace room_b
 
-TEST_CASE("messages of one name from two rooms are two types") {
+TEST_CASE("messages with the same name in two protocols are distinct types") {
   World world(constant_latency(1ms));
   std::string heard;
   Node& n1 = add_machine(world, "n1");

@@ -21,7 +21,7 @@ std::uint64_t next(const World& world, EventKind kind, NodeId node, std::uint64_
   return 0;
 }
 
-TEST_CASE("an event's cause comes before it, a delivery's is the sending of that message") {
+TEST_CASE("an event's cause precedes it, and a delivery's cause is its send") {
   for (std::uint64_t seed = 0; seed < 20; ++seed) {
     CAPTURE(seed);
     WorldOptions options = rough(seed);
@@ -88,7 +88,7 @@ TEST_CASE(
         "0.006 s  n2 < n1  deliver Ping{number: 1}");
 }
 
-TEST_CASE("a fiber that is woken goes on because of who woke it") {
+TEST_CASE("the cause of a fiber's wake-up is the event that woke it") {
   WorldOptions options = constant_latency(1ms);
   options.keep_events = true;
   World world(options);
@@ -106,7 +106,7 @@ TEST_CASE("a fiber that is woken goes on because of who woke it") {
   CHECK(at(world, at(world, wake).cause).kind == EventKind::timer);
 }
 
-TEST_CASE("what was held in a pause keeps its cause") {
+TEST_CASE("an event deferred by a pause keeps its cause") {
   WorldOptions options = constant_latency(1ms);
   options.keep_events = true;
   World world(options);
@@ -125,7 +125,7 @@ TEST_CASE("what was held in a pause keeps its cause") {
   CHECK(at(world, deliver).time == Time{5ms});
 }
 
-TEST_CASE("a role, a mark and a note say what they are, and reach the digest") {
+TEST_CASE("roles, failpoints and trace events are described and affect the digest") {
   const auto run = [](const std::string& role, std::uint64_t term, std::uint64_t noted) {
     WorldOptions options = constant_latency(1ms);
     options.keep_events = true;
@@ -157,7 +157,7 @@ TEST_CASE("a role, a mark and a note say what they are, and reach the digest") {
   CHECK(run("leader", 4, 8)->trace().digest() != digest);
 }
 
-TEST_CASE("each part of an event moves the digest") {
+TEST_CASE("every field of an event affects the digest") {
   const auto digest = [](EventKind kind, std::int64_t time, std::uint64_t cause, std::uint32_t node,
                          std::uint32_t peer, std::uint64_t detail) {
     Trace trace;

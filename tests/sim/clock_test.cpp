@@ -27,7 +27,7 @@ TEST_CASE("a drifting clock runs fast or slow by parts per million, from now on"
   CHECK_THROWS_AS(clock.set_drift(-Clock::kDriftMaxPpm - 1), ContractFailed);
 }
 
-TEST_CASE("a frozen clock stands still, whatever is done to it, and goes on from there") {
+TEST_CASE("a frozen clock stands still despite drift changes and resumes from there") {
   Time now{};
   Clock clock(now);
   now = Time{1s};
@@ -77,7 +77,7 @@ TEST_CASE("the monotonic clock never goes back, over random faults of every kind
   }
 }
 
-TEST_CASE("spans that reach beyond the end of time are cut to what can still be added to now") {
+TEST_CASE("durations that would overflow the clock are clamped") {
   Time now{};
   Clock clock(now);
   for (const std::int64_t ppm : {0, 1, -1, 500'000, -500'000}) {
@@ -87,7 +87,7 @@ TEST_CASE("spans that reach beyond the end of time are cut to what can still be 
   }
 }
 
-TEST_CASE("sleeping for ever is sleeping, not waking at once") {
+TEST_CASE("an infinite sleep does not wake immediately") {
   World world(constant_latency(1ms));
   Node& n1 = add_machine(world, "n1");
   Node& n2 = add_machine(world, "n2");
@@ -119,7 +119,7 @@ TEST_CASE("sleeping for ever is sleeping, not waking at once") {
   CHECK(woken == 0);
 }
 
-TEST_CASE("a timer takes its span of its own node's clock") {
+TEST_CASE("a timer measures its duration on its own node's clock") {
   World world(constant_latency(1ms));
   Node& fast = add_machine(world, "fast");
   Node& slow = add_machine(world, "slow");
@@ -135,7 +135,7 @@ TEST_CASE("a timer takes its span of its own node's clock") {
   CHECK(fired[1].second == Time{Duration{12'222'222'223}});
 }
 
-TEST_CASE("timers that run already end by the new rate when a clock's rate changes") {
+TEST_CASE("running timers follow a change of the clock rate") {
   World world(constant_latency(1ms));
   Node& n1 = add_machine(world, "n1");
   Node& n2 = add_machine(world, "n2");
@@ -198,7 +198,7 @@ TEST_CASE("no sleep ends early on its own clock, over random drifts, freezes and
   }
 }
 
-TEST_CASE("the drift may change while the clock is frozen: the rest of each timer is as it was") {
+TEST_CASE("changing the drift of a frozen clock preserves each timer's remaining time") {
   World world(constant_latency(1ms));
   Node& n1 = add_machine(world, "n1");
   std::vector<Time> fired;

@@ -30,7 +30,7 @@ Name random_name(Words& words, std::string* text) {
   return name;
 }
 
-TEST_CASE("the keys of names and the bits behind them are pinned for ever") {
+TEST_CASE("decision name keys and their random bits are pinned") {
   CHECK(Name::parse("net/n1>n3/AppendEntries/17/delay").key() == 5819827585550287396U);
   CHECK(Name::parse("faults/2/victim").key() == 4122758318440738082U);
   CHECK(Name::parse("n2/random/election_timeout/5").key() == 112545041508276032U);
@@ -74,7 +74,7 @@ TEST_CASE("different names have different keys") {
   CHECK(keys.size() == names);
 }
 
-TEST_CASE("each bit of a name or a seed moves each bit of its value half of the time") {
+TEST_CASE("each bit of a name or seed flips each output bit half of the time") {
   constexpr int rounds = 4000;
   const Decisions decisions(99);
   for (unsigned in = 0; in < 64; in += 3) {
@@ -170,7 +170,7 @@ TEST_CASE("each kind of decision is overridden by its text") {
   CHECK(choice.choice(Name("k"), {"red", "green", "blue"}, "k") == 2);
 }
 
-TEST_CASE("an override of the wrong kind is named, once, and the hashed value stands") {
+TEST_CASE("an override of the wrong type is reported once, and the hashed value is used") {
   Decisions decisions(
       1, {{"a/1/lost", "yes"}, {"a/1/delay", "-5ms"}, {"a/1/victim", "1"}, {"a/1/kind", "blue"}});
   decisions.listen();
@@ -193,14 +193,14 @@ TEST_CASE("an override of the wrong kind is named, once, and the hashed value st
   for (const DecisionRecord& asked : decisions.asked()) CHECK_FALSE(asked.overridden);
 }
 
-TEST_CASE("an override that nothing asks for is listed as unused") {
+TEST_CASE("an override that matches no decision is listed as unused") {
   Decisions decisions(1, {{"z/9", "true"}, {"a/1/lost", "true"}, {"b", "5ms"}});
   CHECK(decisions.unused() == std::vector<std::string>{"a/1/lost", "b", "z/9"});
   ask_all(decisions);
   CHECK(decisions.unused() == std::vector<std::string>{"b", "z/9"});
 }
 
-TEST_CASE("listening lists every decision asked, in order, and changes none") {
+TEST_CASE("a listener sees every decision in order and changes none") {
   Decisions silent(5);
   Decisions listening(5, {{"a/1/delay", "8ms"}});
   listening.listen();
@@ -216,7 +216,7 @@ TEST_CASE("listening lists every decision asked, in order, and changes none") {
   CHECK_FALSE(listening.asked()[3].overridden);
 }
 
-TEST_CASE("what is listed, given back as overrides, gives the same answers under any seed") {
+TEST_CASE("listed decisions, used as overrides, give the same values under any seed") {
   for (std::uint64_t seed = 0; seed < 200; ++seed) {
     const auto ask = [](Decisions& decisions) {
       std::string answers;
@@ -247,7 +247,7 @@ TEST_CASE("what is listed, given back as overrides, gives the same answers under
   }
 }
 
-TEST_CASE("bytes answer the questions that are open, in their order, and then the seed goes on") {
+TEST_CASE("input bytes supply open decisions in order, then the seed takes over") {
   const auto text = [] { return std::string("n1"); };
   const Name n1("n1");
   const Probability half = Probability::per_million(500'000);
@@ -281,7 +281,7 @@ TEST_CASE("bytes answer the questions that are open, in their order, and then th
   CHECK(ask(listening) == answers);
 }
 
-TEST_CASE("without luck every seed decides alike, as is usual, and an override still counts") {
+TEST_CASE("without randomness every seed gives the defaults, and overrides still apply") {
   for (const std::uint64_t seed : {1U, 2U, 77U}) {
     CAPTURE(seed);
     Decisions decisions(seed, {{"n1/lost/1", "true"}, {"n1/delay/1", "7ms"}}, Randomness::none);
@@ -302,7 +302,7 @@ TEST_CASE("without luck every seed decides alike, as is usual, and an override s
   }
 }
 
-TEST_CASE("another seed from now on answers as a world of that seed does, but for overrides") {
+TEST_CASE("after reseeding, decisions match a world with that seed, except for overrides") {
   const Overrides overrides = {{"n1/delay", "8ms"}};
   Decisions changed(1, overrides);
   changed.reseed(2);

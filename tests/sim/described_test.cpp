@@ -110,7 +110,7 @@ TEST_CASE("decode(encode(x)) is x, and takes exactly its bytes") {
   }
 }
 
-TEST_CASE("bytes that were cut short are no value") {
+TEST_CASE("truncated bytes fail to decode") {
   for (std::uint64_t seed = 0; seed < 300; ++seed) {
     CAPTURE(seed);
     Words words(seed);
@@ -124,7 +124,7 @@ TEST_CASE("bytes that were cut short are no value") {
   }
 }
 
-TEST_CASE("garbage is decoded or refused, without harm") {
+TEST_CASE("garbage is decoded or rejected without a crash") {
   int decoded = 0;
   for (std::uint64_t seed = 0; seed < 100'000; ++seed) {
     Words words(seed);
@@ -154,7 +154,7 @@ TEST_CASE("garbage is decoded or refused, without harm") {
   CHECK(decoded > 1000);
 }
 
-TEST_CASE("a length that the bytes cannot hold is refused before it is believed") {
+TEST_CASE("a length that exceeds the input is rejected before use") {
   std::string bytes;
   encode_integer(bytes, std::uint64_t{1} << 60);
   bytes += "xx";
@@ -169,7 +169,7 @@ TEST_CASE("a length that the bytes cannot hold is refused before it is believed"
   CHECK_FALSE(decode(in, table));
 }
 
-TEST_CASE("integers take as many bytes as they need, and no byte more is believed") {
+TEST_CASE("integers use a minimal encoding, and longer encodings are rejected") {
   const auto bytes_of = [](std::uint64_t value) {
     std::string bytes;
     encode_integer(bytes, value);
@@ -232,7 +232,7 @@ TEST_CASE("text names types, fields, enumerators and nodes") {
   CHECK(type_name<std::uint64_t>() != "");
 }
 
-TEST_CASE("every field and every order reaches the hash") {
+TEST_CASE("every field and the order of elements affect the hash") {
   Words words(1);
   const Everything base = some(words);
   const std::uint64_t hash = hash_of(base);

@@ -58,7 +58,7 @@ struct OneWriter {
 
 const Target kWriter = Target::of_node("n1");
 
-TEST_CASE("a disk that stalls finishes no sync until it goes on") {
+TEST_CASE("a stalled disk completes no sync until it resumes") {
   for (const std::string file : {"", "log", "other"}) {
     CAPTURE(file);
     OneWriter one(std::make_shared<DiskFault>(kWriter, SyncFaults{SyncFaults::Kind::stalls, file}));
@@ -83,7 +83,7 @@ TEST_CASE("a machine that crashes while its disk stalls comes back, and waits ag
   CHECK(one.written() > 50);
 }
 
-TEST_CASE("who needs a sync that fails stops, and is started when the disk works again") {
+TEST_CASE("a node stops when a required sync fails and restarts when the disk recovers") {
   OneWriter one(std::make_shared<DiskFault>(kWriter, SyncFaults{SyncFaults::Kind::fails, ""}));
   REQUIRE(one.world.run_for(999ms));
   const int before = one.written();
@@ -96,7 +96,7 @@ TEST_CASE("who needs a sync that fails stops, and is started when the disk works
   CHECK(one.driver.records()[0].text == "the disk of n1 takes no writes");
 }
 
-TEST_CASE("who goes on after a sync that failed has what was synced before") {
+TEST_CASE("a node that continues after a failed sync keeps previously synced data") {
   World world({});
   Node& node = add_machine(world, "n1");
   Disk& disk = node.disk();
@@ -138,7 +138,7 @@ TEST_CASE("a torn write is kept by sectors") {
   CHECK(world.decisions().unused().empty());
 }
 
-TEST_CASE("a machine that gets an empty disk has lost what it synced, too") {
+TEST_CASE("replacing the disk loses synced data too") {
   OneWriter one(std::make_shared<Crash>(kWriter, UnsyncedWrites::wipe));
   REQUIRE(one.world.run_for(1500ms));
   CHECK_FALSE(one.node.disk().exists("log"));
@@ -146,7 +146,7 @@ TEST_CASE("a machine that gets an empty disk has lost what it synced, too") {
   CHECK(one.written() > 30);
 }
 
-TEST_CASE("a bit that flips is another one for whoever reads the file") {
+TEST_CASE("a flipped bit is visible to readers of the file") {
   WorldOptions options;
   options.overrides = {{"faults/1/bit", "9"}};
   OneWriter one(std::make_shared<BitFlip>(kWriter, "log"), options);

@@ -237,7 +237,7 @@ struct Run {
   int synced = 0;
 };
 
-TEST_CASE("the disk does what the model does, over random scripts and crashes") {
+TEST_CASE("the disk matches its model over random scripts and crashes") {
   int synced = 0;
   for (std::uint64_t seed = 0; seed < 600; ++seed) {
     CAPTURE(seed);

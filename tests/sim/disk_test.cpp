@@ -24,7 +24,7 @@ struct Machine {
   }
 };
 
-TEST_CASE("what is written is read at once, by this life") {
+TEST_CASE("a write is immediately readable by the same incarnation") {
   Machine m;
   CHECK_FALSE(m.disk.exists("log"));
   CHECK(m.disk.read("log").empty());
@@ -44,7 +44,7 @@ TEST_CASE("what is written is read at once, by this life") {
   CHECK(m.disk.exists("far"));
 }
 
-TEST_CASE("a crash loses or keeps what was not synced, and never what was") {
+TEST_CASE("a crash may lose unsynced writes but never synced writes") {
   for (const UnsyncedWrites rule : {UnsyncedWrites::lose, UnsyncedWrites::keep}) {
     Machine m;
     m.run([&] {
@@ -89,7 +89,7 @@ TEST_CASE("random crashes keep each write half of the time") {
   CHECK(kept == doctest::Approx(2000).epsilon(0.06));
 }
 
-TEST_CASE("a sync takes its time, covers what was before it and nothing after") {
+TEST_CASE("a sync takes time and covers only earlier writes") {
   WorldOptions options;
   options.disk.sync_latency = Distribution::constant(3ms);
   Machine m(options);
@@ -106,7 +106,7 @@ TEST_CASE("a sync takes its time, covers what was before it and nothing after") 
   CHECK(m.disk.read("log") == "before ");
 }
 
-TEST_CASE("a crash in the middle of a sync leaves the writes to luck") {
+TEST_CASE("a crash during a sync keeps or loses its writes at random") {
   WorldOptions options;
   options.disk.sync_latency = Distribution::constant(3ms);
   Machine m(options);
@@ -143,7 +143,7 @@ TEST_CASE("a rename is atomic: after a crash the old state or the new") {
   }
 }
 
-TEST_CASE("renaming a file to its own name changes nothing; what is not there cannot be renamed") {
+TEST_CASE("renaming a file to itself changes nothing; a missing file cannot be renamed") {
   Machine m;
   m.disk.append("a", "x");
   m.disk.rename("a", "a");
@@ -196,7 +196,7 @@ TEST_CASE("a sync follows its file through a rename") {
   CHECK_FALSE(m.disk.exists("log.1"));
 }
 
-TEST_CASE("bytes, names and offsets of disk operations all reach the digest") {
+TEST_CASE("bytes, names and offsets of disk operations all affect the digest") {
   const auto digest = [](const std::string& file, std::uint64_t offset, const std::string& bytes) {
     Machine m;
     m.disk.write(file, offset, bytes);

@@ -49,7 +49,7 @@ void check_quantiles(const Distribution& distribution,
   }
 }
 
-TEST_CASE("draws are pinned for ever: they are part of what a seed means") {
+TEST_CASE("draws are pinned because they define the meaning of a seed") {
   const auto ns = [](const Distribution& d, std::uint64_t bits) { return d.sample(bits).count(); };
   const Distribution uniform = Distribution::uniform(1ms, 2ms);
   const Distribution exponential = Distribution::exponential(1ms);
@@ -158,7 +158,7 @@ TEST_CASE("no draw is negative or reaches 2^62 ns, whatever the parameters") {
   }
 }
 
-TEST_CASE("a probability holds for its share, nothing never, everything always") {
+TEST_CASE("a probability holds at its rate: never for 0, always for 1") {
   CHECK(Probability{}.is_never());
   CHECK_FALSE(Probability{}.holds(0));
   const Probability always = Probability::per_million(1'000'000);
@@ -174,7 +174,7 @@ TEST_CASE("a probability holds for its share, nothing never, everything always")
   }
 }
 
-TEST_CASE("a draw below a count is even and never reaches it") {
+TEST_CASE("a bounded draw is uniform and stays below its bound") {
   CHECK(below(~std::uint64_t{0}, 1) == 0);
   CHECK(below(~std::uint64_t{0}, 10) == 9);
   CHECK(below(~std::uint64_t{0}, ~std::uint64_t{0}) == ~std::uint64_t{0} - 1);

@@ -194,7 +194,7 @@ class Script {
   std::uint64_t cancelled_ = 0;
 };
 
-TEST_CASE("the queue does what a sorted set does, over random scripts") {
+TEST_CASE("the queue matches a sorted set over random scripts") {
   for (std::uint64_t seed = 0; seed < 400; ++seed) {
     CAPTURE(seed);
     Script(seed).run(seed % 40 == 0 ? 5000 : 600);
@@ -221,7 +221,7 @@ TEST_CASE("a queue that was drained past cancelled events takes events before th
   }
 }
 
-TEST_CASE("events of one instant go by rank, whenever in that instant they were pushed") {
+TEST_CASE("simultaneous events are ordered by rank, regardless of push order") {
   Queue queue;
   std::int64_t when = 0;
   std::uint64_t number = 0;
@@ -236,7 +236,7 @@ TEST_CASE("events of one instant go by rank, whenever in that instant they were 
   }
 }
 
-TEST_CASE("of a crowd at one instant most are cancelled: the others go by rank still") {
+TEST_CASE("simultaneous events stay ordered by rank when most are cancelled") {
   Queue queue;
   std::vector<EventHandle> handles;
   std::map<std::uint64_t, std::uint64_t> left;  // Event numbers by rank.
@@ -258,7 +258,7 @@ TEST_CASE("of a crowd at one instant most are cancelled: the others go by rank s
   }
 }
 
-TEST_CASE("the last instant there is can be queued and popped") {
+TEST_CASE("an event at the maximum time can be queued and popped") {
   Queue queue;
   queue.push(kEndOfTime.time_since_epoch().count(), 1);
   queue.push(1, 1);
@@ -281,7 +281,7 @@ const EventType kCancelsAnother = {
     },
     [](Kernel&, const Event&) { return std::uint64_t{0}; }};
 
-TEST_CASE("what a discarded event owned may cancel and push as it goes") {
+TEST_CASE("a discarded event's destructor may cancel and push events") {
   Queue queue;
   for (std::uint64_t i = 0; i < 10; ++i) {
     Event event;
@@ -294,7 +294,7 @@ TEST_CASE("what a discarded event owned may cancel and push as it goes") {
   CHECK(queue.queue.size() == 30);
 }
 
-TEST_CASE("timers that are set and cancelled for ever use no memory") {
+TEST_CASE("repeatedly setting and cancelling timers does not grow memory") {
   Queue queue;
   const auto used = [] { return mallinfo2().uordblks + mallinfo2().hblkhd; };
   std::vector<EventHandle> live(200);
@@ -309,7 +309,7 @@ TEST_CASE("timers that are set and cancelled for ever use no memory") {
   CHECK(used() <= before + 256 * 1024);
 }
 
-TEST_CASE("destroying the queue discards what is pending, once") {
+TEST_CASE("destroying the queue discards each pending event once") {
   std::uint64_t discarded = 0;
   {
     StackPool stacks;

@@ -42,7 +42,7 @@ void check_place(const Failure& failure) {
   CHECK(failure.event > 0);
 }
 
-TEST_CASE("a contract that fails on a fiber ends the run and names the place") {
+TEST_CASE("a contract failure on a fiber ends the run and reports its location") {
   const Failure failure = failure_of([] { require(false, "the log has no gaps"); });
   check_place(failure);
   CHECK(failure.kind == FailureKind::contract);
@@ -53,17 +53,17 @@ TEST_CASE("a contract that fails on a fiber ends the run and names the place") {
   CHECK(text.find(", 0.003 s, seed 77)") != std::string::npos);
 }
 
-TEST_CASE("an exception that leaves a fiber ends the run and names the place") {
+TEST_CASE("an exception that escapes a fiber ends the run and reports its location") {
   const Failure failure = failure_of([] { throw std::out_of_range("term 7"); });
   check_place(failure);
   CHECK(failure.kind == FailureKind::exception);
   CHECK(failure.message == "term 7");
   const Failure odd = failure_of([] { throw 42; });
   check_place(odd);
-  CHECK(odd.message == "an exception that is no std::exception");
+  CHECK(odd.message == "an exception not derived from std::exception");
 }
 
-TEST_CASE("the first of two failures is the one that is told") {
+TEST_CASE("only the first of two failures is reported") {
   World world(with_limits(1000, 1000));
   Node& n1 = add_machine(world, "n1");
   Node& n2 = add_machine(world, "n2");
@@ -103,7 +103,7 @@ TEST_CASE("fibers that go on for ever at one instant are a livelock") {
   CHECK(world.failure()->node == "n1");
   CHECK(world.failure()->fiber == "spins #1");
   CHECK(world.failure()->time == Time{4ms});
-  CHECK(world.failure()->message == "500 events without time going on");
+  CHECK(world.failure()->message == "500 events without time advancing");
 }
 
 TEST_CASE("as many events at one instant as the limit are no livelock") {
@@ -119,7 +119,7 @@ TEST_CASE("as many events at one instant as the limit are no livelock") {
   CHECK_FALSE(world.failure().has_value());
 }
 
-TEST_CASE("a run with more events than the limit never ends, it is stopped") {
+TEST_CASE("a run that exceeds the event limit is stopped as non-terminating") {
   World world(with_limits(1000, 1'000'000));
   Node& n1 = add_machine(world, "n1");
   n1.spawn("ticks", [&n1] {
@@ -145,13 +145,13 @@ TEST_CASE("a run may have as many events as the limit, not one more") {
   }
 }
 
-TEST_CASE("waiting outside of a fiber is a contract failure, told at once") {
+TEST_CASE("waiting outside a fiber is an immediate contract failure") {
   World world(with_limits(1000, 1000));
   Node& n1 = add_machine(world, "n1");
   CHECK_THROWS_AS(n1.sleep(1ms), ContractFailed);
 }
 
-TEST_CASE("a message to a node that is not there is a contract failure, not a wild write") {
+TEST_CASE("a message to a nonexistent node is a contract failure, not a wild write") {
   for (const NodeId to : {NodeId{2}, NodeId{4'000'000'000}, kNoNode}) {
     World world(with_limits(1000, 1000));
     Node& n1 = add_machine(world, "n1");
@@ -193,7 +193,7 @@ TEST_CASE("a broken run can be destroyed with everything still parked in it") {
   CHECK(watch.expired());
 }
 
-TEST_CASE("the words of a failure stay out of the digest, its kind does not") {
+TEST_CASE("the digest includes a failure's kind but not its message") {
   const auto digest = [](auto breaks) {
     World world(with_limits(1000, 1000));
     add_machine(world, "n1").spawn("breaks", breaks);

@@ -68,7 +68,7 @@ void overflow_on_n2(bool handled, std::size_t stack_size = StackPool::kDefaultSi
   world.run_for(1h);
 }
 
-TEST_CASE("a fiber that runs out of stack ends the process with a line that names the place") {
+TEST_CASE("a fiber stack overflow ends the process and reports its location") {
   for (const std::size_t stack_size : {16U * 1024U, 64U * 1024U, 1024U * 1024U}) {
     const Ended ended = in_a_process([&] { overflow_on_n2(true, stack_size); });
     CAPTURE(ended.said);
@@ -79,13 +79,13 @@ TEST_CASE("a fiber that runs out of stack ends the process with a line that name
   }
 }
 
-TEST_CASE("without a handler the fault is what it always was") {
+TEST_CASE("without a handler, the fault keeps its default behavior") {
   const Ended ended = in_a_process([] { overflow_on_n2(false); });
   CHECK(ended.code != CrashCallback::kExitCode);
   CHECK(ended.code != 0);
 }
 
-TEST_CASE("a fault elsewhere goes to the handler before: no overflow is told") {
+TEST_CASE("other faults go to the previous handler and are not reported as overflows") {
   const Ended ended = in_a_process([] {
     std::signal(SIGSEGV, [](int) {
       constexpr char said[] = "mine";
@@ -102,7 +102,7 @@ TEST_CASE("a fault elsewhere goes to the handler before: no overflow is told") {
   CHECK(ended.said == "mine");
 }
 
-TEST_CASE("after the handler is gone, another one can stand, for another world") {
+TEST_CASE("after a handler is removed, another can be installed for another world") {
   const Ended ended = in_a_process([] {
     for (int i = 0; i < 3; ++i) {
       World world(constant_latency(1ms));
@@ -121,7 +121,7 @@ struct Waits {
   ~Waits() { node.sleep(1h); }
 };
 
-TEST_CASE("a destructor that waits when its life ends cannot be unwound: the place is told") {
+TEST_CASE("a destructor that waits during a crash cannot be unwound and is reported") {
   const Ended ended = in_a_process([] {
     World world(constant_latency(1ms, 5));
     const CrashCallback handler(world.kernel());
@@ -132,12 +132,13 @@ TEST_CASE("a destructor that waits when its life ends cannot be unwound: the pla
   });
   CAPTURE(ended.said);
   CHECK(ended.code == CrashCallback::kExitCode);
-  CHECK(ended.said.find("uncaught exception: a destructor that waited when its life ended") == 0);
+  CHECK(ended.said.find(
+            "uncaught exception: a destructor that waited when its incarnation ended") == 0);
   CHECK(ended.said.find("(node n1, fiber leaves a scope #1, event ") != std::string::npos);
   CHECK(ended.said.find("seed 5)\n") != std::string::npos);
 }
 
-TEST_CASE("the line is that of Failure::text") {
+TEST_CASE("the printed line matches Failure::text") {
   std::string expected;
   const auto run = [&](bool write) {
     World world(constant_latency(1ms, 5));

@@ -58,7 +58,7 @@ std::uint64_t waiting(const Line& line, Waiting which = Waiting::all) {
   return line.world->network().held_count(kPings, which);
 }
 
-TEST_CASE("a hold keeps what comes until it ends, and then lets it through in that order") {
+TEST_CASE("a hold buffers messages until it ends, then releases them in order") {
   Cluster cluster(3, {planned("1", 2, 2, Hold({"Ping", kOne, kTwo, 0}))});
   REQUIRE(cluster.run(seconds(6)));
   CHECK(cluster.heard("n1", "n2", 0, 2) >= 18);
@@ -70,7 +70,7 @@ TEST_CASE("a hold keeps what comes until it ends, and then lets it through in th
   CHECK(cluster.records()[0].heal_verb == "released");
 }
 
-TEST_CASE("only the nth waits, or is lost") {
+TEST_CASE("only the nth message is held or lost") {
   Cluster held(2, {planned("1", 2, 2, Hold({"Ping", kOne, kTwo, 3}))});
   REQUIRE(held.run(seconds(6)));
   CHECK(held.heard("n1", "n2", 2, 4) == 19);
@@ -86,7 +86,7 @@ TEST_CASE("only the nth waits, or is lost") {
   CHECK(every.heard("n1", "n2", 4, 6) == 20);
 }
 
-TEST_CASE("what another type is called is not meant, nor who is not there") {
+TEST_CASE("a fault does not match other message types or nonexistent nodes") {
   Cluster cluster(2, {planned("1", 2, 2, Drop({"Pong", {}, {}, 0})),
                       planned("2", 2, 2, Drop({"Ping", Target::of_role("king"), {}, 0}))});
   REQUIRE(cluster.run(seconds(4)));
@@ -95,7 +95,7 @@ TEST_CASE("what another type is called is not meant, nor who is not there") {
   CHECK_FALSE(cluster.records()[1].affected_any_node);
 }
 
-TEST_CASE("a run with an aimed fault overridden away is a run without it") {
+TEST_CASE("disabling a message fault by override gives the run without it") {
   Cluster with(2, {planned("1", 2, 2, Drop({"Ping", {}, {}, 0}))}, 7,
                {{"faults/1/happens", "false"}});
   Cluster without(2, {}, 7);
@@ -104,7 +104,7 @@ TEST_CASE("a run with an aimed fault overridden away is a run without it") {
   CHECK(with.world().trace().digest() == without.world().trace().digest());
 }
 
-TEST_CASE("messages that wait are let through one by one, whatever luck says of their order") {
+TEST_CASE("held messages are released one by one, regardless of their random order") {
   for (std::uint64_t seed = 1; seed <= 30; ++seed) {
     CAPTURE(seed);
     Line line(false, seed);
@@ -128,7 +128,7 @@ TEST_CASE("messages that wait are let through one by one, whatever luck says of 
   }
 }
 
-TEST_CASE("on a fifo link what comes behind waits too, and only the foremost can go") {
+TEST_CASE("on a FIFO link later messages wait too, and only the first can be released") {
   Line line(true);
   Network& network = line.world->network();
   network.close_gate({"Ping", {}, {NodeId{1}}}, GateAction::hold, 1);
@@ -146,7 +146,7 @@ TEST_CASE("on a fifo link what comes behind waits too, and only the foremost can
   CHECK(waiting(line) == 0);
 }
 
-TEST_CASE("two gates on one fifo link: what is behind the second waits for it") {
+TEST_CASE("with two gates on a FIFO link, messages behind the second wait for it") {
   Line line(true);
   Network& network = line.world->network();
   const std::uint32_t first = network.close_gate(kPings, GateAction::hold, 1);
@@ -161,7 +161,7 @@ TEST_CASE("two gates on one fifo link: what is behind the second waits for it") 
   CHECK(line.told(EventKind::deliver) == Numbers{1, 2, 3, 4});
 }
 
-TEST_CASE("a message that was let through meets what every message meets") {
+TEST_CASE("a released message is subject to the usual network faults") {
   Line line(false);
   Network& network = line.world->network();
   network.close_gate(kPings, GateAction::hold, 0);
@@ -183,7 +183,7 @@ TEST_CASE("a message that was let through meets what every message meets") {
   CHECK(line.told(EventKind::drop).size() == 3);
 }
 
-TEST_CASE("a message let through to a paused machine waits for it to go on") {
+TEST_CASE("a message released to a paused machine waits until it resumes") {
   Line line(false);
   Network& network = line.world->network();
   network.close_gate(kPings, GateAction::hold, 0);
@@ -198,7 +198,7 @@ TEST_CASE("a message let through to a paused machine waits for it to go on") {
   CHECK(line.told(EventKind::deliver) == Numbers{1});
 }
 
-TEST_CASE("what a paused machine holds has left its link: no gate keeps it any more") {
+TEST_CASE("a message queued at a paused machine has left its link and cannot be held") {
   Line line(false);
   line.world->pause(NodeId{1});
   line.send(0, 1, 1);
@@ -210,7 +210,7 @@ TEST_CASE("what a paused machine holds has left its link: no gate keeps it any m
   CHECK(waiting(line) == 0);
 }
 
-TEST_CASE("a drop counts those that wait first, and then those that come") {
+TEST_CASE("a drop counts held messages first, then new messages") {
   const auto fault = [](const char* id, auto kind) {
     PlannedFault unplanned;
     unplanned.id = id;
@@ -235,7 +235,7 @@ TEST_CASE("a drop counts those that wait first, and then those that come") {
   }
 }
 
-TEST_CASE("a fault that nobody planned happens now, and is mended by its id") {
+TEST_CASE("an unplanned fault starts immediately and is healed by its id") {
   Cluster cluster(2, {});
   REQUIRE(cluster.run(seconds(2)));
   PlannedFault fault;

@@ -51,7 +51,7 @@ TEST_CASE("a partition cuts between groups, both ways, and heals") {
   CHECK(cluster.records()[0].ended == Time{seconds(4)});
 }
 
-TEST_CASE("a record says whom its fault befell: machines, links, or everybody") {
+TEST_CASE("a record names the fault's targets: machines, links or the whole cluster") {
   const Links one_link = Links::one("n1", "n2");
   Cluster cluster(3, {planned("1", 1, 1, Partition({{"n1"}, {"n2", "n3"}})),
                       planned("2", 1, 1, Pause(Target::of_node("n2"))),
@@ -70,7 +70,7 @@ TEST_CASE("a record says whom its fault befell: machines, links, or everybody") 
   CHECK((victims(3).links.empty() && victims(3).nodes.empty()));
 }
 
-TEST_CASE("who is in no group of a partition keeps all links") {
+TEST_CASE("a node in no group of a partition keeps all its links") {
   Cluster cluster(3, {planned("1", 2, 2, Partition({{"n1"}, {"n2"}}))});
   REQUIRE(cluster.run(seconds(4)));
   CHECK(cluster.heard("n1", "n2", 2, 4) == 0);
@@ -78,7 +78,7 @@ TEST_CASE("who is in no group of a partition keeps all links") {
   CHECK(is_good(cluster.heard("n3", "n2", 2, 4)));
 }
 
-TEST_CASE("an isolated node hears nobody and is heard by nobody") {
+TEST_CASE("an isolated node can neither send nor receive") {
   Cluster cluster(3, {planned("1", 2, 2, Isolate(Target::of_role("leader")))});
   REQUIRE(cluster.run(seconds(6)));
   CHECK(cluster.heard("n1", "n2", 2, 4) == 0);
@@ -103,7 +103,7 @@ TEST_CASE("a one-way cut loses one direction only") {
   CHECK(is_good(cluster.heard("n1", "n2", 4, 6)));
 }
 
-TEST_CASE("in a ring every node hears a majority and no two the same one") {
+TEST_CASE("in a ring partition every node reaches a different majority") {
   for (const std::size_t count : {3U, 4U, 5U, 6U, 7U, 9U}) {
     CAPTURE(count);
     Names order;
@@ -126,7 +126,7 @@ TEST_CASE("in a ring every node hears a majority and no two the same one") {
   }
 }
 
-TEST_CASE("a crash ends a life and the restart begins another") {
+TEST_CASE("a crash ends an incarnation and the restart begins another") {
   Cluster cluster(2, {planned("1", 2, 2, Crash(Target::of_node("n2"), UnsyncedWrites::lose))});
   REQUIRE(cluster.run(seconds(3)));
   CHECK_FALSE(cluster.world().is_up(NodeId{1}));
@@ -140,7 +140,7 @@ TEST_CASE("a crash ends a life and the restart begins another") {
   CHECK(cluster.records()[0].heal_verb == "restarted");
 }
 
-TEST_CASE("what a crash does to unsynced writes is the fault's to say") {
+TEST_CASE("a crash fault specifies the fate of unsynced writes") {
   const auto left = [](UnsyncedWrites rule) {
     Cluster cluster(1, {planned("1", 2, 1, Crash(Target::of_node("n1"), rule))});
     CHECK(cluster.run(milliseconds(2500)));
@@ -150,7 +150,7 @@ TEST_CASE("what a crash does to unsynced writes is the fault's to say") {
   CHECK(left(UnsyncedWrites::keep) >= 19);
 }
 
-TEST_CASE("a paused node is silent and handles late what arrived meanwhile") {
+TEST_CASE("a paused node is silent and handles queued messages when it resumes") {
   Cluster cluster(2, {planned("1", 2, 2, Pause(Target::of_node("n2")))});
   REQUIRE(cluster.run(seconds(6)));
   CHECK(cluster.heard("n2", "n1", 2, 4) <= 1);
@@ -168,7 +168,7 @@ TEST_CASE("a pause may stop the clocks") {
   }
 }
 
-TEST_CASE("a pause that outlives its machine's life does not end another pause") {
+TEST_CASE("a pause that outlives its incarnation does not end another pause") {
   Cluster cluster(1, {planned("1", 1, 4, Pause(Target::of_node("n1"))),
                       planned("2", 2, 1, Crash(Target::of_node("n1"))),
                       planned("3", 4, 4, Pause(Target::of_node("n1")))});
@@ -191,7 +191,7 @@ std::vector<Duration> delays(Cluster& cluster, Time begin, Time end) {
   return found;
 }
 
-TEST_CASE("slow links delay what crosses them while it lasts") {
+TEST_CASE("slow links delay messages for the duration of the fault") {
   const Distribution extra = Distribution::uniform(milliseconds(20), milliseconds(30));
   Cluster cluster(2, {planned("1", 2, 2, Slow(extra, Links::touching(Target::of_node("n1"))))});
   REQUIRE(cluster.run(seconds(6)));
@@ -207,7 +207,7 @@ TEST_CASE("slow links delay what crosses them while it lasts") {
   CHECK(cluster.records()[0].text == "slow by 20ms..30ms around n1");
 }
 
-TEST_CASE("loss loses a share of messages while it lasts, on one link only if so told") {
+TEST_CASE("a loss fault drops a fraction of messages, on one link only if specified") {
   const Probability half = Probability::per_million(500'000);
   Cluster cluster(2, {planned("1", 10, 40, Loss(half, Links::one("n1", "n2")))});
   REQUIRE(cluster.run(seconds(60)));
@@ -266,14 +266,14 @@ TEST_CASE("drifts add up, and ending one takes its own part away") {
   CHECK(clock.drift_ppm() == 7);
 }
 
-TEST_CASE("a step alone leaves nothing to mend") {
+TEST_CASE("a clock step alone leaves nothing to heal") {
   Cluster cluster(1, {planned("1", 1, 2, ClockFault(Target::of_node("n1"), 0, seconds(5)))});
   REQUIRE(cluster.run(seconds(5)));
   CHECK(cluster.records()[0].affected_any_node);
   CHECK_FALSE(cluster.records()[0].ended.has_value());
 }
 
-TEST_CASE("the fault table knows every kind by its own word") {
+TEST_CASE("the fault table finds every kind by its name") {
   const std::vector<std::shared_ptr<const Fault>> faults = {
       std::make_shared<Partition>(std::vector<Names>{{"n1"}, {"n2"}}),
       std::make_shared<Isolate>(Target::of_node("n1")),

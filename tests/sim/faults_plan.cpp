@@ -52,7 +52,7 @@ TEST_CASE("the same plan and seed give the same trace") {
   CHECK(one.world().trace().digest() != other.world().trace().digest());
 }
 
-TEST_CASE("a fault overridden away gives the run that never had it") {
+TEST_CASE("disabling a fault by override gives the run without it") {
   for (std::uint64_t seed = 1; seed <= 20; ++seed) {
     for (std::size_t away = 0; away < 3; ++away) {
       CAPTURE(seed);
@@ -71,7 +71,7 @@ TEST_CASE("a fault overridden away gives the run that never had it") {
   }
 }
 
-TEST_CASE("up to a fault's instant the trace does not know of it") {
+TEST_CASE("a fault does not affect the trace before it starts") {
   for (std::uint64_t seed = 1; seed <= 20; ++seed) {
     CAPTURE(seed);
     Cluster with(3, three_faults(), seed);
@@ -84,7 +84,7 @@ TEST_CASE("up to a fault's instant the trace does not know of it") {
   }
 }
 
-TEST_CASE("one fault more leaves every other decision as it was") {
+TEST_CASE("adding a fault leaves every other decision unchanged") {
   for (std::uint64_t seed = 1; seed <= 20; ++seed) {
     CAPTURE(seed);
     std::vector<PlannedFault> more = three_faults();
@@ -109,7 +109,7 @@ TEST_CASE("one fault more leaves every other decision as it was") {
   }
 }
 
-TEST_CASE("faults of one instant: first the ends, then the beginnings, in the order of the plan") {
+TEST_CASE("at one instant, faults end before others start, in plan order") {
   Cluster cluster(3, {planned("b", 2, 2, Isolate(Target::of_node("n1"))),
                       planned("c", 4, 2, Isolate(Target::of_node("n2"))),
                       planned("a", 2, 2, Isolate(Target::of_node("n3")))});
@@ -122,7 +122,7 @@ TEST_CASE("faults of one instant: first the ends, then the beginnings, in the or
                                          "isolate n3: healed", "isolate n2"});
 }
 
-TEST_CASE("a fault acts before everything else of its instant, and causes what it does") {
+TEST_CASE("a fault acts first in its instant and is the cause of its effects") {
   // The nodes wake at every multiple of 100 ms, including the instant of the fault.
   Cluster cluster(3, {planned("1", 2, 1, Crash(Target::of_node("n1")))});
   REQUIRE(cluster.run(seconds(4)));
@@ -143,7 +143,7 @@ TEST_CASE("a fault acts before everything else of its instant, and causes what i
   CHECK(events[record.ended_event].cause == record.ended_event);
 }
 
-TEST_CASE("a role that nobody holds: the record says so and nothing happens") {
+TEST_CASE("a fault that targets a vacant role is recorded and has no effect") {
   Cluster cluster(3, {planned("1", 2, 2, Isolate(Target::of_role("captain"))),
                       planned("2", 3, 2, Crash(Target::of_role("captain")))});
   Cluster quiet(3, {});
@@ -165,7 +165,7 @@ TEST_CASE("a machine that is down already is not crashed again") {
   CHECK_FALSE(cluster.world().is_up(NodeId{0}));
 }
 
-TEST_CASE("a role is its holder of the highest term, and equals are chosen among by a decision") {
+TEST_CASE("a role resolves to its holder with the highest term; a decision breaks ties") {
   for (std::uint64_t seed = 1; seed <= 20; ++seed) {
     Cluster cluster(4, {planned("1", 1, 1, Isolate(Target::of_role("follower")))}, seed);
     REQUIRE(cluster.run(seconds(2)));
@@ -183,7 +183,7 @@ TEST_CASE("a role is its holder of the highest term, and equals are chosen among
   CHECK(chosen({{"faults/x/target", "n2"}}) == "isolate n2");
 }
 
-TEST_CASE("any is one node and minority the most that leave a majority, by named decisions") {
+TEST_CASE("named decisions pick one node for any and the largest minority for minority") {
   for (std::uint64_t seed = 1; seed <= 50; ++seed) {
     CAPTURE(seed);
     Cluster cluster(5,
@@ -216,7 +216,7 @@ PlannedFault at_mark(const std::string& failpoint, std::uint64_t count, Target t
   return fault;
 }
 
-TEST_CASE("a fault at a mark begins when the mark is reached for that time, once") {
+TEST_CASE("a failpoint fault starts once, at the specified hit count") {
   // Two nodes reach the failpoint every 100 ms, so the seventh hit is at 400 ms.
   Cluster cluster(2, {at_mark("pinged", 7, Target::of_node("n1"))});
   REQUIRE(cluster.run(seconds(5)));
@@ -228,7 +228,7 @@ TEST_CASE("a fault at a mark begins when the mark is reached for that time, once
   CHECK(events[cluster.records()[0].began_event - 2].kind == EventKind::failpoint);
 }
 
-TEST_CASE("a fault at a mark may end the very life that reached it") {
+TEST_CASE("a failpoint fault may crash the incarnation that reached the failpoint") {
   Cluster cluster(1, {at_mark("pinged", 3, Target::of_node("n1"))});
   REQUIRE(cluster.run(seconds(5)));
   CHECK(cluster.records().size() == 1);
@@ -236,7 +236,7 @@ TEST_CASE("a fault at a mark may end the very life that reached it") {
   CHECK_FALSE(cluster.world().failure().has_value());
 }
 
-TEST_CASE("a mark that is never reached begins nothing; watching for it changes nothing") {
+TEST_CASE("an unreached failpoint starts no fault, and watching it changes nothing") {
   Cluster watched(2, {at_mark("nowhere", 1, Target::of_node("n1"))});
   Cluster plain(2, {});
   REQUIRE(watched.run(seconds(3)));
@@ -253,7 +253,7 @@ PlannedFault at_moment(Moment moment, std::optional<Duration> trigger_timeout) {
   return fault;
 }
 
-TEST_CASE("a fault at a moment befalls the node whose moment it is, once what it does is done") {
+TEST_CASE("a triggered fault targets the triggering node after its current action") {
   for (const Moment::Kind kind : {Moment::Kind::sent, Moment::Kind::delivered}) {
     CAPTURE(static_cast<int>(kind));
     Cluster cluster(3, {at_moment({kind, "Ping", "n2", 1}, std::nullopt)});
@@ -271,7 +271,7 @@ TEST_CASE("a fault at a moment befalls the node whose moment it is, once what it
   }
 }
 
-TEST_CASE("a fault whose moment does not come loses its patience, or waits for ever") {
+TEST_CASE("a fault whose trigger never fires times out or waits forever") {
   const Moment never{Moment::Kind::role, "king", "", 1};
   Cluster patient(2, {at_moment(never, std::nullopt)});
   REQUIRE(patient.run(seconds(5)));
@@ -283,7 +283,7 @@ TEST_CASE("a fault whose moment does not come loses its patience, or waits for e
   CHECK(hasty.records()[0].affected_any_node);
 }
 
-TEST_CASE("end_all mends what lasts, and nothing begins after it") {
+TEST_CASE("end_all heals active faults, and no fault starts afterwards") {
   PlannedFault forever = planned("1", 1, 1, Crash(Target::of_node("n1")));
   forever.lasts.reset();
   Cluster cluster(3, {forever, planned("2", 2, 60, Partition({{"n2"}, {"n3"}})),

@@ -122,7 +122,7 @@ RandomFaults aimed(const std::string& id, Names kinds = kEveryKind) {
   return faults;
 }
 
-TEST_CASE("whoever has the moment, never more than a minority is down, over 100 seeds") {
+TEST_CASE("triggered faults never take down more than a minority, over 100 seeds") {
   std::size_t most = 0;
   std::size_t at_moments = 0;
   for (std::uint64_t seed = 1; seed <= 100; ++seed) {
@@ -146,7 +146,7 @@ TEST_CASE("whoever has the moment, never more than a minority is down, over 100 
   CHECK(at_moments > 500);
 }
 
-TEST_CASE("a generator that aims draws few kinds in most runs, and faster than written in many") {
+TEST_CASE("a triggered generator usually draws few kinds and often exceeds its set rate") {
   std::size_t of_few_kinds = 0;
   std::size_t fast = 0;
   for (std::uint64_t seed = 1; seed <= 200; ++seed) {
@@ -252,7 +252,7 @@ TEST_CASE("a drawn target and gap can be overridden by name") {
   CHECK(decisions.bad().empty());
 }
 
-TEST_CASE("another generator leaves the plan of those before it as it was") {
+TEST_CASE("adding a generator leaves the plans of earlier generators unchanged") {
   for (std::uint64_t seed = 1; seed <= 50; ++seed) {
     CAPTURE(seed);
     const auto one = by_id(drawn(seed, 5, {generator("a")}));
@@ -261,7 +261,7 @@ TEST_CASE("another generator leaves the plan of those before it as it was") {
   }
 }
 
-TEST_CASE("a drawn fault overridden away leaves the plan, and gives the run without it") {
+TEST_CASE("disabling a drawn fault by override gives the plan and the run without it") {
   for (std::uint64_t seed = 1; seed <= 20; ++seed) {
     CAPTURE(seed);
     auto plan = drawn(seed, 3, {generator("a")});
@@ -275,7 +275,7 @@ TEST_CASE("a drawn fault overridden away leaves the plan, and gives the run with
   }
 }
 
-TEST_CASE("other luck draws again what has not begun, and minds what goes on") {
+TEST_CASE("reseeding redraws faults that have not started and respects active faults") {
   constexpr Time kNow{seconds(20)};
   const auto redrawn = [&](std::uint64_t seed, const std::vector<RandomFaults>& generators,
                            std::uint64_t fresh) {

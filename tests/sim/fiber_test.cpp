@@ -18,7 +18,7 @@ struct Pool {
   bool resume(Fiber& fiber) { return fibers.resume(fiber, failure); }
 };
 
-TEST_CASE("fibers take turns, and the hub sees who runs") {
+TEST_CASE("fibers take turns, and the hub tracks the running fiber") {
   Pool pool;
   std::string order;
   Fiber& a = pool.fibers.begin([&] {
@@ -106,7 +106,7 @@ struct ParksOnExit {
   }
 };
 
-TEST_CASE("how many exceptions unwind is counted for each fiber alone") {
+TEST_CASE("uncaught exceptions are counted per fiber") {
   Pool pool;
   std::vector<int> counts;
   std::vector<Fiber*> fibers;
@@ -152,7 +152,7 @@ struct Says {
   ~Says() { said += word; }
 };
 
-TEST_CASE("killing a fiber destroys what is on its stack, innermost first, then its task") {
+TEST_CASE("killing a fiber destroys its stack objects, innermost first, then its task") {
   Pool pool;
   std::string said;
   auto held = std::make_shared<Says>(said, "task");
@@ -183,7 +183,7 @@ TEST_CASE("a fiber that is killed before it began never begins") {
   CHECK(pool.resume(pool.fibers.begin([] {})));
 }
 
-TEST_CASE("a fiber that swallows its end cannot wait again") {
+TEST_CASE("a fiber that swallows its kill exception cannot wait again") {
   Pool pool;
   int turns = 0;
   int swallowed = 0;
@@ -225,7 +225,7 @@ TEST_CASE("a destructor that waits while an exception unwinds may be killed ther
   CHECK(said == "handler ");
 }
 
-TEST_CASE("a fiber killed inside a catch handler lets its exception go") {
+TEST_CASE("a fiber killed inside a catch handler releases its exception") {
   Pool pool;
   auto held = std::make_shared<int>(1);
   const std::weak_ptr<int> watch = held;
@@ -242,7 +242,7 @@ TEST_CASE("a fiber killed inside a catch handler lets its exception go") {
   CHECK(watch.expired());
 }
 
-TEST_CASE("a task begins without the exception in whose handler the one before it had waited") {
+TEST_CASE("a task does not inherit the exception that the previous task was handling") {
   Pool pool;
   Fiber& fiber = pool.fibers.begin([&pool] { rethrown_after_parks(pool.fibers, "old", 1); });
   CHECK_FALSE(pool.resume(fiber));

@@ -88,7 +88,7 @@ class Nosy {
   Busybody member_;
 };
 
-TEST_CASE("nothing of a dead life acts again, wherever its destructors are") {
+TEST_CASE("a crashed incarnation never acts again, even from destructors") {
   Counts counts;
   std::vector<std::uint64_t> heard;
   WorldOptions options = constant_latency(1ms);
@@ -126,7 +126,7 @@ TEST_CASE("nothing of a dead life acts again, wherever its destructors are") {
   CHECK(counts.destroyed == 6);
 }
 
-TEST_CASE("a world that ends acts no more, whatever its programs still hold") {
+TEST_CASE("a world that is being destroyed runs no further actions") {
   Counts counts;
   std::uint64_t digest = 0;
   World world(constant_latency(1ms));
@@ -142,7 +142,7 @@ TEST_CASE("a world that ends acts no more, whatever its programs still hold") {
   CHECK(n1.kernel().queue().size() == 0);
 }
 
-TEST_CASE("a crash drops the timers of the life with all they hold, before its program goes") {
+TEST_CASE("a crash destroys an incarnation's timers before its program") {
   struct Holder {
     explicit Holder(Node& node) : mutex(node) {
       node.after(1h, [lock = std::make_shared<std::unique_lock<Mutex>>(mutex)] {});
@@ -158,7 +158,7 @@ TEST_CASE("a crash drops the timers of the life with all they hold, before its p
   CHECK(world.kernel().queue().size() == 0);
 }
 
-TEST_CASE("what a killed fiber's task had captured may wait as it goes: for nothing") {
+TEST_CASE("destructors of a killed fiber's captures may wait without blocking") {
   World world(constant_latency(1ms));
   Node& n1 = add_machine(world, "n1");
   int destroyed = 0;
@@ -173,7 +173,7 @@ TEST_CASE("what a killed fiber's task had captured may wait as it goes: for noth
   CHECK(world.trace().count() == events + 1);
 }
 
-TEST_CASE("messages of a dead life still arrive, replies to its calls find nobody") {
+TEST_CASE("a crashed incarnation's messages still arrive; replies to its calls are dropped") {
   std::vector<std::uint64_t> heard;
   World world(constant_latency(10ms));
   Node& n1 = world.add_node("n1", runs<Echo>(&heard));
@@ -228,8 +228,7 @@ TEST_CASE("a message to a machine that is down is dropped, also if it held it wh
   CHECK(dropped == 2);
 }
 
-TEST_CASE(
-    "a fiber that swallows the end of its life ends at its next wait, whatever it waits for") {
+TEST_CASE("a fiber that swallows its kill exception ends at its next wait of any kind") {
   World world(constant_latency(1ms));
   Node& n1 = add_machine(world, "n1");
   Node& n2 = add_machine(world, "n2");
@@ -307,8 +306,7 @@ struct Slow {
   std::string& words;
 };
 
-TEST_CASE(
-    "a program's constructor may wait; a crash meanwhile ends it, a message then is not heard") {
+TEST_CASE("a program's constructor may wait; meanwhile a crash ends it and messages are lost") {
   World world(constant_latency(1ms));
   std::string said;
   Node& n1 = world.add_node("n1", runs<Slow>(&said));

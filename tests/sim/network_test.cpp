@@ -106,7 +106,7 @@ TEST_CASE("a latency is overridden by name, and a single message is lost by name
   CHECK(cluster.world.decisions().unused().empty());
 }
 
-TEST_CASE("loss, duplication and reordering happen to their shares") {
+TEST_CASE("loss, duplication and reordering occur at their configured rates") {
   WorldOptions options = constant_latency(1ms);
   options.network.loss = Probability::per_million(200'000);
   options.network.duplicate = Probability::per_million(100'000);
@@ -133,7 +133,7 @@ TEST_CASE("loss, duplication and reordering happen to their shares") {
   CHECK(late == doctest::Approx(16'000 * 0.05 * 0.9).epsilon(0.15));
 }
 
-TEST_CASE("a fifo link keeps the order of all its messages, whatever their types and luck") {
+TEST_CASE("a FIFO link keeps messages in order, whatever their types and latencies") {
   for (std::uint64_t seed = 0; seed < 20; ++seed) {
     CAPTURE(seed);
     WorldOptions options;
@@ -171,7 +171,7 @@ TEST_CASE("a fifo link keeps the order of all its messages, whatever their types
   }
 }
 
-TEST_CASE("messages to oneself take no time, are never lost, and know no cut") {
+TEST_CASE("messages to self are instant, never lost and unaffected by cuts") {
   WorldOptions options = constant_latency(1ms);
   options.network.loss = Probability::per_million(1'000'000);
   Cluster cluster(1, options);
@@ -181,7 +181,7 @@ TEST_CASE("messages to oneself take no time, are never lost, and know no cut") {
   CHECK(cluster.arrivals.size() == 1);
 }
 
-TEST_CASE("cuts of every shape stop what they say, nest, and are mended one by one") {
+TEST_CASE("cuts of every shape block their links, nest, and heal one by one") {
   Cluster cluster(4, constant_latency(1ms));
   Network& network = cluster.world.network();
   const auto& n = cluster.ids;
@@ -239,7 +239,7 @@ TEST_CASE("a random set of links is cut exactly") {
   CHECK_THROWS_AS(links.put(NodeId{0}, 8), ContractFailed);
 }
 
-TEST_CASE("what is under way when its link is cut is lost or arrives, as the scenario says") {
+TEST_CASE("a message in flight on a cut link is lost or delivered, as configured") {
   for (const InFlightAtCut choice : {InFlightAtCut::lost, InFlightAtCut::arrives}) {
     WorldOptions options = constant_latency(10ms);
     options.network.in_flight = choice;
@@ -265,7 +265,7 @@ TEST_CASE("what is under way when its link is cut is lost or arrives, as the sce
   }
 }
 
-TEST_CASE("rules lose, slow, double and hold what crosses their links, and add up") {
+TEST_CASE("link rules drop, delay, duplicate and hold messages, and they combine") {
   Cluster cluster(3, constant_latency(1ms));
   Network& network = cluster.world.network();
   LinkRule slow = rule("slow", LinkSet::one_way({cluster.ids[0]}, {cluster.ids[1]}));
@@ -296,7 +296,7 @@ TEST_CASE("rules lose, slow, double and hold what crosses their links, and add u
   CHECK(times(1) == "");
 }
 
-TEST_CASE("a rule's luck is named after the rule, and a rule moves no other decision") {
+TEST_CASE("a rule's decisions are named after it and change no other decision") {
   const auto asked = [](bool with_rule) {
     WorldOptions options;
     options.seed = 3;

@@ -17,7 +17,7 @@ struct Diary {
 };
 using Lines = std::vector<std::string>;
 
-TEST_CASE("what comes due in a pause happens on resuming, in the order in which it came due") {
+TEST_CASE("events due during a pause run on resume, in their original order") {
   World world(constant_latency(1ms));
   Diary diary{world, {}};
   Node& n1 = add_machine(world, "n1");
@@ -85,7 +85,7 @@ TEST_CASE("with frozen clocks timers come later by the pause, messages do not") 
   CHECK(n1.clock().monotonic() == 1002ms);
 }
 
-TEST_CASE("a timer that came due in a pause can still be cancelled by what is handled before it") {
+TEST_CASE("a timer due during a pause can still be cancelled by an earlier event") {
   for (const ClocksInPause clocks : {ClocksInPause::run, ClocksInPause::freeze}) {
     World world(constant_latency(1ms));
     Node& n1 = add_machine(world, "n1");
@@ -111,7 +111,7 @@ TEST_CASE("a timer that came due in a pause can still be cancelled by what is ha
   }
 }
 
-TEST_CASE("a call whose answer and deadline both passed in a pause takes what came first") {
+TEST_CASE("if a response and its deadline both pass during a pause, the earlier one wins") {
   for (const Duration timeout : {3ms, 30ms}) {
     World world(constant_latency(5ms));
     Node& n1 = add_machine(world, "n1");
@@ -130,7 +130,7 @@ TEST_CASE("a call whose answer and deadline both passed in a pause takes what ca
   }
 }
 
-TEST_CASE("a node paused at a mark stops there, not at its next wait") {
+TEST_CASE("a node paused at a failpoint stops there, not at its next wait") {
   World world(constant_latency(1ms));
   Diary diary{world, {}};
   Node& n1 = add_machine(world, "n1");
@@ -192,7 +192,7 @@ TEST_CASE("pausing twice is pausing once; a crash ends a pause and thaws the clo
   CHECK(n1.clock().monotonic() == 5ms);
 }
 
-TEST_CASE("held through two pauses, things still happen once and in order") {
+TEST_CASE("events deferred through two pauses run once and in order") {
   World world(constant_latency(1ms));
   Diary diary{world, {}};
   Node& n1 = add_machine(world, "n1");
@@ -217,7 +217,7 @@ TEST_CASE("held through two pauses, things still happen once and in order") {
   for (std::size_t i = 0; i < 21; ++i) CHECK(diary.lines[i] == std::to_string(i) + "@50ms");
 }
 
-TEST_CASE("tasks of the harness at one instant go before all that a pause held") {
+TEST_CASE("harness tasks run before events of the same instant deferred by a pause") {
   World world(constant_latency(1ms));
   Diary diary{world, {}};
   Node& n1 = add_machine(world, "n1");

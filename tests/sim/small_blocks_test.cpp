@@ -41,7 +41,7 @@ class Alive {
   std::vector<unsigned char> marks_;
 };
 
-TEST_CASE("things of every size keep their bytes while others come and go") {
+TEST_CASE("blocks of every size keep their contents while others are allocated and freed") {
   for (std::uint64_t seed = 0; seed < 20; ++seed) {
     CAPTURE(seed);
     Words words(seed);
@@ -69,7 +69,7 @@ TEST_CASE("things of every size keep their bytes while others come and go") {
   }
 }
 
-TEST_CASE("freed blocks serve the next things of their size, and no others") {
+TEST_CASE("freed blocks are reused only for allocations of the same size") {
   if (kAddressSanitized) return;  // Under ASan, each object is allocated separately.
   std::vector<std::unique_ptr<Thing<40>>> things(1000);
   std::set<const void*> places;
@@ -88,7 +88,7 @@ TEST_CASE("freed blocks serve the next things of their size, and no others") {
   }
 }
 
-TEST_CASE("a thing may end on another thread than it began on") {
+TEST_CASE("a block may be freed on a different thread") {
   std::vector<std::unique_ptr<Thing<40>>> things(1000);
   for (auto& thing : things) thing = std::make_unique<Thing<40>>();
   std::thread([&] { things.clear(); }).join();

@@ -30,7 +30,7 @@ TEST_CASE("a mutex lets one fiber in at a time, first come first served") {
   CHECK(mutex.try_lock());
 }
 
-TEST_CASE("an unlocked mutex is handed to who waits: nobody slips in between") {
+TEST_CASE("unlocking hands the mutex directly to the next waiter") {
   World world(constant_latency(1ms));
   Node& n1 = add_machine(world, "n1");
   Mutex mutex(n1);
@@ -73,7 +73,7 @@ TEST_CASE("mutual exclusion holds over random interleavings") {
   }
 }
 
-TEST_CASE("a condition wakes who waits when its predicate comes to hold") {
+TEST_CASE("a condition wakes a waiter when its predicate becomes true") {
   World world(constant_latency(1ms));
   Node& n1 = add_machine(world, "n1");
   Condition changed(n1);
@@ -138,7 +138,7 @@ TEST_CASE("a call at the very instant of a timeout is not lost") {
   CHECK(called < rounds);
 }
 
-TEST_CASE("a future gives its first value to all who wait, before and after") {
+TEST_CASE("a future gives its first value to all earlier and later waiters") {
   World world(constant_latency(1ms));
   Node& n1 = add_machine(world, "n1");
   Future<std::string> future(n1);
@@ -197,7 +197,7 @@ TEST_CASE("a second fiber that reads an inbox is refused, not forgotten") {
   CHECK(world.failure()->kind == FailureKind::contract);
 }
 
-TEST_CASE("an inbox takes messages before the program's handler, while it stands") {
+TEST_CASE("an inbox takes precedence over the program's handler while it exists") {
   World world(constant_latency(1ms));
   std::vector<std::uint64_t> heard;
   Node& n1 = world.add_node("n1", runs<Echo>(&heard));

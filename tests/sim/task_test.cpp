@@ -18,7 +18,7 @@ struct Plain {
 };
 static_assert(std::is_trivially_copyable_v<Plain>);
 
-TEST_CASE("a task goes from hand to hand and runs there, whatever it captures") {
+TEST_CASE("a task can be moved and run, whatever it captures") {
   std::uint64_t calls = 0;
   const auto counted = std::make_shared<int>(0);
   const std::array<char, 100> large{};
@@ -42,7 +42,7 @@ TEST_CASE("a task goes from hand to hand and runs there, whatever it captures") 
   CHECK(counted.use_count() == 1);  // Each capture was destroyed exactly once.
 }
 
-TEST_CASE("a task that becomes another lets go of what it held") {
+TEST_CASE("reassigning a task releases its captures") {
   std::uint64_t calls = 0;
   const auto first = std::make_shared<int>(0);
   const auto second = std::make_shared<int>(0);

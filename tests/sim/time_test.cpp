@@ -25,7 +25,7 @@ TEST_CASE("a duration is spelled in the largest unit that is exact, seconds at m
   CHECK(duration_text(1000001ns) == "1000001ns");
 }
 
-TEST_CASE("seconds for people have three decimals and round towards the start") {
+TEST_CASE("human-readable seconds have three decimals and round down") {
   CHECK(seconds_text(12019ms) == "12.019 s");
   CHECK(seconds_text(999999ns) == "0.000 s");
   CHECK(seconds_text(-1500ms) == "-1.500 s");
@@ -44,7 +44,7 @@ TEST_CASE("a duration is read with one unit and as many decimals as it can hold"
   CHECK(read("9223372036854775807ns") == std::numeric_limits<std::int64_t>::max());
 }
 
-TEST_CASE("what is no duration is refused and leaves the value as it was") {
+TEST_CASE("an invalid duration is rejected and leaves the value unchanged") {
   for (const char* text : {"",
                            "5",
                            "ms",
@@ -73,7 +73,7 @@ TEST_CASE("what is no duration is refused and leaves the value as it was") {
   }
 }
 
-TEST_CASE("what is written is read back") {
+TEST_CASE("formatted durations parse to the same value") {
   Words words(3);
   for (int i = 0; i < 20'000; ++i) {
     // Cover all magnitudes, and often use whole milliseconds.
@@ -88,7 +88,7 @@ TEST_CASE("what is written is read back") {
   }
 }
 
-TEST_CASE("garbage is read as something or refused, without harm") {
+TEST_CASE("garbage is parsed or rejected without a crash") {
   const std::string letters = "0123456789.-smunh ";
   Words words(4);
   for (int i = 0; i < 50'000; ++i) {

@@ -105,7 +105,7 @@ TEST_CASE("a wire counts the bytes that encode writes, and flips one bit of one 
   CHECK(broken.damage() == "prices -2 arrives as -4");
 }
 
-TEST_CASE("a corrupted message is lost with a checksum, and believed without one") {
+TEST_CASE("a corrupted message is dropped with a checksum and accepted without one") {
   const auto heard = [](bool has_checksum, const std::string& field) {
     Post post(Overrides{{"net/from>to/Parcel/1/faults-1/bit", "3"}});
     post.inject_fault(
@@ -119,7 +119,7 @@ TEST_CASE("a corrupted message is lost with a checksum, and believed without one
   CHECK(heard(false, "prices") == Lines{"1 at 1ms", "2 at 2ms"});
 }
 
-TEST_CASE("behind a throttle messages wait for each other, up to a second") {
+TEST_CASE("throttled messages queue for up to a second") {
   Post post;
   post.inject_fault(Throttle(250, Links::all()));
   post.send(5);
@@ -130,18 +130,18 @@ TEST_CASE("work piles up at a slow node") {
   Post post;
   post.inject_fault(SlowNode(kTo, Distribution::constant(10ms)), 25ms);
   post.send(4);
-  SUBCASE("and is done in order when it is quick again") {
+  SUBCASE("queued work runs in order when the node recovers") {
     CHECK(post.heard() == Lines{"1 at 11ms", "2 at 21ms", "3 at 25ms", "4 at 25ms"});
   }
-  SUBCASE("and waits through a pause") {
+  SUBCASE("queued work waits through a pause") {
     post.inject_fault(Pause(kTo), 30ms);
     CHECK(post.heard() == Lines{"1 at 34ms", "2 at 34ms", "3 at 34ms", "4 at 34ms"});
   }
-  SUBCASE("and is no less after a short one") {
+  SUBCASE("a short pause does not reduce queued work") {
     post.inject_fault(Pause(kTo), 10ms);
     CHECK(post.heard() == Lines{"1 at 24ms", "2 at 25ms", "3 at 25ms", "4 at 25ms"});
   }
-  SUBCASE("and is gone with a crash") {
+  SUBCASE("a crash discards queued work") {
     post.inject_fault(Crash(kTo), 1ms);
     CHECK(post.heard().empty());
   }
@@ -173,10 +173,10 @@ TEST_CASE("a dead program refuses a call at once, and a paused one swallows it")
   CHECK(post.heard().back() == "nothing at 20050ms");
 }
 
-TEST_CASE("a node restarts as another version, and stays it") {
+TEST_CASE("a node restarts as another version and keeps that version") {
   Post post;
-  SUBCASE("from work") {}
-  SUBCASE("when it is down already") { post.inject_fault(Crash(kTo)); }
+  SUBCASE("the node is running") {}
+  SUBCASE("the node is already down") { post.inject_fault(Crash(kTo)); }
   post.inject_fault(Crash(kTo, UnsyncedWrites::keep, {.version = "new"}), 1us);
   post.send(1);
   post.inject_fault(Crash(kTo), 1us);

@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# tools/tidy on small trees: what it says of each stands beside it. --accept writes that down anew.
+# Runs tools/tidy on small trees and compares the output with the .expected files. --accept rewrites those
+# files.
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd -P)
 failed=0

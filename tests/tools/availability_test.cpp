@@ -30,35 +30,35 @@ void check(const std::vector<Waiting>& waits, std::int64_t down_ms, std::int64_t
   if (found.longest()) CHECK(found.longest()->began == at(longest_from));
 }
 
-TEST_CASE("an outage is as long as somebody waits and nobody is served") {
+TEST_CASE("an outage lasts while a client waits and no request succeeds") {
   std::vector<Waiting> waits;
   serve(waits, 0, 4'000);
   serve(waits, 7'000, 10'000);
-  SUBCASE("nobody asks: no outage") { check(waits, 0, 0); }
-  SUBCASE("one who waits in vain") {
+  SUBCASE("no requests means no outage") { check(waits, 0, 0); }
+  SUBCASE("one request never succeeds") {
     waits.push_back(in_vain(4'000, 5'000));
     check(waits, 1'000, 4'000);
   }
-  SUBCASE("the pause between two who wait in vain belongs to it, the one after them does not") {
+  SUBCASE("an outage includes the gap between two failed requests but not the gap after") {
     waits.push_back(in_vain(4'000, 4'500));
     waits.push_back(in_vain(6'000, 6'500));
     check(waits, 2'500, 4'000);
   }
-  SUBCASE("one who is served in the end, after he has waited for long") {
+  SUBCASE("a request succeeds after a long wait") {
     waits.push_back(served(4'000, 7'000));
     check(waits, 3'000, 4'000);
   }
-  SUBCASE("refused at once, again and again") {
+  SUBCASE("requests are repeatedly rejected at once") {
     for (std::int64_t now = 4'000; now < 6'000; now += 20) waits.push_back(in_vain(now, now + 10));
     check(waits, 1'990, 4'000);
   }
-  SUBCASE("one waits in vain while others are served") {
+  SUBCASE("one request hangs while others succeed") {
     waits.push_back(in_vain(1'000, 3'000));
     check(waits, 0, 0);
   }
 }
 
-TEST_CASE("a slow answer is an answer where all are slow") {
+TEST_CASE("a slow response is no outage when all responses are slow") {
   std::vector<Waiting> waits;
   for (std::int64_t now = 0; now + 900 <= 10'000; now += 900)
     waits.push_back(served(now, now + 900));
@@ -67,7 +67,7 @@ TEST_CASE("a slow answer is an answer where all are slow") {
   check(waits, 0, 0);
 }
 
-TEST_CASE("a cluster has a second to start, and no more") {
+TEST_CASE("a cluster has a startup grace period of one second") {
   std::vector<Waiting> waits = {served(0, 800)};
   serve(waits, 800, 10'000);
   CHECK(availability_of(waits, at(10'000)).measured == milliseconds(9'200));
@@ -102,7 +102,7 @@ TEST_CASE("a cluster that is down for half of the run is available for half of t
     const CheckResult check = available(clients + kHalfDown, "at_least: 99%, outage_at_most: 2s");
     CHECK(check.verdict == RunVerdict::violation);
     CHECK(check.code == "AVL001");
-    CHECK(check.title.starts_with("not available: somebody was served "));
+    CHECK(check.title.starts_with("not available: clients were served "));
     REQUIRE(check.outage.has_value());
     CHECK(check.outage->began < at(12'000));
     CHECK(check.outage->length() > seconds(7));
@@ -112,7 +112,7 @@ TEST_CASE("a cluster that is down for half of the run is available for half of t
   }
 }
 
-TEST_CASE("a quiet cluster is available, however seldom it is asked") {
+TEST_CASE("a quiet cluster is available, however rare its requests") {
   for (const char* more : {"", "workload: {rate: 10/s}\n", "workload: {rate: 20/min}\n",
                            "workload: {operations: 5}\n"}) {
     CAPTURE(more);

@@ -50,7 +50,7 @@ std::vector<std::uint32_t> clock_of(const Causality& causality, std::uint64_t ev
 }
 using Clock = std::vector<std::uint32_t>;
 
-TEST_CASE("figure 40: what happened before what") {
+TEST_CASE("figure 40: the happened-before relation") {
   Story story;
   const auto e1 = story.send('A');
   const auto e2 = story.local('B');
@@ -74,7 +74,7 @@ TEST_CASE("figure 40: what happened before what") {
   CHECK(causality.way(e2, e6).empty());
 }
 
-TEST_CASE("figures 41 and 42: Lamport's clock orders what is concurrent, a vector clock does not") {
+TEST_CASE("figures 41 and 42: Lamport clocks order concurrent events, vector clocks do not") {
   Story story;
   const auto a1 = story.send('A');
   const auto b1 = story.receive('B', a1);
@@ -97,7 +97,7 @@ TEST_CASE("figures 41 and 42: Lamport's clock orders what is concurrent, a vecto
 }
 
 // Two clients, A and B, write concurrently through one server, C.
-TEST_CASE("a vector clock without entries for clients orders what is concurrent") {
+TEST_CASE("a vector clock without client entries orders concurrent events") {
   Story story;
   const auto a = story.send('A');
   const auto b = story.send('B');
@@ -112,7 +112,7 @@ TEST_CASE("a vector clock without entries for clients orders what is concurrent"
   CHECK(clock_of(causality, stored_a)[2] < clock_of(causality, stored_b)[2]);
 }
 
-TEST_CASE("what is lost on the way reaches nobody, and clocks may count some kinds alone") {
+TEST_CASE("lost messages create no causality, and clocks may count only some event kinds") {
   Story story;
   const auto sent = story.send('A');
   const auto lost = story.lose('B', sent);
@@ -187,7 +187,7 @@ void check_against_causes(const tools::RunResult& result) {
   CHECK(result.events.size() > 100);
 }
 
-TEST_CASE("happened-before by clocks is what the causes of any trace say") {
+TEST_CASE("happened-before by vector clocks matches the causes in any trace") {
   struct Sample {
     const char* file;
     const char* span;
@@ -206,7 +206,7 @@ TEST_CASE("happened-before by clocks is what the causes of any trace say") {
   }
 }
 
-TEST_CASE("a way leads from cause to effect, by messages and by what a process does") {
+TEST_CASE("a causal path follows messages and process order") {
   const tools::RunResult result = run_of("scenarios/raft/quiet_cluster.yaml", 1, "500ms");
   const Causality causality(result.events, result.node_names.size(), every_event);
   const std::uint64_t last = result.events.size();

@@ -27,7 +27,7 @@ std::vector<std::string> lines_of(Child& child) {
   return lines;
 }
 
-TEST_CASE("a program that waits for input has written all that it will") {
+TEST_CASE("a program that waits for input has written all its output") {
   Child child = shell("while read -r line; do echo $line 1; sleep 0.05; echo $line 2; done");
   for (int i = 0; i < 3; ++i) {
     child.write_line("a");
@@ -38,14 +38,14 @@ TEST_CASE("a program that waits for input has written all that it will") {
   }
 }
 
-TEST_CASE("a program that starts others rests when they do") {
+TEST_CASE("a program is idle when its child processes are idle") {
   Child child = shell("cat; echo behind");
   child.write_line("through");
   CHECK(child.settle(10s) == Activity::rests);
   CHECK(lines_of(child) == std::vector<std::string>{"through"});
 }
 
-TEST_CASE("a program that stops at its output has done nothing beyond it") {
+TEST_CASE("a program that is blocked on output has made no further progress") {
   char folder[] = "/tmp/child-test-XXXXXX";
   REQUIRE(::mkdtemp(folder) != nullptr);
   const std::filesystem::path saved = std::filesystem::path(folder) / "saved";
@@ -66,14 +66,14 @@ TEST_CASE("a program that stops at its output has done nothing beyond it") {
   std::filesystem::remove_all(folder);
 }
 
-TEST_CASE("a program that runs on works, and one that sleeps dozes") {
+TEST_CASE("a running program is distinguished from a sleeping one") {
   CHECK(shell("while :; do :; done").settle(50ms) == Activity::works);
   CHECK(shell("exec sleep 100").settle(10s) == Activity::dozes);
 }
 
 // The script measures its own CPU time, in hundredths of a second, because a counting loop can be
 // ten times slower on one machine than on another.
-TEST_CASE("a program that took long to write soon rests behind it") {
+TEST_CASE("a program that is slow to write becomes idle soon after writing") {
   Child child = shell(
       "use() { end=$1; while read -r stat </proc/$$/stat; set -- $stat; "
       "used=$((${14} + ${15})); [ $used -lt $end ]; do :; done; }; "
@@ -82,7 +82,7 @@ TEST_CASE("a program that took long to write soon rests behind it") {
   CHECK(lines_of(child) == std::vector<std::string>{"ready"});
 }
 
-TEST_CASE("more than pipes hold goes through, either way") {
+TEST_CASE("data larger than the pipe buffer passes in both directions") {
   Child child = shell("exec cat");
   const std::string line(1'000'000, 'x');
   child.write_line(line);
@@ -97,7 +97,7 @@ TEST_CASE("a program that writes without end is not waited for") {
   CHECK(child.take_line(line));
 }
 
-TEST_CASE("a shell's word for a signal is that signal") {
+TEST_CASE("a shell's exit status for a signal is reported as that signal") {
   Child child = shell("sh -c 'kill -9 $$'; exit $?");
   while (!child.has_ended()) child.settle(10ms);
   CHECK(child.ending() == "signal 9 (Killed)");
@@ -111,11 +111,11 @@ TEST_CASE("how a program ended is known, and writing to it does no harm") {
   child.write_line("anybody there?");
 }
 
-TEST_CASE("a program that is not there is told") {
+TEST_CASE("a missing program is reported") {
   CHECK_THROWS_AS(Child({"no_such_program"}, {}, STDERR_FILENO), std::system_error);
 }
 
-TEST_CASE("what a program started ends with it") {
+TEST_CASE("child processes end with their program") {
   std::string started;
   {
     Child child = shell("sleep 100 & echo $!; read line");

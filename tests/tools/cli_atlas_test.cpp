@@ -14,7 +14,7 @@
 namespace cli_test {
 namespace {
 
-TEST_CASE("the atlas is what sim --reference atlas prints") {
+TEST_CASE("the atlas page matches the output of sim --reference atlas") {
   const std::filesystem::path file = std::filesystem::current_path() / "docs/reference/atlas.md";
   const Workplace place;
   const Result page = place.sim({"--reference", "atlas"});
@@ -42,15 +42,15 @@ TEST_CASE("two models: the smallest history that the new one allows, and how to 
   CHECK(evaluate("snapshot-isolation") == 0);
 }
 
-TEST_CASE("two models that speak of different things are compared where both can judge") {
+TEST_CASE("models of different history types are compared where both apply") {
   const Workplace place;
   const Result lost = place.sim({"list", "lattice", "linearizable", "serializable"});
-  CHECK(contains(lost.out, "They are compared where"));
+  CHECK(contains(lost.out, "They are compared on"));
   CHECK(contains(lost.out, "you lose: a stale read"));
-  CHECK(contains(lost.out, "what belongs together in a transaction, and nothing else"));
+  CHECK(contains(lost.out, "only the grouping of operations into transactions"));
 }
 
-TEST_CASE("the same for programs; names that are none") {
+TEST_CASE("model comparisons are available as JSON, and unknown names are rejected") {
   const Workplace place;
   const auto json =
       nlohmann::json::parse(place.sim({"list", "lattice", "SER", "SI", "--json"}).out);

@@ -27,7 +27,7 @@ void write_logs(const Workplace& place, const std::string& folder, const Recorde
 
 }  // namespace
 
-TEST_CASE("a folder of Cobra's logs is one history, with a page of its own") {
+TEST_CASE("a folder of Cobra logs is one history with its own report") {
   Workplace place;
   write_logs(place, "run", kGood);
   for (const char* name : {"run", "run/", "./run"}) {
@@ -42,7 +42,7 @@ TEST_CASE("a folder of Cobra's logs is one history, with a page of its own") {
   CHECK(place.sim({"check", "run", "--format", "cobra"}).exit == 0);
   CHECK(place.sim({"check", "run", "--picture", "run.html"}).exit == 0);
   CHECK(contains(place.sim({"check", "run", "--picture", "run/T0.log"}).err,
-                 "would be written over the history"));
+                 "would overwrite the history"));
   // A single log is checked as a single session.
   CHECK(place.sim({"check", "run/T0.log"}).exit == 0);
   CHECK(place.sim({"check", "run/T1.log"}).exit == 1);
@@ -62,7 +62,7 @@ TEST_CASE("sessions are in the order of their numbers, and have the names of the
   CHECK(contains(page.out, "event 22"));
 }
 
-TEST_CASE("folders of logs below a folder are a history each; other files are what they were") {
+TEST_CASE("each nested log folder is one history; other files are checked as usual") {
   Workplace place;
   write_logs(place, "kept/a", kGood);
   write_logs(place, "kept/b", {kGood[1], {}});  // the writer's session is missing
@@ -77,13 +77,13 @@ TEST_CASE("folders of logs below a folder are a history each; other files are wh
   CHECK(contains(lines.out, "kept/b   strong-session-serializable: invalid"));
   CHECK(contains(lines.out, "kept/b/good.hist   strong-session-serializable: valid"));
   CHECK(contains(lines.out, "kept/c/etcd.log   linearizable: valid"));
-  CHECK(last_line(lines.out) == "3 valid, 1 invalid, 0 unknown; passed over 1 file of other kinds");
+  CHECK(last_line(lines.out) == "3 valid, 1 invalid, 0 unknown; skipped 1 file of other kinds");
   // With another format specified, each log is treated as a separate file again.
   CHECK(last_line(place.sim({"check", "kept", "--format", "jepsen-log"}).out) ==
-        "1 valid, 0 invalid, 0 unknown; passed over 6 files of other kinds");
+        "1 valid, 0 invalid, 0 unknown; skipped 6 files of other kinds");
 }
 
-TEST_CASE("a log that is none, or is cut off, is an error that names it, never passed over") {
+TEST_CASE("an invalid or truncated log is an error that names it and is never skipped") {
   Workplace place;
   write_logs(place, "kept/run", kGood);
   const std::string good = place.read("kept/run/T1.log");
@@ -91,17 +91,17 @@ TEST_CASE("a log that is none, or is cut off, is an error that names it, never p
   for (const char* name : {"kept", "kept/run"}) {
     const Result cut = place.sim({"check", name});
     CHECK(cut.exit == 65);
-    CHECK(contains(cut.err, "kept/run/T1.log: byte 50: the file ends inside of transaction 0x101"));
+    CHECK(contains(cut.err, "kept/run/T1.log: byte 50: the file ends inside transaction 0x101"));
   }
   place.write("kept/run/T1.log", good);
   place.write("kept/run/other.log", "nothing of interest\n");
   const Result other = place.sim({"check", "kept"});
   CHECK(other.exit == 65);
   CHECK(contains(other.err, "kept/run/other.log: byte 0: expected S, which begins a transaction"));
-  CHECK(contains(other.err, "name files that are not"));
+  CHECK(contains(other.err, "pass unrelated files individually"));
   place.write("kept/run/other.log", good);
   CHECK(contains(place.sim({"check", "kept"}).err,
-                 "kept/run: transaction 0x101 is there twice, in the logs of T1 and other"));
+                 "kept/run: transaction 0x101 appears twice, in the logs of T1 and other"));
   place.write("kept/run/other.log", "");
   CHECK(place.sim({"check", "kept"}).exit == 0);
   // In a mixed directory, a damaged history is also an error rather than a skipped file.

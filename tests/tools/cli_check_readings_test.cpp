@@ -16,7 +16,7 @@ std::string read_of(const std::string& key, const std::string& value) {
   return begin + "\"invoke\",\"value\":null}\n" + begin + "\"ok\",\"value\":" + value + "}\n";
 }
 
-TEST_CASE("a verdict that rests on what reads of nil mean says so, whichever it is") {
+TEST_CASE("a verdict that depends on the meaning of nil reads says so") {
   Workplace place;
   place.write("lost.jsonl", kWrite + read_of("a", "null"));
   const Result strict = place.sim({"check", "lost.jsonl"});
@@ -29,22 +29,22 @@ TEST_CASE("a verdict that rests on what reads of nil mean says so, whichever it 
   CHECK_FALSE(contains(place.sim({"check", "stale.jsonl"}).out, "found nothing"));
 }
 
-TEST_CASE("what a file does not tell, or calls otherwise, is named where the verdict rests on it") {
+TEST_CASE("assumptions about a file are reported when the verdict depends on them") {
   Workplace place;
   place.write("log.csv",
               "time,client,op,key,value,result\n1,a,set,x,1,\n3,a,set,x,2,\n4,b,get,x,,1\n");
   const Result untimed = place.sim({"check", "log.csv"});
   CHECK(untimed.exit == 0);
-  CHECK(contains(untimed.out, "warning[EVD005]: valid as far as each client by itself goes"));
+  CHECK(contains(untimed.out, "warning[EVD005]: valid for the order within each client only"));
   place.write("timeout.csv",
               "client,call,return,op,key,value,ok\na,1,2,set,x,1,false\nb,3,4,get,x,1,true\n");
   const Result failed = place.sim({"check", "timeout.csv"});
   CHECK(failed.exit == 1);
-  CHECK(contains(failed.out, "valid if what failed may have happened"));
+  CHECK(contains(failed.out, "valid if failed operations may still have taken effect"));
   CHECK(place.sim({"check", "timeout.csv", "--fail", "in-doubt"}).exit == 0);
 }
 
-TEST_CASE("what keys held at first is found, told by key, or unknown") {
+TEST_CASE("initial values are inferred, specified per key, or unknown") {
   Workplace place;
   place.write("held.jsonl", read_of("a", "17") + read_of("b", "40") + kWrite + read_of("a", "3"));
   const Result found = place.sim({"check", "held.jsonl"});

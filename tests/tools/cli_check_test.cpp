@@ -15,7 +15,7 @@ namespace fs = std::filesystem;
 using Json = nlohmann::json;
 using Arguments = std::vector<std::string>;
 
-TEST_CASE("check judges the history a run has left") {
+TEST_CASE("check accepts the history saved by a run") {
   Workplace place;
   place.sim({"run", place.scenario("plain")});
   const std::string history = "runs/latest/history.jsonl";
@@ -36,7 +36,7 @@ TEST_CASE("check judges the history a run has left") {
   CHECK(!json["reasons"].empty());
 }
 
-TEST_CASE("a run's history is named as the run is, for a picture too") {
+TEST_CASE("a run's history is referenced by the run's name, also for a diagram") {
   Workplace place;
   place.sim({"run", place.scenario("plain")});
   for (const char* run : {"@last", "plain@1", "plain.yaml@1", "runs/plain/1", "runs/latest"}) {
@@ -49,19 +49,18 @@ TEST_CASE("a run's history is named as the run is, for a picture too") {
   }
   const Result none = place.sim({"check", "plain.yaml@2"});
   CHECK(none.exit == 66);
-  CHECK(contains(none.err, "sim run plain.yaml --seed 2 makes one"));
+  CHECK(contains(none.err, "sim run plain.yaml --seed 2 creates one"));
   CHECK(place.sim({"check", "@last", "--runs-dir", "elsewhere"}).exit == 66);
 }
 
-TEST_CASE("of a folder of runs the histories are judged; their other files are none damaged") {
+TEST_CASE("checking a folder of runs checks the histories and ignores other files") {
   Workplace place;
   place.sim({"run", place.scenario("plain", "wrong_claim")});
   const Result folder = place.sim({"check", "runs/plain"});
   CHECK(folder.exit == 0);
   CHECK(folder.err.empty());
   CHECK(!contains(folder.out, "read as"));  // one line per file instead of a full report
-  CHECK(last_line(folder.out) ==
-        "1 valid, 0 invalid, 0 unknown; passed over 6 files of other kinds");
+  CHECK(last_line(folder.out) == "1 valid, 0 invalid, 0 unknown; skipped 6 files of other kinds");
   // The same applies to a directory with a single history.
   place.write("one/history.jsonl", place.read("runs/plain/1/history.jsonl"));
   CHECK(contains(place.sim({"check", "one/history.jsonl"}).out, "strongest models satisfied"));
@@ -112,7 +111,7 @@ TEST_CASE("the steps of a cycle are in the JSON, each beside the number of its r
   CHECK(json["anomalies"][0]["steps"] == json["steps"]);
 }
 
-TEST_CASE("what a read depends on is in the JSON and the picture, step by step") {
+TEST_CASE("a read's dependencies appear step by step in the JSON and the diagram") {
   Workplace place;
   place.write("missed.edn",
               "{:index 0 :process 0 :type :invoke :f :write :key x :value 1}\n"
@@ -133,13 +132,13 @@ TEST_CASE("what a read depends on is in the JSON and the picture, step by step")
         Json({{"reason", 4}, {"from", 3}, {"to", 1}, {"kind", "rw"}, {"key", "x"}}));
 }
 
-TEST_CASE("a refused certificate is a bug of ours, in words") {
+TEST_CASE("a rejected certificate is reported as an internal error") {
   using ordeal::checkers::Verification;
   const ordeal::checkers::Certification refused = {
       {}, {Verification::Outcome::kRefused, "operation 3 is not possible there"}};
   CHECK(ordeal::tools::certificate_text(refused) ==
         "certificate refused: operation 3 is not possible there. The verdict may be wrong; this is "
-        "a bug of sim");
+        "a bug in sim");
   // The report must not lead with the verdict as if the certificate had been accepted.
   using namespace ordeal::tools;
   ordeal::checkers::Report report;
@@ -163,7 +162,7 @@ TEST_CASE("check of files that cannot be read") {
   CHECK(place.sim({"check", "absent.jsonl"}).exit == 66);
   const Result nothing = place.sim({"check", "."});
   CHECK(nothing.exit == 66);
-  CHECK(contains(nothing.err, "error: there is no history below what was named"));
+  CHECK(contains(nothing.err, "error: no history was found in the given paths"));
   place.write("garbage.jsonl", "{\"format\":\"sim-history\",\"version\":1}\n{oops\n");
   const Result garbage = place.sim({"check", "garbage.jsonl"});
   CHECK(garbage.exit == 65);
@@ -184,7 +183,7 @@ TEST_CASE("check of several files and folders: a line each, then the counts; a v
   place.write("odd.edn", "{:index 0 :process 0 :type :invoke :f :jump}");
   const Result good = place.sim({"check", "kept", "--nil-read", "matches-anything"});
   CHECK(good.exit == 0);
-  CHECK(last_line(good.out) == "2 valid, 0 invalid, 0 unknown; passed over 1 file of other kinds");
+  CHECK(last_line(good.out) == "2 valid, 0 invalid, 0 unknown; skipped 1 file of other kinds");
   const Result both = place.sim({"check", "kept", "odd.edn"});
   CHECK(both.exit == 1);
   CHECK(contains(both.out, "kept/nil.edn   linearizable: invalid   LIN001 stale read"));
@@ -233,7 +232,7 @@ TEST_CASE("a search with too small a budget is unknown, exit 2") {
   const Result result = place.sim({"check", "repeated.edn", "--budget", "1"});
   CHECK(result.exit == 2);
   CHECK(contains(result.out,
-                 "the budget of 1 steps ran out (7 operations, 0 in doubt): raise --budget"));
+                 "the budget of 1 steps ran out (7 operations, 0 indeterminate): raise --budget"));
   CHECK(last_line(result.out) == "0 valid, 0 invalid, 1 unknown");
 }
 
@@ -275,10 +274,10 @@ TEST_CASE("--time is seconds or a span, --memory has units, --budget is no span"
     CHECK(result.exit == 64);
     CHECK(contains(result.err, "error[CLI006]: " + wrong[0]));
   }
-  CHECK(contains(place.sim({"check", "hard.edn", "--budget", "1s"}).err, "there is --time"));
+  CHECK(contains(place.sim({"check", "hard.edn", "--budget", "1s"}).err, "use --time"));
 }
 
-TEST_CASE("--info says what became of operations in doubt, and every report says so") {
+TEST_CASE("--info sets the treatment of indeterminate operations, and reports state it") {
   const Workplace place;
   place.write("doubt.edn",
               "{:index 0 :process 0 :type :invoke :f :write :value 1}\n"

@@ -9,7 +9,7 @@
 namespace cli_test {
 namespace {
 
-TEST_CASE("a run beside the same with one key changed") {
+TEST_CASE("a run is compared with the same run with one key changed") {
   Workplace place;
   const std::string file = place.scenario("good");
   const Result result = place.sim({"compare", file, "--set", "workload.rate=20/s"});
@@ -18,7 +18,7 @@ TEST_CASE("a run beside the same with one key changed") {
   CHECK(contains(result.out, "B  good.yaml --set workload.rate=20/s\n"));
   CHECK(contains(result.out, "      workload.rate: 60/s → 20/s\n"));
   CHECK(count_of(result.out, "operations ok per second") == 1);
-  CHECK(contains(result.out, "The runs part at event "));
+  CHECK(contains(result.out, "The runs diverge at event "));
 }
 
 TEST_CASE("a run is the same as itself, kept or not") {
@@ -27,13 +27,13 @@ TEST_CASE("a run is the same as itself, kept or not") {
   CHECK(place.sim({"run", file}).exit == 0);
   const Result result = place.sim({"compare", "@last", file + "@1"});
   CHECK(result.exit == 0);
-  CHECK(contains(result.out, "The scenarios say the same."));
-  CHECK(contains(result.out, "The runs are the same, event by event: "));
+  CHECK(contains(result.out, "The scenarios are identical."));
+  CHECK(contains(result.out, "The runs are identical: "));
   const Result other = place.sim({"compare", "@last", file + "@2"});
-  CHECK(contains(other.out, "The runs part at event "));
+  CHECK(contains(other.out, "The runs diverge at event "));
 }
 
-TEST_CASE("medians over many seeds do not hang on the number of processes, nor on those that die") {
+TEST_CASE("medians over many seeds do not depend on worker count or worker crashes") {
   Workplace place;
   const std::string good = place.scenario("good");
   const std::string dies = place.scenario("dies", "dies");
@@ -48,7 +48,7 @@ TEST_CASE("medians over many seeds do not hang on the number of processes, nor o
   CHECK(alone == numbers("3"));
 }
 
-TEST_CASE("the comparison as a page has the charts of both") {
+TEST_CASE("the comparison report has the charts of both runs") {
   Workplace place;
   const Result result = place.sim(
       {"compare", place.scenario("good"), "--set", "workload.rate=20/s", "--output", "both.html"});
@@ -61,7 +61,7 @@ TEST_CASE("the comparison as a page has the charts of both") {
         74);
 }
 
-TEST_CASE("what cannot be compared is told") {
+TEST_CASE("runs that cannot be compared are reported") {
   Workplace place;
   const std::string file = place.scenario("good");
   CHECK(place.sim({"compare", file}).exit == 64);
@@ -70,7 +70,7 @@ TEST_CASE("what cannot be compared is told") {
   CHECK(place.sim({"compare", file, "--set", "workload.rat=20/s"}).exit == 65);
 }
 
-TEST_CASE("where the runs part, the nodes are shown as they stood") {
+TEST_CASE("node states are shown at the point where the runs diverge") {
   Workplace place(ordeal::protocols::registry());
   place.write("cut.yaml",
               "# A node is down, another paused.\nsim: 1\nscenario: cut\nabout: A cut.\n"
@@ -80,7 +80,7 @@ TEST_CASE("where the runs part, the nodes are shown as they stood") {
               "  - {at: 3s, isolate: n3}\n");
   const Result result = place.sim({"compare", "cut.yaml", "--set", "faults.3.isolate=n4"});
   CHECK(contains(result.out, "      faults.3.isolate: n3 → n4\n"));
-  const std::string nodes = result.out.substr(result.out.find("How the nodes stood"));
+  const std::string nodes = result.out.substr(result.out.find("Node states before"));
   CHECK(contains(nodes, "      n1  down\n"));
   CHECK(count_of(nodes, ", paused  log ") == 1);
   CHECK(count_of(nodes, "leader of term ") >= 1);

@@ -32,7 +32,7 @@ Result interrupted(const Workplace& place, const std::vector<std::string>& words
   return result;
 }
 
-TEST_CASE("a run that never came to what it is to show is no pass: exit 2, masked by a violation") {
+TEST_CASE("a run that misses its required coverage exits 2, unless there is a violation") {
   Workplace place;
   const std::string file = place.scenario("calm", "", "check: [invariant: full-shelf]\n");
   const Result one = place.sim({"run", file});
@@ -44,7 +44,7 @@ TEST_CASE("a run that never came to what it is to show is no pass: exit 2, maske
   CHECK(place.sim({"run", file, place.scenario("wrong", "wrong_claim")}).exit == 1);
 }
 
-TEST_CASE("the budget of a run is its checkers': one too small leaves the run without a verdict") {
+TEST_CASE("a run's budget applies to its checkers; too small a budget gives no verdict") {
   const Workplace place(ordeal::protocols::registry());
   place.write("searched.yaml",
               "sim: 1\nscenario: searched\nnodes: {count: 3, run: two_phase_commit}\n"
@@ -118,7 +118,7 @@ TEST_CASE("bad files: 65 and 66, and nothing was run") {
   CHECK(!place.has("runs"));
 }
 
-TEST_CASE("Ctrl-C: what finished is reported, exit 130") {
+TEST_CASE("Ctrl-C: finished runs are reported, exit 130") {
   Workplace place;
   const std::string file = place.scenario("long", "", "seeds: 1..1000000\n");
   for (const char* processes : {"1", "2"}) {
@@ -128,14 +128,14 @@ TEST_CASE("Ctrl-C: what finished is reported, exit 130") {
     CHECK(contains(result.out, " not run"));
     const std::string passed = last_line(result.out).substr(0, last_line(result.out).find(' '));
     const std::string next = std::to_string(std::stoull(passed) + 1);
-    CHECK(contains(result.out, "  interrupted; the rest is --seeds " + next + "..1000000\n"));
+    CHECK(contains(result.out, "  interrupted; resume with --seeds " + next + "..1000000\n"));
     CHECK(contains(last_line(result.out), " passed, 0 failed, "));
     CHECK(contains(last_line(result.out), " skipped"));
     CHECK(!contains(result.out, "\n0 passed"));
   }
 }
 
-TEST_CASE("Ctrl-C in a sweep against time: nobody knows how many seeds were to come") {
+TEST_CASE("Ctrl-C in a timed sweep: the total number of seeds is unknown") {
   Workplace place;
   const std::string file = place.scenario("long");
   const Result result =
@@ -152,13 +152,13 @@ TEST_CASE("SIGTERM ends a sweep as Ctrl-C does, and twice is no more than once")
   const std::string file = place.scenario("long", "", "seeds: 1..1000000\n");
   const Result terminated = interrupted(place, {"run", file}, {SIGTERM});
   CHECK(terminated.exit == 143);
-  CHECK(contains(terminated.out, "  interrupted; the rest is --seeds "));
+  CHECK(contains(terminated.out, "  interrupted; resume with --seeds "));
   const Result twice = interrupted(place, {"run", file}, {SIGINT, SIGINT});
   CHECK(twice.exit == 130);
-  CHECK(contains(twice.out, "  interrupted; the rest is --seeds "));
+  CHECK(contains(twice.out, "  interrupted; resume with --seeds "));
 }
 
-TEST_CASE("a sweep that was ended tells its violations: exit 1, their runs kept") {
+TEST_CASE("an interrupted sweep reports its violations, keeps their runs and exits 1") {
   Workplace place;
   const std::string file = place.scenario("bad", "wrong_claim", "seeds: 1..1000000\n");
   for (const std::vector<int>& signals : {std::vector{SIGINT}, {SIGINT, SIGINT}, {SIGTERM}}) {
@@ -174,7 +174,7 @@ TEST_CASE("a sweep that was ended tells its violations: exit 1, their runs kept"
   }
 }
 
-TEST_CASE("Ctrl-C: what was not begun is skipped, a run by itself, a search as one") {
+TEST_CASE("Ctrl-C: unstarted runs are skipped individually, and a search as a whole") {
   Workplace place;
   const auto after_a_while = [&](const std::vector<std::string>& words) {
     const Result result = interrupted(place, words);

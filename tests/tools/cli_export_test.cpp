@@ -69,7 +69,7 @@ TEST_CASE("for Perfetto, no time of a track goes back, and every slice that begi
   CHECK(names.contains("Get from c1"));
 }
 
-TEST_CASE("for ShiViz, clocks count the events of each machine without a gap") {
+TEST_CASE("for ShiViz, clocks count the events of each machine without gaps") {
   Workplace place;
   const std::string crash = place.scenario("crash", "", kCrash);
   const auto lines = lines_of(place.sim({"export", crash, "--to", "shiviz"}).out);
@@ -90,7 +90,7 @@ TEST_CASE("for ShiViz, clocks count the events of each machine without a gap") {
   CHECK(messages == count_of(place.sim({"trace", "crash.yaml"}).out, "  deliver "));
 }
 
-TEST_CASE("a history that went out has the verdict it had") {
+TEST_CASE("an exported history keeps its verdict") {
   Workplace place;
   for (const char* variant : {"", "stale"}) {
     place.sim({"run", place.scenario("shelf", variant, kCrash), "--seed", "3"});
@@ -107,7 +107,7 @@ TEST_CASE("a history that went out has the verdict it had") {
   }
 }
 
-TEST_CASE("for Porcupine, what was over is over before what began then") {
+TEST_CASE("for Porcupine, returns precede calls with the same timestamp") {
   Workplace place;
   const std::string crash = place.scenario("crash", "", kCrash);
   std::string text = place.read(crash);  // make each client send its next request immediately
@@ -153,7 +153,7 @@ TEST_CASE("for OpenTelemetry, an operation is a trace of spans that hang togethe
   CHECK(place.sim({"export", crash, "--to", "otlp-json"}).out == result.out);
 }
 
-TEST_CASE("what cannot be exported is said, and leaves no file") {
+TEST_CASE("an impossible export is reported and leaves no file") {
   Workplace place;
   REQUIRE(place.sim({"run", place.scenario("plain")}).exit == 0);
   const Result without = place.sim({"export", "@last"});
@@ -172,7 +172,7 @@ TEST_CASE("what cannot be exported is said, and leaves no file") {
   place.write(idle, text);
   const Result nothing = place.sim({"export", idle, "--to", "jepsen", "--output", "out"});
   CHECK(nothing.exit == 64);
-  CHECK_MESSAGE(contains(nothing.err, "they did nothing"), nothing.err);
+  CHECK_MESSAGE(contains(nothing.err, "this run has none"), nothing.err);
   CHECK(!place.has("out"));
 }
 

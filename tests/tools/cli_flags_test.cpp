@@ -66,7 +66,7 @@ void check_refused(const Workplace& place, const std::vector<Refused>& rows) {
   CHECK(!place.has("runs"));
 }
 
-TEST_CASE("every bad command line of sim run is refused, with its code and in words") {
+TEST_CASE("every bad command line of sim run is rejected with a code and a message") {
   Workplace place;
   const std::string good = place.scenario("good");
   const std::vector<Refused> rows = {
@@ -90,8 +90,8 @@ TEST_CASE("every bad command line of sim run is refused, with its code and in wo
        "error[CLI007]: --seed and --seeds exclude"},
       {{"run", good, "--seed", "1", "--seed", "2"}, "error[CLI007]: --seed is given twice"},
       {{"run", good, "--seed", "1", "--for", "1s"}, "error[CLI007]: --seed and --for exclude"},
-      {{"run", good, "--for", "a while"}, "error[CLI006]: --for takes a span of time such as 2m"},
-      {{"run", good, "--for", "0s"}, "error[CLI006]: --for takes a span of time"},
+      {{"run", good, "--for", "a while"}, "error[CLI006]: --for takes a duration such as 2m"},
+      {{"run", good, "--for", "0s"}, "error[CLI006]: --for takes a duration"},
       {{"run", good, "--json", "--format", "human"}, "error[CLI007]: --json and --format human"},
       {{"run", good, "--format", "jsn"}, "did you mean \"json\"?"},
       {{"run", good, "--keep", "fails"}, "did you mean \"fail\"?"},
@@ -111,15 +111,15 @@ TEST_CASE("every bad command line of sim run is refused, with its code and in wo
   check_refused(place, rows);
 }
 
-TEST_CASE("every other bad command line is, too") {
+TEST_CASE("bad command lines of other commands are rejected too") {
   const Workplace place;
   const std::string good = "good.yaml";
   const std::vector<Refused> rows = {
-      {{"runn"}, "error[CLI002]: unknown verb \"runn\"; did you mean \"run\"?"},
-      {{"banana"}, "error[CLI002]: unknown verb \"banana\"; the verbs are run, replay"},
-      {{"sweep"}, "error[CLI002]: unknown verb \"sweep\"; did you mean \"run\"?"},
+      {{"runn"}, "error[CLI002]: unknown command \"runn\"; did you mean \"run\"?"},
+      {{"banana"}, "error[CLI002]: unknown command \"banana\"; the commands are run, replay"},
+      {{"sweep"}, "error[CLI002]: unknown command \"sweep\"; did you mean \"run\"?"},
       {{"hlep"}, "did you mean \"help\"?"},
-      {{"help", "rnu"}, "error[CLI002]: unknown verb \"rnu\"; did you mean \"run\"?"},
+      {{"help", "rnu"}, "error[CLI002]: unknown command \"rnu\"; did you mean \"run\"?"},
       {{"help", "run", "lint"}, "error[CLI005]: unexpected argument \"lint\""},
       {{"–-help"}, "error[CLI003]: \"–-help\" starts with an en dash (U+2013)"},
       {{"--halp"}, "error[CLI001]: unknown flag \"--halp\""},
@@ -134,7 +134,8 @@ TEST_CASE("every other bad command line is, too") {
       {{"list", "codes", "LIN001", "more"}, "error[CLI005]: unexpected argument \"more\""},
       {{"check"}, "error[CLI008]: missing argument: FILE"},
       {{"check", good, "--checker", "linearisable"},
-       "error[CLI006]: --checker knows no \"linearisable\"; did you mean \"linearizable\"?\n"},
+       "error[CLI006]: --checker does not accept \"linearisable\"; did you mean "
+       "\"linearizable\"?\n"},
       {{"check", good, "--model", "regster"}, "did you mean \"register\"?"},
       {{"check", good, "--model", "set", "--initial", "7"},
        "error[CLI006]: --initial is for registers and counters; a set begins empty"},
@@ -144,7 +145,7 @@ TEST_CASE("every other bad command line is, too") {
   check_refused(place, rows);
 }
 
-TEST_CASE("flags win over the environment, that over the scenario, that over the default") {
+TEST_CASE("precedence is flags, then environment, then scenario, then default") {
   Workplace place;
   const std::string plain = place.scenario("plain");
   const std::string many = place.scenario("many", "", "seeds: 3..4\n");
@@ -194,7 +195,7 @@ ordeal::tools::Environment with(const std::map<std::string, std::string>& variab
           }};
 }
 
-TEST_CASE("on machines that build, progress is in plain lines, unless it was asked otherwise") {
+TEST_CASE("in CI, progress is printed as plain lines by default") {
   using ordeal::tools::ProgressMode;
   const auto mode = [](const std::map<std::string, std::string>& variables,
                        const std::optional<std::string>& flag) {
@@ -208,7 +209,7 @@ TEST_CASE("on machines that build, progress is in plain lines, unless it was ask
   CHECK(mode({{"CI", "true"}}, "bar") == ProgressMode::bar);
 }
 
-TEST_CASE("a terminal has colour unless it is dumb; the nearest variable says which characters") {
+TEST_CASE("non-dumb terminals get colour; the most specific variable selects the charset") {
   const auto style = [](const std::map<std::string, std::string>& variables, bool terminal) {
     return ordeal::tools::style_for(with(variables), "auto", terminal);
   };
@@ -220,14 +221,14 @@ TEST_CASE("a terminal has colour unless it is dumb; the nearest variable says wh
   CHECK(style({{"LANG", "C"}, {"LC_CTYPE", "C.UTF-8"}}, true).unicode);
 }
 
-TEST_CASE("words are quoted as a shell takes them") {
+TEST_CASE("arguments are quoted for the shell") {
   CHECK(ordeal::tools::shell_word("a/b.yaml") == "a/b.yaml");
   CHECK(ordeal::tools::shell_word("") == "''");
   CHECK(ordeal::tools::shell_word("two words") == "'two words'");
   CHECK(ordeal::tools::shell_word("it's") == "'it'\\''s'");
 }
 
-TEST_CASE("colour is for terminals, or for whoever asks; signs are for UTF-8") {
+TEST_CASE("colour needs a terminal or a request; symbols need UTF-8") {
   Workplace place;
   const std::string file = place.scenario("plain");
   using Variables = std::map<std::string, std::string>;
@@ -283,7 +284,7 @@ TEST_CASE("an output that could not be written is no success") {
   CHECK(contains(said, "error[SIM002]"));
 }
 
-TEST_CASE("numbers of seeds and steps, read") {
+TEST_CASE("seed and step counts are parsed") {
   using ordeal::tools::parse_count;
   using ordeal::tools::parse_seeds;
   CHECK(parse_seeds("17")->first == 17);
@@ -300,7 +301,7 @@ TEST_CASE("numbers of seeds and steps, read") {
   CHECK(!parse_count("M"));
 }
 
-TEST_CASE("the reference page is what sim --reference prints") {
+TEST_CASE("the reference page matches the output of sim --reference") {
   const std::filesystem::path file = std::filesystem::current_path() / "docs/reference/sim.md";
   const Workplace place;
   const Result page = place.sim({"--reference"});

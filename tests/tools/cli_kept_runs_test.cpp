@@ -12,7 +12,7 @@ namespace {
 namespace fs = std::filesystem;
 using Json = nlohmann::json;
 
-TEST_CASE("a run's folder holds what it takes to run it again") {
+TEST_CASE("a run's folder has everything needed to replay it") {
   Workplace place;
   const Result run = place.sim({"run", place.scenario("plain"), "--seed", "5"});
   REQUIRE(run.exit == 0);
@@ -32,7 +32,7 @@ TEST_CASE("a run's folder holds what it takes to run it again") {
   }
 }
 
-TEST_CASE("of a run that fails the events are kept, the same bytes each time") {
+TEST_CASE("a failing run's events are saved, with identical bytes each time") {
   Workplace place;
   const std::string file = place.scenario("bad", "wrong_claim");
   REQUIRE(place.sim({"run", file}).exit == 1);
@@ -119,7 +119,7 @@ TEST_CASE("which runs are kept") {
   CHECK(!place.has("runs/bad/4"));
 }
 
-TEST_CASE("a folder that cannot be written is said, and changes no verdict") {
+TEST_CASE("an unwritable folder is reported and changes no verdict") {
   Workplace place;
   place.write("file", "not a folder");
   const Result result = place.sim({"run", place.scenario("plain"), "--runs-dir", "file"});
@@ -165,14 +165,15 @@ TEST_CASE("a file is not compared with the run of another scenario that has its 
   const Result other = place.sim({"replay", file});
   CHECK(other.exit == 0);
   CHECK(contains(other.out, "identical trace"));
-  CHECK(contains(other.out, "  the run that is kept as plain@1 is of another scenario (the file "));
+  CHECK(contains(other.out,
+                 "  the run that is kept as plain@1 used a different scenario (the file "));
   const Result kept = place.sim({"replay", "plain@1"});
   CHECK(kept.exit == 0);
-  CHECK(!contains(kept.out, "another scenario"));
+  CHECK(!contains(kept.out, "different scenario"));
   CHECK(place.sim({"trace", file}).err.empty());
 }
 
-TEST_CASE("replay keeps overrides, and does not care for the scenario file any more") {
+TEST_CASE("replay keeps overrides and no longer needs the scenario file") {
   Workplace place;
   const std::string file =
       place.scenario("luck", "", "faults:\n  - {at: 1s, pause: any, resume_after: 10ms}\n");
@@ -207,7 +208,7 @@ TEST_CASE("replay: an event that was tampered with is the first that differs") {
   place.write("runs/plain/1/run.json", manifest);
   const Result forged = place.sim({"replay", "plain@1"});
   CHECK(forged.exit == 3);
-  CHECK(contains(forged.out, "the digest in run.json is not theirs"));
+  CHECK(contains(forged.out, "the digest in run.json is wrong"));
 }
 
 TEST_CASE("replay of a run that passed has digests to compare, and no events") {
@@ -219,7 +220,7 @@ TEST_CASE("replay of a run that passed has digests to compare, and no events") {
   place.write("runs/plain/1/run.json", manifest);
   const Result result = place.sim({"replay", "plain@1"});
   CHECK(result.exit == 3);
-  CHECK(contains(result.out, "where they part is not known: its events were not kept"));
+  CHECK(contains(result.out, "the point of divergence is unknown: the events were not saved"));
 }
 
 TEST_CASE("replay of a run that is not deterministic differs") {
@@ -230,7 +231,7 @@ TEST_CASE("replay of a run that is not deterministic differs") {
   CHECK(contains(result.out, "the first event that differs"));
 }
 
-TEST_CASE("replay of what is not there: exit 66, and what was probably meant") {
+TEST_CASE("replay of a missing run exits 66 with a suggestion") {
   Workplace place;
   CHECK(place.sim({"replay", "@last"}).exit == 66);
   // No file is called "plain", or that name would refer to it.

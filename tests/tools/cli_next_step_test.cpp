@@ -7,7 +7,7 @@
 namespace cli_test {
 namespace {
 
-TEST_CASE("a scenario that is not where it was looked for is named") {
+TEST_CASE("a scenario in an unexpected location is suggested by name") {
   Workplace place;
   place.write("scenarios/here/stale_read.yaml", place.read(place.scenario("good")));
   const auto says = [&](const std::string& file) { return place.sim({"run", file}).err; };
@@ -19,7 +19,7 @@ TEST_CASE("a scenario that is not where it was looked for is named") {
   CHECK(!contains(says("something_else.yaml"), "did you mean"));
 }
 
-TEST_CASE("the commands that end a page do the same again") {
+TEST_CASE("the commands at the end of a report reproduce it") {
   Workplace place;
   const std::string file = place.scenario("bad", "wrong_claim");
   const Result result = place.sim({"run", file, "--set", "about=two words", "--override",

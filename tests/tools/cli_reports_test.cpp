@@ -15,7 +15,7 @@ using ordeal::tools::TestCases;
 const std::map<std::string, std::string> kGithub = {
     {"LC_ALL", "C.UTF-8"}, {"GITHUB_ACTIONS", "true"}, {"GITHUB_STEP_SUMMARY", "summary.md"}};
 
-TEST_CASE("--junit: a test case for each scenario, with all there is to say of those that fail") {
+TEST_CASE("--junit: one test case per scenario, with full details of failures") {
   Workplace place;
   const std::string good = place.scenario("good");
   place.write("kept/bad.yaml", place.read(place.scenario("bad", "wrong_claim")));
@@ -37,7 +37,7 @@ TEST_CASE("--junit: a test case for each scenario, with all there is to say of t
   CHECK(!contains(xml, "\x1b"));
 }
 
-TEST_CASE("a single run's page is there too, and that of a run that took its process with it") {
+TEST_CASE("the report of a single run is included, even if it crashed its process") {
   Workplace place;
   const std::string bad = place.scenario("bad", "wrong_claim");
   CHECK(place.sim({"run", bad, "-q", "--junit", "out.xml"}).exit == 1);
@@ -50,7 +50,7 @@ TEST_CASE("a single run's page is there too, and that of a run that took its pro
   CHECK(contains(place.read("out.xml"), "message=\"expected a violation, and the run passed\""));
 }
 
-TEST_CASE("a report that cannot be written is said, and hides no verdict") {
+TEST_CASE("an unwritable report is an error that hides no verdict") {
   Workplace place;
   place.write("file", "");
   const std::string good = place.scenario("good");
@@ -78,7 +78,7 @@ TEST_CASE("GitHub has an annotation for each kind of failure, and a summary with
   CHECK(count_of(place.read("summary.md"), "### 1 of 1") == 2);  // one file per CI step
 }
 
-TEST_CASE("GitHub hears nothing of what went well, and nobody else hears its commands") {
+TEST_CASE("passes produce no GitHub annotations, and GitHub commands appear only on GitHub") {
   Workplace place;
   CHECK(place.sim({"run", place.scenario("good")}, kGithub).err.empty());
   CHECK(place.sim({"run", place.scenario("bad", "wrong_claim")}).err.empty());
@@ -98,7 +98,7 @@ TestCase failed_case(const std::string& title) {
   return test;
 }
 
-TEST_CASE("what a scenario or a history says is text wherever it is told") {
+TEST_CASE("text from scenarios and histories is escaped in every report") {
   const TestCases cases = {failed_case("a\nb | *c* <d> 5%")};
   const std::string annotation = github_annotations(cases);
   CHECK(contains(annotation, "/a%2Cb/100%25.yaml,line=7,title=n%3A LIN001 linearizable::"));

@@ -38,7 +38,7 @@ TEST_CASE("a pass is three lines, and exit 0") {
   CHECK(result.err.empty());
 }
 
-TEST_CASE("what a room found out stands on the page and in the JSON, as the faults left things") {
+TEST_CASE("protocol diagnostics appear in the report and JSON, as of the end of the faults") {
   Workplace place;
   const std::string file = place.scenario("tells", "tells", "faults: [{at: 1s, crash: n1}]\n");
   const Result result = place.sim({"run", file});
@@ -55,7 +55,7 @@ TEST_CASE("what a room found out stands on the page and in the JSON, as the faul
       Json::parse(place.sim({"run", silent, "--json"}).out)["runs"][0].contains("findings"));
 }
 
-TEST_CASE("a violation is a page: verdict, witness, reasons, commands; exit 1") {
+TEST_CASE("a violation report has verdict, witness, reasons and commands; exit 1") {
   Workplace place;
   const std::string file = place.scenario("stale", "stale", "seeds: 1..50\n");
   const Json many = Json::parse(place.sim({"run", file, "--json"}).out);
@@ -90,7 +90,7 @@ TEST_CASE("a violation is a page: verdict, witness, reasons, commands; exit 1") 
   CHECK(has_border(Json::parse(place.read("swept/stale/" + seed + "/run.json"))));
 }
 
-TEST_CASE("the JSON of a violation says what shows it, and which faults it needed") {
+TEST_CASE("the JSON of a violation has its witness and the faults that it needed") {
   const Workplace place(ordeal::protocols::registry());
   place.write("deposed.yaml",
               "sim: 1\nscenario: deposed\nnodes: {count: 3, run: raft, variant: "
@@ -123,7 +123,7 @@ TEST_CASE("the JSON of a violation says what shows it, and which faults it neede
   CHECK(!(*found)["faults"][0].contains("needed"));  // not determined in a sweep
 }
 
-TEST_CASE("a pass shows the models on both sides of it where that is asked for") {
+TEST_CASE("a pass shows the strongest satisfied and weakest violated models on request") {
   Workplace place;
   const std::string file = place.scenario("good");
   const Result plain = place.sim({"run", file});
@@ -133,12 +133,12 @@ TEST_CASE("a pass shows the models on both sides of it where that is asked for")
   CHECK(contains(asked.out, "\n  strongest models satisfied: linearizable\n"));
 }
 
-TEST_CASE("a property that breaks says when, and what led to it") {
+TEST_CASE("a property violation reports its time and causes") {
   Workplace place;
   const Result result = place.sim({"run", place.scenario("claims", "wrong_claim")});
   CHECK(result.exit == 1);
   CHECK(contains(result.out, "error[PRP001]: few-puts: n1 kept 3 values"));
-  CHECK(contains(result.out, "False for the first time at "));
+  CHECK(contains(result.out, "First violated at "));
   CHECK(contains(result.out, "  What led to it:\n"));
   CHECK(contains(result.out, "note Kept{count: 3}"));
 }
@@ -170,7 +170,7 @@ TEST_CASE("a folder stands for all scenarios below it, in the order of their pat
   CHECK(place.sim({"run", "runs/first/1"}).exit == 0);  // a run's directory reruns that run
 }
 
-TEST_CASE("a folder without a scenario is said, and is no pass") {
+TEST_CASE("a folder without scenarios is reported and does not pass") {
   Workplace place;
   place.write("none/notes.txt", "no scenario");
   const std::string file = place.scenario("plain");
@@ -186,7 +186,7 @@ TEST_CASE("a folder without a scenario is said, and is no pass") {
   CHECK(document["exit"] == 2);
 }
 
-TEST_CASE("many seeds come to the same with any number of processes") {
+TEST_CASE("sweep results do not depend on the number of processes") {
   Workplace place;
   const std::string file = place.scenario("same", "stale", "seeds: 1..40\n");
   const Result one = place.sim({"run", file});
@@ -202,7 +202,7 @@ TEST_CASE("many seeds come to the same with any number of processes") {
   CHECK(first["passed"].get<int>() > 0);
 }
 
-TEST_CASE("a worker that dies takes its seed with it, and only that") {
+TEST_CASE("a worker crash loses only its current seed") {
   Workplace place;
   const std::string file = place.scenario("dies", "dies", "seeds: 1..7\n");
   const Result result = place.sim({"run", file, "-j", "2", "--json"});
@@ -213,14 +213,14 @@ TEST_CASE("a worker that dies takes its seed with it, and only that") {
     const bool dies = run["seed"].get<int>() % 3 == 0;
     CHECK(run["verdict"] == (dies ? "broken" : "pass"));
     if (dies) CHECK(contains(run["title"], "killed by signal 9"));
-    if (dies) CHECK(contains(run["title"], "its last words: shelf: I am dying"));
+    if (dies) CHECK(contains(run["title"], "its last output: shelf: I am dying"));
   }
   const Result page = place.sim({"run", file, "-j", "2"});
   CHECK(contains(page.out, "! dies  seed 3  BROKEN"));
   CHECK(last_line(page.out) == "5 passed, 2 failed");
 }
 
-TEST_CASE("the JSON document: one, and all of it") {
+TEST_CASE("the JSON output is one complete document") {
   Workplace place;
   const std::string file =
       place.scenario("json", "", "faults:\n  - {at: 1s, pause: n1, resume_after: 10ms}\n");
@@ -245,7 +245,7 @@ TEST_CASE("the JSON document: one, and all of it") {
   CHECK(asked["runs"][0]["decisions"].size() > 100);
 }
 
-TEST_CASE("decisions: listed, replaced, missed and misread") {
+TEST_CASE("decisions can be listed and overridden, and bad overrides are reported") {
   Workplace place;
   const std::string file =
       place.scenario("luck", "", "faults:\n  - {at: 1s, pause: any, resume_after: 10ms}\n");
@@ -256,7 +256,7 @@ TEST_CASE("decisions: listed, replaced, missed and misread") {
   CHECK(contains(replaced.out, "faults/1/happens = false (overridden)\n"));
   const Result missed = place.sim({"run", file, "--override", "faults/1/hapens=false"});
   CHECK(missed.exit == 0);
-  CHECK(contains(missed.err, "was never asked for"));
+  CHECK(contains(missed.err, "matched no decision"));
   CHECK(contains(missed.err, "did you mean \"faults/1/happens\"?"));
   const Result misread = place.sim({"run", file, "--override", "faults/1/happens=maybe"});
   CHECK(misread.exit == 64);
@@ -272,7 +272,7 @@ TEST_CASE("decisions: listed, replaced, missed and misread") {
                                          "override: {faults/1/happens: maybe}\n");
   CHECK(place.sim({"run", own}).exit == 65);
   const Result twice = place.sim({"run", file, file, "--override", "nobody/asks=1"});
-  CHECK(count_of(twice.err, "was never asked for") == 1);
+  CHECK(count_of(twice.err, "matched no decision") == 1);
 }
 
 TEST_CASE("nondeterminism is found by the second run, and located") {
@@ -295,7 +295,7 @@ TEST_CASE("broken runs name node, fiber, event and seed") {
   CHECK(contains(result.out, "seed   9"));
 }
 
-TEST_CASE("code that spins is found out, alone, among many seeds and in workers") {
+TEST_CASE("an infinite loop is detected in single runs, sweeps and workers") {
   Workplace place;
   const std::string file = place.scenario("spins", "spins");
   const Result one = place.sim_apart({"run", file, "--stall", "1"});
@@ -312,11 +312,11 @@ TEST_CASE("code that spins is found out, alone, among many seeds and in workers"
   CHECK(last_line(apart.out) == "0 passed, 3 failed");
 }
 
-TEST_CASE("code that would take the process with it is told like any broken run") {
+TEST_CASE("code that would crash the process is reported as a broken run") {
   const std::pair<const char*, const char*> kWays[] = {
       {"segfaults", "killed by a signal: 11 (Segmentation fault)"},
       {"aborts", "killed by a signal: 6 (Aborted)"},
-      {"exits", "exit called: the code under test ended the process"},
+      {"exits", "exit called: the code under test exited the process"},
       {"overflows", "fiber stack overflow: the stack's guard page was touched"}};
   Workplace place;
   for (const auto& way : kWays) {
@@ -346,7 +346,7 @@ TEST_CASE("code that would take the process with it is told like any broken run"
   }
 }
 
-TEST_CASE("several scenarios: one count; the worst is told") {
+TEST_CASE("several scenarios share one count, and the worst result is reported") {
   Workplace place;
   const std::string good = place.scenario("good");
   const std::string bad = place.scenario("bad", "wrong_claim");

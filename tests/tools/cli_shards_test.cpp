@@ -13,7 +13,7 @@ namespace {
 
 using Words = std::vector<std::string>;
 
-TEST_CASE("shards, put together, say what one machine says, also where a line or a shard is lost") {
+TEST_CASE("merged shards match a single machine, even if a line or a shard is lost") {
   Workplace place;
   const std::string file = place.scenario("stale", "stale");
   const Words sweep = {"run", file, "--seeds", "1..40", "--keep", "none"};
@@ -43,15 +43,14 @@ TEST_CASE("shards, put together, say what one machine says, also where a line or
         text_without_times(alone.out));
 }
 
-TEST_CASE(
-    "results of another scenario are not used, and what is no result is told with its place") {
+TEST_CASE("results of another scenario are ignored; invalid results are reported by position") {
   Workplace place;
   const std::string file = place.scenario("plain");
   const std::string results = "1.jsonl";
   place.write(results, place.sim({"run", file, "--seeds", "1..4", "--shard", "1/1"}).out);
   const Result other =
       place.sim({"run", file, "--seeds", "1..4", "--set", "time.run=1s", "--results", results});
-  CHECK(contains(other.err, "--results has no run of plain as it is here"));
+  CHECK(contains(other.err, "--results has no run of plain in its current form"));
   place.write(results, "{}\n");
   const Result bad = place.sim({"run", file, "--seeds", "1..4", "--results", results});
   CHECK(bad.exit == 65);

@@ -8,12 +8,11 @@
 namespace cli_test {
 namespace {
 
-TEST_CASE(
-    "a violation's page tells the smallest run that breaks the same, and keeps it as a file") {
+TEST_CASE("a violation report shows the minimal counterexample and saves it to a file") {
   Workplace place;
   const Result result = place.sim({"run", place.scenario("bad", "wrong_claim")});
   CHECK(contains(result.out,
-                 "  The same breaks with 3 operations on 1 node; without any one of them"));
+                 "  Minimal counterexample with 3 operations on 1 node; each is required"));
   CHECK(contains(result.out, "  smaller  sim run runs/bad/1/small.yaml\n"));
   const std::string small = place.read("runs/bad/1/small.yaml");
   CHECK(contains(small, "luck: none"));
@@ -28,29 +27,29 @@ TEST_CASE(
   }
 }
 
-TEST_CASE("sim shrink says what it found, and where it is") {
+TEST_CASE("sim shrink reports its result and where it is saved") {
   Workplace place;
   const std::string file = place.scenario("bad", "wrong_claim");
-  SUBCASE("of a scenario and a seed, beside the user") {
+  SUBCASE("a scenario and a seed: saved in the working directory") {
     const Result result = place.sim({"shrink", file + "@7"});
     CHECK(result.exit == 0);
-    CHECK(contains(result.out, "The same breaks with 3 operations"));
+    CHECK(contains(result.out, "Minimal counterexample with 3 operations"));
     CHECK(place.has("bad.small.yaml"));
   }
-  SUBCASE("of a kept run, into its folder") {
+  SUBCASE("a saved run: saved in its folder") {
     place.sim({"run", file, "--quiet"});
     CHECK_FALSE(place.has("runs/bad/1/small.yaml"));
     CHECK(place.sim({"shrink", "@last"}).exit == 0);
     CHECK(place.has("runs/bad/1/small.yaml"));
   }
-  SUBCASE("where it is told to") {
+  SUBCASE("a specified output path") {
     CHECK(place.sim({"shrink", file, "--output", "here.yaml"}).exit == 0);
     CHECK(place.has("here.yaml"));
     CHECK(place.sim({"shrink", file, "--output", "no/such/folder.yaml"}).exit == 74);
   }
 }
 
-TEST_CASE("there is nothing to make smaller where nothing broke") {
+TEST_CASE("a passing run cannot be shrunk") {
   Workplace place;
   const Result result = place.sim({"shrink", place.scenario("good")});
   CHECK(result.exit == 66);

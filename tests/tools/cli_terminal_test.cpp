@@ -80,7 +80,7 @@ TEST_CASE("commands that are printed name the program that printed them") {
   CHECK(contains(page, "  again    ./dev sim run again.yaml --seed 1\n"));
 }
 
-TEST_CASE("a command that is too long for the terminal is broken as a shell takes it") {
+TEST_CASE("a command wider than the terminal is wrapped with shell continuations") {
   Workplace place;
   const std::string file = place.scenario("wrong", "wrong_claim");
   const Words words = {"run", file, "--set", "about=two words - and more", "--override", "a/b=1"};

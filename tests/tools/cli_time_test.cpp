@@ -27,7 +27,7 @@ double seconds_of(const std::function<void()>& work) {
   return std::chrono::duration<double>(std::chrono::steady_clock::now() - begin).count();
 }
 
-TEST_CASE("each day has seeds of its own, that tell the day") {
+TEST_CASE("each day has its own seeds, which encode the date") {
   using namespace std::chrono;
   const sys_days day = year(2026) / December / 23;
   CHECK(range_text(seeds_of_day(day)) == "2612230000001..2612239999999");
@@ -35,7 +35,7 @@ TEST_CASE("each day has seeds of its own, that tell the day") {
   CHECK(range_text(seeds_of_day(day + hours(24))) == "2612240000001..2612249999999");
 }
 
-TEST_CASE("--for shares its time, and begins with the seeds of the day; anybody can repeat them") {
+TEST_CASE("--for divides its time and starts with the day's seeds, which are reproducible") {
   Workplace place;
   const std::string first = place.scenario("first");
   const std::string second = place.scenario("second");
@@ -63,7 +63,7 @@ TEST_CASE("--for shares its time, and begins with the seeds of the day; anybody 
   }
 }
 
-TEST_CASE("however short the time, a scenario has a seed; nothing else is said to be missing") {
+TEST_CASE("every scenario runs at least one seed, and nothing is reported as missing") {
   Workplace place;
   const Result result = place.sim(
       {"run", place.scenario("a"), place.scenario("b"), "--for", "1ns", "--seeds", "5..9000"});
@@ -74,7 +74,7 @@ TEST_CASE("however short the time, a scenario has a seed; nothing else is said t
   CHECK(!contains(last_line(result.out), "skipped"));
 }
 
-TEST_CASE("what leaves nothing to luck is run once, however much time there is") {
+TEST_CASE("a scenario without randomness runs once, whatever the time limit") {
   Workplace place;
   const Result result =
       place.sim({"run", place.scenario("plain", "", "luck: none\n"), "--for", "1h"});
@@ -82,7 +82,7 @@ TEST_CASE("what leaves nothing to luck is run once, however much time there is")
   CHECK(last_line(result.out) == "1 passed, 0 failed");
 }
 
-TEST_CASE("what a sweep against time finds has its page, and the sweep a command") {
+TEST_CASE("a timed sweep reports its violations and a command to repeat it") {
   Workplace place;
   const std::string bad = place.scenario("bad", "wrong_claim");
   const std::string expected = place.scenario("known", "wrong_claim", "expect: violation\n");
@@ -96,7 +96,7 @@ TEST_CASE("what a sweep against time finds has its page, and the sweep a command
   CHECK(count_of(result.out, "error[PRP001]") == 1);
 }
 
-TEST_CASE("a search that the time does not suffice for has no verdict: exit 2") {
+TEST_CASE("a search that runs out of time has no verdict: exit 2") {
   Workplace place;
   const std::string file = place.scenario("hidden", "", "expect: violation\nseeds: 1..1000000\n");
   const Result result = place.sim({"run", file, "--for", "100ms"});

@@ -12,7 +12,7 @@ namespace {
 
 using Json = nlohmann::json;
 
-TEST_CASE("a trace has every event of the run that was kept, and can be asked for some of them") {
+TEST_CASE("a trace has every event of the saved run and can be filtered") {
   Workplace place;
   REQUIRE(place.sim({"run", place.scenario("plain"), "--seed", "5"}).exit == 0);
   const Json manifest = Json::parse(place.read("runs/plain/5/run.json"));
@@ -40,7 +40,7 @@ TEST_CASE("a trace has every event of the run that was kept, and can be asked fo
   CHECK(place.sim({"trace", "plain.yaml@5"}).out.substr(0, 20) == all.out.substr(0, 20));
 }
 
-TEST_CASE("a trace can be cut by time, and events are one line each where nobody has a screen") {
+TEST_CASE("a trace can be limited by time and has one line per event without a terminal") {
   Workplace place;
   REQUIRE(place.sim({"run", place.scenario("plain")}).exit == 0);
   const Result part = place.sim({"trace", "@last", "--from", "1s", "--to", "1.1s"});
@@ -68,7 +68,7 @@ TEST_CASE("a trace is JSON for programs: an event a line, and its message as an 
   CHECK(contains(place.sim({"trace", "@last", "--json", "--causal"}).err, "CLI007"));
 }
 
-TEST_CASE("a trace says how the nodes stood at a time") {
+TEST_CASE("a trace shows node states at a given time") {
   Workplace place;
   REQUIRE(place.sim({"run", place.scenario("plain")}).exit == 0);
   CHECK(place.sim({"trace", "@last", "--at", "1s"}).out == "n1  keeper\n");
@@ -78,7 +78,7 @@ TEST_CASE("clocks stand beside the events, and count those that are shown") {
   Workplace place;
   REQUIRE(place.sim({"run", place.scenario("plain")}).exit == 0);
   const Result result = place.sim({"trace", "@last", "--causal", "--only", "send,deliver"});
-  CHECK(contains(result.out, "the vector clock"));
+  CHECK(contains(result.out, "vector clock"));
   CHECK(contains(result.out, "  L 1    [0,1"));  // the first client sends
   CHECK(contains(result.out, "  L 2    [1,1"));  // the server receives
 }
@@ -95,7 +95,7 @@ std::pair<std::string, std::string> first_message(const Workplace& place) {
   return {number_before("c1 > n1"), number_before("n1 < c1")};
 }
 
-TEST_CASE("what happened before what, and by which messages") {
+TEST_CASE("a trace shows happened-before relations and the messages behind them") {
   Workplace place;
   REQUIRE(place.sim({"run", place.scenario("plain")}).exit == 0);
   const auto [sent, received] = first_message(place);
@@ -112,7 +112,7 @@ TEST_CASE("what happened before what, and by which messages") {
       contains(concurrent.out, "1 and 2 are concurrent: neither could have influenced the other"));
 }
 
-TEST_CASE("what a trace is asked wrongly is said") {
+TEST_CASE("invalid trace queries are reported") {
   Workplace place;
   REQUIRE(place.sim({"run", place.scenario("plain")}).exit == 0);
   const auto refused = [&](const std::vector<std::string>& words, const std::string& text) {
@@ -126,10 +126,10 @@ TEST_CASE("what a trace is asked wrongly is said") {
   refused({"--only", "sent"}, "did you mean \"send\"?");
   refused({"--only", "quux"}, "; the kinds are start, ");
   refused({"--events", "7.."},
-          "error[CLI006]: --events takes numbers of events, as in --events "
+          "error[CLI006]: --events takes event numbers, as in --events "
           "12..40, not \"7..\"");
   refused({"--between", "3"}, "--between 12,40");
-  refused({"--between", "3,99999999"}, "and not so many");
+  refused({"--between", "3,99999999"}, "the run has only");
   refused({"--history", "0"}, "not \"0\"");
   refused({"--node", "n7"}, "the run has no node n7");
   CHECK(place.sim({"trace", "@last", "--only", "start,hold,step"}).exit == 0);
@@ -146,7 +146,7 @@ TEST_CASE("the trace of a run that was kept is made with its overrides") {
   CHECK(!contains(result.out, "crash n1"));
 }
 
-TEST_CASE("a trace that is not that of the kept run is said to be another") {
+TEST_CASE("a trace that differs from the saved run is reported as different") {
   Workplace place;
   REQUIRE(place.sim({"run", place.scenario("plain")}).exit == 0);
   std::string manifest = place.read("runs/plain/1/run.json");

@@ -132,7 +132,7 @@ TEST_CASE("the share of continuations that fail rises with each coin, and then a
   }
 }
 
-TEST_CASE("the moment after which a failure was bound to come is found to the millisecond") {
+TEST_CASE("the point after which a failure is inevitable is found to the millisecond") {
   const auto found = find_bound_to_come(scenario_of(), coins(), options_of_failure(), kHeadsTwice,
                                         sim::Time{} + 3s, {40, 2});
   REQUIRE(found);
@@ -146,7 +146,7 @@ TEST_CASE("the moment after which a failure was bound to come is found to the mi
       find_bound_to_come(scenario_of(), coins(), passes, kHeadsTwice, sim::Time{} + 3s, {10, 1}));
 }
 
-TEST_CASE("what nearly any luck comes to was bound to come from the beginning") {
+TEST_CASE("a failure that almost every seed produces is inevitable from the start") {
   RunOptions options;
   options.seed = 0;
   std::optional<FailureProbability> found;
@@ -160,7 +160,7 @@ TEST_CASE("what nearly any luck comes to was bound to come from the beginning") 
   CHECK(found->bound.from == sim::Time{});
 }
 
-TEST_CASE("shares are the same again, for any number of processes, and when some of them die") {
+TEST_CASE("failure rates are reproducible for any worker count and despite worker crashes") {
   for (const std::string variant : {"", "aborts", "exits"}) {
     CAPTURE(variant);
     std::vector<std::vector<int>> shares;
@@ -175,8 +175,7 @@ TEST_CASE("shares are the same again, for any number of processes, and when some
   }
 }
 
-TEST_CASE(
-    "where memory cannot be put back, each continuation is a process, and shares are the same") {
+TEST_CASE("without memory restore, each continuation is a process and failure rates match") {
   const auto shares = [] {
     return numbers(
         failing_shares(scenario_of(), coins(), {}, kHeadsTwice, instants({0s, 1s, 2s}), {40, 2}));
@@ -187,7 +186,7 @@ TEST_CASE(
   CHECK(elsewhere == shares());
 }
 
-TEST_CASE("a continuation that never ends is broken, and keeps nobody waiting") {
+TEST_CASE("a continuation that never ends is reported as broken and blocks no others") {
   ContinuationOptions continuing{40, 1};
   continuing.seconds_max = 1;
   const auto shares =

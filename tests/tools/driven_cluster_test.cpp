@@ -35,7 +35,7 @@ RunResult run_of(const std::string& file, std::uint64_t seed) {
       *scenario, *protocols::find_protocol(protocols::registry(), scenario->protocol), options);
 }
 
-TEST_CASE("eight bytes are a seed, and what is missing of them is 0") {
+TEST_CASE("eight bytes form a seed, and missing bytes are 0") {
   DrivenCluster cluster(kEverything, protocols::registry());
   CHECK(cluster.run(bytes_of(258, {})) == RunVerdict::pass);
   CHECK(cluster.result()->digest == run_of(kEverything, 258).digest);
@@ -45,7 +45,7 @@ TEST_CASE("eight bytes are a seed, and what is missing of them is 0") {
   CHECK(cluster.result()->digest == run_of(kEverything, 0).digest);
 }
 
-TEST_CASE("a run that bytes answered is saved as a scenario that is that run") {
+TEST_CASE("a byte-driven run is saved as a scenario that reproduces it") {
   DrivenCluster cluster(kEverything, protocols::registry());
   const std::string file = (std::filesystem::temp_directory_path() / "driven_found.yaml").string();
   std::vector<std::uint8_t> answers;
@@ -65,7 +65,7 @@ TEST_CASE("a run that bytes answered is saved as a scenario that is that run") {
   std::filesystem::remove(file);
 }
 
-TEST_CASE("counters tell runs apart in which other things followed each other") {
+TEST_CASE("coverage counters distinguish runs with different event sequences") {
   DrivenCluster cluster("scenarios/raft/quiet_cluster.yaml", protocols::registry());
   std::vector<std::uint8_t> quiet(4096);
   cluster.count_in(quiet);
@@ -81,7 +81,7 @@ TEST_CASE("counters tell runs apart in which other things followed each other") 
   CHECK(pairs(restless) > pairs(quiet));
 }
 
-TEST_CASE("C programs are told the verdict, in words too, and what is wrong with a scenario") {
+TEST_CASE("the C API returns the verdict, its text and scenario errors") {
   ordeal_cluster* cluster = ordeal_open("scenarios/raft/read_without_heartbeat.yaml");
   std::uint8_t seed = 1;
   while (ordeal_run(cluster, &seed, 1) != ORDEAL_VIOLATION) REQUIRE(++seed < 11);

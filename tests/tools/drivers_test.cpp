@@ -16,7 +16,7 @@
 
 using namespace ordeal;
 
-TEST_CASE("an address is taken apart") {
+TEST_CASE("an address is parsed into its parts") {
   const tools::StoreAddress all = tools::read_store_address("redis://me:p%40ss@db:7000/main?x=1");
   CHECK(all.user == "me");
   CHECK(all.password == "p@ss");
@@ -32,13 +32,13 @@ TEST_CASE("an address is taken apart") {
   CHECK(tools::read_store_address("redis://100%/5%").name == "5%");
 }
 
-TEST_CASE("a driver is found by how an address begins") {
+TEST_CASE("a driver is selected by the address prefix") {
   REQUIRE(tools::find_driver("postgresql://localhost") != nullptr);
   CHECK(tools::find_driver("postgresql://localhost") == tools::find_driver("postgres://"));
   CHECK(tools::find_driver("localhost:5432") == nullptr);
 }
 
-TEST_CASE("a ready-made fault is no command") {
+TEST_CASE("built-in faults are distinguished from shell commands") {
   CHECK(tools::ServerFault::is_named_by("pause:6379"));
   CHECK(!tools::ServerFault::is_named_by("kill -STOP 71"));
   CHECK(!tools::ServerFault::is_named_by("./pause:6379"));

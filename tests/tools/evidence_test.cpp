@@ -10,7 +10,7 @@
 namespace cli_test {
 namespace {
 
-TEST_CASE("what a clean sweep is worth, by the binomial distribution") {
+TEST_CASE("the confidence of a clean sweep follows the binomial distribution") {
   using namespace ordeal::tools;
   CHECK(failure_bound(300) == doctest::Approx(0.00994).epsilon(0.01));
   CHECK(failure_bound(1) == doctest::Approx(0.95));
@@ -19,12 +19,12 @@ TEST_CASE("what a clean sweep is worth, by the binomial distribution") {
   CHECK(clean_seeds_needed(7, 7) == 1);
 }
 
-TEST_CASE("a sweep says what it is worth, and of a failure how many clean seeds it takes") {
+TEST_CASE("a sweep reports its confidence and the clean seeds needed to rule out a failure") {
   Workplace place;
   const Result clean = place.sim({"run", place.scenario("plain"), "--seeds", "1..60"});
   CHECK(contains(clean.out, "\n  at most 4.9% of all seeds fail (95%)\n"));
   const Result failing = place.sim({"run", place.scenario("stale", "stale"), "--seeds", "1..60"});
-  CHECK(contains(failing.out, "\n  once mended, "));
+  CHECK(contains(failing.out, "\n  to confirm a fix, "));
 }
 
 }  // namespace

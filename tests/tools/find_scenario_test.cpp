@@ -50,7 +50,8 @@ TEST_CASE_FIXTURE(Folders, "the name of a folder of scenarios is told apart from
   CHECK(!is_folder_of_scenarios("", kShared));
   CHECK(contains(sim({"run", "raft"}).err, "cannot open the file"));
   write("scenarios/raft/mine.yaml", "");
-  CHECK(contains(sim({"run", "raft"}).err, "a folder is called so: sim list scenarios raft"));
+  CHECK(
+      contains(sim({"run", "raft"}).err, "that is a folder; to list it: sim list scenarios raft"));
 }
 
 TEST_CASE_FIXTURE(Folders, "what was meant is offered by the name that is taken") {

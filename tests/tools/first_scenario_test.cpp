@@ -11,7 +11,7 @@
 namespace ordeal::tools {
 namespace {
 
-TEST_CASE("a room by itself passes, however little time there is to recover") {
+TEST_CASE("a protocol with default settings passes, however short the recovery time") {
   for (const protocols::ProtocolSpec& spec : protocols::registry()) {
     CAPTURE(spec.name);
     const std::string nodes = spec.name == "isolation" ? "1" : "3";  // a single-node store
@@ -39,7 +39,7 @@ TEST_CASE("a room by itself passes, however little time there is to recover") {
   }
 }
 
-TEST_CASE("a script without a workload is judged by what its steps ask for") {
+TEST_CASE("a script without a workload is checked according to its operations") {
   const auto kind = [](const std::string& spec, const std::string& steps) {
     const std::string text = "sim: 1\nnodes: {count: 3, run: " + spec +
                              "}\ntime: {run: 3s, recover: 0s}\nsteps:\n  - {wait: 100ms}\n" + steps;

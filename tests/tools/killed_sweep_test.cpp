@@ -124,7 +124,7 @@ void check_folders(const fs::path& runs) {
   }
 }
 
-TEST_CASE("a sweep that is killed loses its last second at most, and leaves no half of a run") {
+TEST_CASE("a killed sweep loses at most its last second and leaves no partial run") {
   const int moments = std::getenv("ORDEAL_NIGHTLY") != nullptr ? 50 : 4;
   for (int i = 1; i <= moments; ++i) {
     Workplace place;
@@ -146,7 +146,7 @@ TEST_CASE("a sweep that is killed loses its last second at most, and leaves no h
   }
 }
 
-TEST_CASE("a run that is kept anew is there at every moment") {
+TEST_CASE("a saved run is replaced atomically") {
   Workplace place;
   const std::string file = place.scenario("again");
   place.sim({"run", file});

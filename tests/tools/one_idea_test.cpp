@@ -87,7 +87,7 @@ void check_same_prefix(const RunResult& one, const RunResult& other, sim::Time i
   CHECK(other.events[i].time >= instant);
 }
 
-TEST_CASE("overriding a fault away leaves every other decision and everything before it") {
+TEST_CASE("disabling a fault by override preserves all other decisions and earlier events") {
   for (std::uint64_t seed = 1; seed <= 5; ++seed) {
     CAPTURE(seed);
     const RunResult with = run(small_raft(), seed);
@@ -99,7 +99,7 @@ TEST_CASE("overriding a fault away leaves every other decision and everything be
   }
 }
 
-TEST_CASE("adding a fault leaves every decision and everything before it") {
+TEST_CASE("adding a fault preserves all decisions and earlier events") {
   for (std::uint64_t seed = 1; seed <= 5; ++seed) {
     CAPTURE(seed);
     Scenario more = small_raft();
@@ -113,7 +113,7 @@ TEST_CASE("adding a fault leaves every decision and everything before it") {
   }
 }
 
-TEST_CASE("adding a client leaves every decision") {
+TEST_CASE("adding a client preserves all decisions") {
   for (std::uint64_t seed = 1; seed <= 5; ++seed) {
     CAPTURE(seed);
     Scenario more = small_raft();
@@ -122,7 +122,7 @@ TEST_CASE("adding a client leaves every decision") {
   }
 }
 
-TEST_CASE("overriding one message's delay leaves everything before that message") {
+TEST_CASE("overriding one message's delay preserves all earlier events") {
   const RunResult before = run(small_raft(), 1);
   // Choose a message that is sent around the middle of the run.
   const sim::DecisionRecord* chosen = nullptr;

@@ -62,7 +62,7 @@ const protocols::ProtocolSpec& raft() {
 
 }  // namespace
 
-TEST_CASE("a run that is continued without new luck is the run itself") {
+TEST_CASE("a run continued without a new seed is identical to the original") {
   const Scenario scenario = stormy_raft();
   const RunOptions options;
   const std::uint64_t digest = run_scenario(scenario, raft(), options).digest;
@@ -79,7 +79,7 @@ TEST_CASE("a run that is continued without new luck is the run itself") {
   }
 }
 
-TEST_CASE("other luck has other faults, but for those that have begun") {
+TEST_CASE("a new seed changes only the faults that have not started") {
   const Scenario scenario = stormy_raft();
   const RunOptions options;
   const auto faults_of = [&](std::uint64_t seed) {
@@ -103,7 +103,7 @@ TEST_CASE("other luck has other faults, but for those that have begun") {
   for (const std::string& fault : other_after) CHECK(std::ranges::count(after, fault) == 0);
 }
 
-TEST_CASE("memory that is put back has forgotten what was tried, and the run goes on from there") {
+TEST_CASE("restoring memory discards the continuation, and the run resumes from there") {
   const Scenario scenario = stormy_raft();
   const RunOptions options;
   const std::uint64_t digest = run_scenario(scenario, raft(), options).digest;
@@ -126,7 +126,7 @@ TEST_CASE("memory that is put back has forgotten what was tried, and the run goe
   CHECK(wrong == 0);
 }
 
-TEST_CASE("memory that was allocated since is new again; what was mapped otherwise cannot go") {
+TEST_CASE("restoring memory resets later allocations but cannot undo other mappings") {
   const int wrong = result_elsewhere([] {
     constexpr std::size_t kMuch = 64 << 20;
     SavedMemory::prepare();

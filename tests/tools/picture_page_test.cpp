@@ -14,7 +14,7 @@ using namespace ordeal::tools;
 using cli_test::Result;
 using cli_test::Workplace;
 
-TEST_CASE("nothing of a history becomes markup, hides, or turns the writing around") {
+TEST_CASE("history text cannot inject markup, hide text or reverse the text direction") {
   CHECK(escaped("a<b>&\"'c") == "a&lt;b&gt;&amp;&quot;&#39;c");
   CHECK(escaped("\x01\x7F") == "\xEF\xBF\xBD\xEF\xBF\xBD");
   CHECK(escaped("\xC3\xA9 \xE2\x86\x92 \xF0\x9F\x98\x80") ==
@@ -43,7 +43,7 @@ TEST_CASE("nothing of a history becomes markup, hides, or turns the writing arou
   }
 }
 
-TEST_CASE("a label is cut where the room ends, by columns and not by bytes") {
+TEST_CASE("a label is truncated to the available width in columns, not bytes") {
   CHECK(shortened("write x = 3", 20) == "write x = 3");
   CHECK(shortened("write x = 3", 11) == "write x = 3");
   CHECK(shortened("write x = 3", 7) == "write \xE2\x80\xA6");
@@ -139,7 +139,7 @@ TEST_CASE("sim check --picture writes the page, names it, and keeps its verdict"
   CHECK(contains(two, "class=\"dot\""));
 }
 
-TEST_CASE("a picture is of one history, and never instead of one") {
+TEST_CASE("a diagram shows one history and never overwrites a history file") {
   const Workplace place;
   place.write("a.edn", kStale);
   place.write("b.edn", kStale);
@@ -155,7 +155,7 @@ TEST_CASE("a picture is of one history, and never instead of one") {
           "error[CLI005]: --picture draws one history; 2 were named");
   refused({"check", ".", "--picture", "out.html"}, "error[CLI005]: --picture draws one history");
   refused({"check", "a.edn", "--picture", "./a.edn"},
-          "error[CLI006]: --picture would be written over the history");
+          "error[CLI006]: --picture would overwrite the history");
   refused({"check", "a.edn", "--picture", "-"},
           "error[CLI006]: --picture takes the name of a file");
   CHECK(place.read("a.edn") == kStale);
@@ -166,7 +166,7 @@ TEST_CASE("a picture is of one history, and never instead of one") {
   CHECK(place.read("out.html") == "before");
 }
 
-TEST_CASE("a picture that cannot be written: an error and 74, but a violation stays one") {
+TEST_CASE("an unwritable diagram is an error with exit 74, but a violation takes precedence") {
   const Workplace place;
   place.write("stale.edn", kStale);
   place.write("good.edn", std::string(kStale).substr(0, std::string(kStale).find("{:index 2")));

@@ -29,7 +29,7 @@ const Bar& bar_of(const Scene& scene, OperationId id) {
   return *bar;
 }
 
-TEST_CASE("an invalid history: the witness in full, its neighbours pale, its reasons at its bars") {
+TEST_CASE("an invalid history: the witness is highlighted and annotated with its reasons") {
   const Evaluated stale = evaluate_text(kStale, "linearizable");
   REQUIRE(stale.report.witness == std::vector<OperationId>{0, 1, 3});
   const Scene scene = scene_of(stale);
@@ -61,7 +61,7 @@ TEST_CASE("an invalid history: the witness in full, its neighbours pale, its rea
                  "overwritten. Impossible: read \xE2\x86\x92 3, by c0, from 6.000 s to 8.000 s."));
   CHECK(contains(page,
                  "All 4 operations are drawn: 3 that are together impossible, and 1 that was "
-                 "under way meanwhile."));
+                 "concurrent."));
 }
 
 // Checks that bars in one lane do not overlap and that earlier operations are drawn to the left.
@@ -89,7 +89,7 @@ void check_places(const Evaluated& evaluated, const Scene& scene) {
   }
 }
 
-TEST_CASE("places say what happened before what; no two bars of a lane overlap") {
+TEST_CASE("positions reflect happened-before; no two bars of a lane overlap") {
   for (std::uint64_t seed = 1; seed <= 12; ++seed) {
     CAPTURE(seed);
     const bool stale = seed % 2 == 0;
@@ -106,7 +106,7 @@ TEST_CASE("places say what happened before what; no two bars of a lane overlap")
   }
 }
 
-TEST_CASE("a long history is drawn as a window, and the page says what is left out") {
+TEST_CASE("a long history is drawn as a window, with a note on the omitted part") {
   for (const bool stale : {false, true}) {
     for (const std::uint64_t keys : {1U, 7U}) {
       CAPTURE(stale);
@@ -220,7 +220,7 @@ const char* const kNoOrder =
     "w(100001,10,2,2)\nw(100003,10,2,2)\nw(100004,10,2,2)\n"
     "r(100003,10,3,3)\nr(100001,8,3,3)\nr(100004,8,4,4)\nr(100003,1,4,4)\n";
 
-TEST_CASE("no order of versions: told by cases, with the words of every step side by side") {
+TEST_CASE("no version order: the cases are shown side by side with every step's text") {
   const Evaluated evaluated = evaluate_text(kNoOrder, "serializable", {}, true);
   REQUIRE(evaluated.report.code == "TXN020");
   std::string reasons;
@@ -291,7 +291,7 @@ std::string one_by_one(const std::vector<std::pair<int, std::string>>& transacti
   return text;
 }
 
-TEST_CASE("steps of every kind are told apart, for lists and for registers") {
+TEST_CASE("steps of every kind are drawn distinctly, for lists and for registers") {
   check_kinds(one_by_one({{0, "[[:append x 1]]"}, {1, "[[:r x []]]"}, {1, "[[:r x [1]]]"}}),
               "strict-serializable", "realtime, rw x");
   check_kinds(one_by_one({{0, "[[:append x 1]]"}, {0, "[[:r x []]]"}, {1, "[[:r x [1]]]"}}),
@@ -336,7 +336,7 @@ TEST_CASE("an undecided history: the key and the operations that remained so") {
   CHECK(count_in(page, "class=\"bar undecided") == 12);
 }
 
-TEST_CASE("failed operations and those without an end look like it") {
+TEST_CASE("failed and unfinished operations are drawn distinctly") {
   const Evaluated evaluated = evaluate_text(
       "{:index 0 :process 0 :type :invoke :f :write :value 1}\n"
       "{:index 1 :process 1 :type :invoke :f :write :value 2}\n"

@@ -33,7 +33,7 @@ Nodes healthy(const std::vector<sim::FaultRecord>& faults) {
   return healthy_nodes(faults, kMachines, at(10), at(12));
 }
 
-TEST_CASE("a node is whole while no fault touches it") {
+TEST_CASE("a node is healthy while no fault affects it") {
   CHECK(healthy({}) == Nodes{kN1, kN2, kN3, kN4, kN5});
   CHECK(healthy({fault(5, 10, {{kN1}, {}}), fault(12, 20, {{kN2}, {}})}).size() == 5);
   CHECK(healthy({fault(5, 11, {{kN1}, {}})}) == Nodes{kN2, kN3, kN4, kN5});
@@ -43,7 +43,7 @@ TEST_CASE("a node is whole while no fault touches it") {
   CHECK(healthy({fault(11, 20, {{kClient}, {}})}).empty());
 }
 
-TEST_CASE("nodes are whole together while no fault touches what is between them") {
+TEST_CASE("nodes are healthy as a group while no fault affects the links between them") {
   const auto cut = [](const Nodes& some, const Nodes& others) {
     return fault(5, 20, {{}, {sim::LinkSet::between({some, others})}});
   };
@@ -80,17 +80,18 @@ RunResult run(const std::string& cluster, const std::string& more) {
   return result;
 }
 
-TEST_CASE("a majority that is whole and serves nobody has broken its promise") {
+TEST_CASE("a healthy majority that serves no request violates liveness") {
   const std::string steady = "run: raft, settings: {pre_vote: on, check_quorum: on}";
   const RunResult good = run(steady, kHalfCut);
   CHECK(good.checks.front().verdict == RunVerdict::pass);
-  CHECK(good.checks.front().summary == "served within 1500ms while 2 of 3 nodes were whole");
+  CHECK(good.checks.front().summary == "served within 1500ms while 2 of 3 nodes were healthy");
   const RunResult bad = run(steady + ", variant: leader_without_majority", kHalfCut);
   const CheckResult& check = bad.checks.front();
   CHECK(check.verdict == RunVerdict::violation);
   CHECK(check.code == "AVL002");
-  CHECK(check.title.find("though n2 and n3 were whole: raft promises to serve with 2 of 3 nodes") !=
-        std::string::npos);
+  CHECK(
+      check.title.find("though n2 and n3 were healthy: raft promises to serve with 2 of 3 nodes") !=
+      std::string::npos);
   REQUIRE(check.outage.has_value());
   const sim::Time began = check.outage->began;
   WhoWaits waits(bad, 3, {began, began + seconds(1)});
@@ -98,16 +99,16 @@ TEST_CASE("a majority that is whole and serves nobody has broken its promise") {
   const std::vector<std::string> lines = waits.finding().lines;
   REQUIRE(!lines.empty());
   CHECK(lines.back().ends_with(
-      " waits for n2 and n3: AppendEntries arrives, and what comes back is lost (cut)"));
+      " waits for n2 and n3: AppendEntries arrives, but the reply is lost (cut)"));
 }
 
-TEST_CASE("what nobody promised is no violation") {
+TEST_CASE("an outage is not a violation without a liveness guarantee") {
   const std::string faults =
       "faults:\n  - {at: 2s, crash: n1, restart_after: 4s}\n"
       "  - {at: 2s, crash: n2, restart_after: 4s}\n";
   const RunResult both = run("run: raft", faults);
   CHECK(both.checks.front().verdict == RunVerdict::pass);
-  CHECK(both.checks.front().summary.ends_with(" nobody had promised to prevent"));
+  CHECK(both.checks.front().summary.ends_with(" was outside the guarantee"));
   const RunResult one =
       run("run: replication", "faults:\n  - {at: 2s, crash: n1, restart_after: 4s}\n");
   CHECK(one.nodes_needed == 3);

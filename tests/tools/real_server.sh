@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
-# real_server.sh NAME [FLAGS]: the script of that name in docs/ordeals records and judges the real system, or says
-# which server is missing. Whatever the verdict is: that is not ours to fix.
+# real_server.sh NAME [FLAGS]: checks that the script NAME in docs/ordeals records and checks a history of
+# the real system, or reports the missing server. Any verdict is accepted, because it concerns third-party
+# software.
 set -euo pipefail
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd -P)
 work=$(mktemp -d)

@@ -45,14 +45,14 @@ const Operation kTransaction{Function::transaction,
 
 }  // namespace
 
-TEST_CASE("a client is asked in a line, for keys of this recording") {
+TEST_CASE("a client request is one line and uses the keys of this recording") {
   CHECK(asked(kRead) == "read x_7");
   CHECK(asked(kWrite) == "write x_7 17");
   CHECK(asked({Function::cas, "x", 17, 3}) == "cas x_7 3 17");
   CHECK(asked(kTransaction) == "txn r x_7 append y_7 17 r y_7");
 }
 
-TEST_CASE("what a client says is taken as far as it makes sense") {
+TEST_CASE("a client's response is parsed as far as it is valid") {
   CHECK(answered(kRead, "ok 17") == "ok -> 17");
   CHECK(answered(kRead, "ok nil @n2") == "ok by n2");
   CHECK(answered(kRead, "ok 3 5") == "ok -> [3, 5]");
@@ -63,7 +63,7 @@ TEST_CASE("what a client says is taken as far as it makes sense") {
   CHECK(answered(kTransaction, "ok [1, 2] None") == "ok -> [[1, 2], [], []]");
 }
 
-TEST_CASE("an answer that makes no sense is in doubt, and an error is not nil") {
+TEST_CASE("a malformed response is indeterminate, and an error is not nil") {
   for (const char* line : {"", "ok", "ok ", "ok Connection refused", "okay 17", "ok [3", "ok 3]",
                            "ok [[3]]", "ok 17x", "ok 99999999999999999999"}) {
     CHECK(answered(kRead, line) == "info: " + std::string(line));
@@ -84,7 +84,7 @@ TEST_CASE("a poll returns pairs of an offset and a value") {
   }
 }
 
-TEST_CASE("stale reads are those of what was overwritten before they began") {
+TEST_CASE("a read is stale if its value was overwritten before the read began") {
   const tools::LostWrites lost_writes =
       tools::count_lost_writes(history_of("1 write 3   0 2\n"
                                           "2 write 5   1 4\n"  // concurrent with the first write
@@ -98,7 +98,7 @@ TEST_CASE("stale reads are those of what was overwritten before they began") {
   CHECK(lost_writes.lost.empty());
 }
 
-TEST_CASE("lost is what was acknowledged before the last read and is not there") {
+TEST_CASE("a write is lost if it was acknowledged before the last read but is missing") {
   const checkers::HistoryFile file = read_text(
       R"({"client":1,"op":"add","input":3,"call":1,"return":2}
 {"client":1,"op":"add","input":5,"call":3,"return":4}
@@ -113,7 +113,7 @@ TEST_CASE("lost is what was acknowledged before the last read and is not there")
   CHECK(tools::worth_of(*file.history).at_once == 2);
 }
 
-TEST_CASE("faults in a history are told, and are no operations of it") {
+TEST_CASE("faults in a history are reported and are not operations") {
   const checkers::HistoryFile file = read_text(
       R"({"format":"sim-history","version":1}
 {"index":0,"time":1,"process":1,"type":"invoke","f":"read","value":null}

@@ -74,7 +74,7 @@ TEST_CASE_FIXTURE(KeptFailure,
   CHECK(contains(document["runs"][0]["title"], "n1 was not visitor when fault fall began"));
 }
 
-TEST_CASE("a run that an edit has moved is found again near by") {
+TEST_CASE("a failure that an edit has shifted is found again nearby") {
   Workplace place;
   const std::string old = place.scenario("old", "stale");
   int fails = 1;  // `--quiet` skips shrinking, so the saved scenario still depends on its seed
@@ -92,7 +92,7 @@ TEST_CASE("a run that an edit has moved is found again near by") {
   const Result result = place.sim({"run", file});
   CHECK(result.exit == 1);
   CHECK(contains(result.out, "  FAILS  "));
-  CHECK(contains(result.out, "an edit has moved it"));
+  CHECK(contains(result.out, "passes after an edit"));
   CHECK(place.sim({"replay", "@last"}).exit == 0);
 }
 
@@ -108,7 +108,7 @@ TEST_CASE_FIXTURE(KeptFailure, "the same failure is kept once, and another takes
   CHECK(has("other/place/shelf_stale_read.yaml"));
 }
 
-TEST_CASE("of a shrunk run the small one is kept; of one that passes, nothing") {
+TEST_CASE("the shrunk version of a failing run is kept; a passing run is not kept") {
   Workplace place;
   CHECK(place.sim({"run", place.scenario("plain")}).exit == 0);
   const Result nothing = place.sim({"keep", "@last"});
@@ -118,7 +118,7 @@ TEST_CASE("of a shrunk run the small one is kept; of one that passes, nothing") 
   CHECK(contains(place.sim({"keep", "@last"}).out, "kept as regressions/shelf_few_puts.yaml"));
 }
 
-TEST_CASE("what breaks the run itself is kept, too") {
+TEST_CASE("a broken run is kept too") {
   Workplace place;
   CHECK(place.sim({"run", place.scenario("throws", "throws")}).exit == 3);
   CHECK(place.sim({"keep", "@last"}).exit == 0);

@@ -54,7 +54,7 @@ TEST_CASE("without Unicode, nothing but ASCII is left") {
   CHECK(Style{}.painted(Tint::bad, "x") == "x");
 }
 
-TEST_CASE("numbers for people") {
+TEST_CASE("numbers are formatted for humans") {
   CHECK(grouped(0) == "0");
   CHECK(grouped(999) == "999");
   CHECK(grouped(1204) == "1,204");
@@ -90,7 +90,7 @@ RunRecord record(std::uint64_t seed, RunVerdict verdict, bool expected, const st
   return record;
 }
 
-TEST_CASE("a tally groups failures by what broke: the check or property, not the seed") {
+TEST_CASE("a tally groups failures by check or property, not by seed") {
   Scenario scenario;
   scenario.name = "s";
   Tally tally(scenario, 1, 6);
@@ -112,7 +112,7 @@ TEST_CASE("a tally groups failures by what broke: the check or property, not the
   CHECK(tally.kinds()[1].line == 20);
 }
 
-TEST_CASE("what says something else in each seed does not fill the page") {
+TEST_CASE("messages that differ for each seed do not flood the report") {
   Scenario scenario;
   Tally tally(scenario, 1, 1000);
   for (std::uint64_t seed = 1; seed <= 1000; ++seed) {
@@ -124,7 +124,7 @@ TEST_CASE("what says something else in each seed does not fill the page") {
   CHECK(tally.failed() == 1000);
 }
 
-TEST_CASE("a tally counts failures, and its digest knows the order") {
+TEST_CASE("a tally counts failures, and its digest depends on their order") {
   Scenario scenario;
   scenario.name = "s";
   Tally tally(scenario, 1, 5);
@@ -150,10 +150,10 @@ TEST_CASE("a tally counts failures, and its digest knows the order") {
   CHECK(contains(text, "1 not run"));
   CHECK(!contains(text, "interrupted"));
   CHECK(
-      contains(tally.text(Style{}, 1'000'000'000, true), "interrupted; the rest is --seeds 5..5"));
+      contains(tally.text(Style{}, 1'000'000'000, true), "interrupted; resume with --seeds 5..5"));
 }
 
-TEST_CASE("a warning counts once for each seed that gives it, and is told of most seeds only") {
+TEST_CASE("a warning counts once per seed and is reported only if most seeds give it") {
   Scenario scenario;
   scenario.name = "s";
   Tally tally(scenario, 1, 3);
@@ -170,7 +170,7 @@ TEST_CASE("a warning counts once for each seed that gives it, and is told of mos
   CHECK(!contains(text, "EVD003"));
 }
 
-TEST_CASE("one operation is one op") {
+TEST_CASE("a count of one operation is singular") {
   Scenario scenario;
   scenario.name = "s";
   RunRecord one = record(1, RunVerdict::pass, true, "");
@@ -217,7 +217,7 @@ TEST_CASE("a search: found, not found, another violation, broken on the way") {
   CHECK(unfinished.failed() == 0);
 }
 
-TEST_CASE("a record survives its JSON") {
+TEST_CASE("a record round-trips through JSON") {
   RunRecord before = record(17, RunVerdict::violation, false, "LIN001");
   before.scenario = "s";
   before.events = 5;
@@ -284,11 +284,11 @@ TEST_CASE("a witness table stays within the page, whatever is in it") {
   CHECK(contains(text, "more\n"));
   CHECK(contains(text, "    2. two\n"));
   CHECK(contains(text, "—"));
-  CHECK(contains(text, "fewer may do"));
+  CHECK(contains(text, "may not be minimal"));
   CHECK(witness_text(Style{}, history, checkers::Report{}).empty());
 }
 
-TEST_CASE("of a file without times the table tells events, and no time") {
+TEST_CASE("the table of a file without timestamps shows event numbers instead of times") {
   checkers::HistoryBuilder builder;
   const checkers::Value process = checkers::Value::integer(1);
   builder.invoke({.process = process, .function = checkers::Function::kWrite});
@@ -300,7 +300,7 @@ TEST_CASE("of a file without times the table tells events, and no time") {
   CHECK(!contains(text, "0.000"));
 }
 
-TEST_CASE("a transaction is told in full below its row, each part with what it saw") {
+TEST_CASE("a transaction is printed in full below its row, with each part's result") {
   checkers::HistoryBuilder builder;
   checkers::Report report;
   checkers::ValuePool& values = builder.values();
@@ -325,7 +325,7 @@ TEST_CASE("a transaction is told in full below its row, each part with what it s
   const std::string text = witness_text(Style{}, builder.finish(), report);
   CHECK(contains(text, "transaction  ok"));
   CHECK(contains(text, "\n          r x → [1 2], append y 7\n"));
-  CHECK(contains(text, "transaction  in doubt"));
+  CHECK(contains(text, "transaction  indeterminate"));
   CHECK(contains(text, "\n          r x, append y 7\n"));
   CHECK(contains(text, " ...\n"));
   for (std::size_t at = 0; at < text.size(); at = text.find('\n', at) + 1) {

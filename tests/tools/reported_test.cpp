@@ -69,7 +69,7 @@ TEST_CASE("histories that were reported get the right verdict") {
         0,
         "linearizable: valid"},
        {"maelstrom-counter-stale-then-final.edn", {}, 0, "counter: valid"},
-       {"nothing-succeeded.edn", {}, 2, "nothing to judge"},
+       {"nothing-succeeded.edn", {}, 2, "nothing to check"},
        {"increments-that-both-return-1.edn", {}, 1, "linearizable: invalid"},
        {"preloaded-keys.jsonl", {"--initial", "unknown"}, 0, "initial nil, a=17, b=40"},
        {"blames-a-level-it-calls-satisfied.edn",
@@ -82,14 +82,14 @@ TEST_CASE("histories that were reported get the right verdict") {
        {"polylin-text.log", {}, 0, "linearizable: valid"}});
 }
 
-TEST_CASE("scenarios that were reported come to the right end") {
+TEST_CASE("reported scenarios have the expected outcome") {
   check_all(
       "run",
       {{"false_damage.yaml", {"--seeds", "20", "--keep", "none"}, 0, "20 passed"},
        {"false_sibling.yaml", {"--seeds", "40", "--keep", "none"}, 0, "40 passed"},
        {"half_down_is_available.yaml", {"--keep", "none"}, 1, "served 49.5% of the time"},
-       {"nothing_succeeds_and_passes.yaml", {"--keep", "none"}, 2, "the run says nothing"},
-       {"bank_serializable.yaml", {}, 65, "strict-serializable cannot judge the workload bank"},
+       {"nothing_succeeds_and_passes.yaml", {"--keep", "none"}, 2, "the run is inconclusive"},
+       {"bank_serializable.yaml", {}, 65, "strict-serializable cannot check the workload bank"},
        {"operator_refused.yaml", {}, 65, "there is no node \"n9\""},
        {"client_cannot_pause.yaml", {"--keep", "none"}, 0, "1 passed"},
        {"nil_is_not_told.yaml", {"--keep", "none"}, 3, "ended in ok: nil"}});

@@ -51,7 +51,7 @@ std::set<std::string> set_of(const std::vector<std::string>& words) {
   return {words.begin(), words.end()};
 }
 
-TEST_CASE("rooms that list their messages and marks list them all, and no others") {
+TEST_CASE("a protocol's lists of messages and failpoints are exact") {
   for (const protocols::ProtocolSpec& spec : protocols::registry()) {
     CAPTURE(spec.name);
     if (spec.messages.empty()) continue;

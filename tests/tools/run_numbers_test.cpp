@@ -88,7 +88,7 @@ TEST_CASE("a run's numbers are exact") {
   const std::vector<Number> numbers = numbers_of(scenario, result, counts);
   CHECK(value_of(numbers, "operations ok") == 10);
   CHECK(value_of(numbers, "operations failed") == 1);
-  CHECK(value_of(numbers, "operations in doubt") == 1);
+  CHECK(value_of(numbers, "operations indeterminate") == 1);
   // The tenth operation began after the measured period.
   CHECK(value_of(numbers, "operations ok per second") == 900);
   CHECK(value_of(numbers, "latency, median") == 5'000'000);
@@ -99,7 +99,7 @@ TEST_CASE("a run's numbers are exact") {
   CHECK(value_of(numbers, "became follower") == 1);
 }
 
-TEST_CASE("a number that only one run has stands where it has it") {
+TEST_CASE("a metric that only one run has keeps its position in the comparison") {
   const std::vector<Number> a = {{"messages", Unit::count, 50}, {"disk syncs", Unit::count, 2}};
   const std::vector<Number> b = {{"messages", Unit::count, 20},
                                  {"latency, median", Unit::nanoseconds, 1'500'000},
@@ -114,8 +114,7 @@ TEST_CASE("a number that only one run has stands where it has it") {
   CHECK(both[3].ratio == "");
 }
 
-TEST_CASE(
-    "of many seeds the medians are told, without those that died, and who had more how often") {
+TEST_CASE("many seeds are compared by medians and win counts, excluding crashed runs") {
   const auto run = [](std::int64_t messages) {
     return std::vector<Number>{{"messages", Unit::count, messages}};
   };
@@ -138,7 +137,7 @@ TEST_CASE("the page of a run has charts and a table without any script") {
   CHECK(place.sim({"open", place.scenario("good"), "--output", "a.html"}).exit == 0);
   const std::string page = place.read("a.html");
   CHECK(picture_test::markup_problem(page) == "");
-  const std::string charts = page.substr(page.find("<h2>In numbers"));
+  const std::string charts = page.substr(page.find("<h2>Metrics"));
   CHECK(cli_test::count_of(charts, "class=\"chart\"") == 4);
   CHECK(cli_test::contains(charts, "<td>operations ok per second</td>"));
   CHECK(cli_test::contains(charts, "<td>sent Put</td>"));

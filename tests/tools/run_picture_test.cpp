@@ -22,14 +22,14 @@ Json data_of(const std::string& page) {
   return Json::parse(page.substr(from, page.find("</script>", from) - from));
 }
 
-TEST_CASE("a run that fails is kept with its picture") {
+TEST_CASE("a failing run is saved with its diagram") {
   Workplace place;
   CHECK(place.sim({"run", place.scenario("bad", "wrong_claim")}).exit == 1);
   const std::string page = place.read("runs/bad/1/report.html");
   CHECK(markup_problem(page) == "");
   CHECK(contains(page, "bad: violation"));
   CHECK(contains(page, "sim run bad.yaml --seed 1"));
-  CHECK(contains(page, "The same breaks with 3 operations on 1 node"));
+  CHECK(contains(page, "Minimal counterexample with 3 operations on 1 node"));
   const Json run = data_of(page);
   CHECK(run["lanes"][0]["name"] == "n1");
   CHECK(run["lanes"][1]["client"] == true);
@@ -40,14 +40,14 @@ TEST_CASE("a run that fails is kept with its picture") {
   CHECK(run["moment"] < events);
 }
 
-TEST_CASE("a page begins with what went wrong, why, what it took, and how to see it again") {
+TEST_CASE("a report begins with the failure, its cause, its faults and how to reproduce it") {
   Workplace place;
   CHECK(place.sim({"run", place.scenario("bad", "stale"), "--seeds", "1..20"}).exit == 1);
   CHECK(place.sim({"open", "@last", "--output", "a.html"}).exit == 0);
   const std::string page = place.read("a.html");
   std::size_t last = 0;
   for (const char* part :
-       {"<body>", "class=\"lead\">stale read", "had to return", "It takes no more than",
+       {"<body>", "class=\"lead\">stale read", "had to return", "Minimal counterexample with",
         "class=\"command\">sim run ", "<svg", "<canvas>"}) {
     const std::size_t found = page.find(part);
     CHECK_MESSAGE(found != std::string::npos, std::string(part));
@@ -57,7 +57,7 @@ TEST_CASE("a page begins with what went wrong, why, what it took, and how to see
   CHECK(last < 30'000);
 }
 
-TEST_CASE("the picture of any run is made when somebody wants it, the same each time") {
+TEST_CASE("the diagram of any run is generated on demand, deterministically") {
   Workplace place;
   const std::string file = place.scenario("good");
   CHECK(place.sim({"run", file}).exit == 0);
@@ -72,7 +72,7 @@ TEST_CASE("the picture of any run is made when somebody wants it, the same each 
   CHECK(data_of(place.read("one.html")) == data_of(place.read("runs/good/1/report.html")));
 }
 
-TEST_CASE("a picture that cannot be written changes neither verdict nor exit code") {
+TEST_CASE("an unwritable diagram changes neither verdict nor exit code") {
   Workplace place;
   const Result good = place.sim({"run", place.scenario("good"), "--picture", "no/such/a.html"});
   CHECK(good.exit == 0);
@@ -88,7 +88,7 @@ TEST_CASE("a picture that cannot be written changes neither verdict nor exit cod
   }
   CHECK(place.sim({"run", bad, "--runs-dir", "good.yaml/runs"}).exit == 1);
   const Result many = place.sim({"run", "good.yaml", "--seeds", "1..3", "--picture", "a.html"});
-  CHECK(contains(many.err, "there is no picture; --seed N shows one"));
+  CHECK(contains(many.err, "there is no diagram; --seed N shows one"));
 }
 
 }  // namespace

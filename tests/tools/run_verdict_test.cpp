@@ -44,7 +44,7 @@ void check_passes(const std::string& text, std::uint64_t seeds = 5) {
 
 }  // namespace
 
-TEST_CASE("a replica that got a tombstone from its peers, and forgot it with them, lost nothing") {
+TEST_CASE("a tombstone that a replica received and purged with its peers is not a lost write") {
   for (const char* order : {"wall", "lamport", "siblings", "clients"}) {
     check_passes("nodes: {count: 3, run: lww_quorum, settings: {grace: 1s, handoff: 0s, order: " +
                  std::string(order) +
@@ -56,7 +56,7 @@ TEST_CASE("a replica that got a tombstone from its peers, and forgot it with the
   }
 }
 
-TEST_CASE("what an operator deletes is no lie to clients") {
+TEST_CASE("an operator's delete is not a consistency violation") {
   const std::string steps =
       "nodes: {count: 3, run: lww_quorum}\nclients: {count: 1}\nsteps:\n"
       "  - {perform: write x = 1}\n  - {operator: delete, key: x}\n"
@@ -66,11 +66,11 @@ TEST_CASE("what an operator deletes is no lie to clients") {
       "test.yaml", "sim: 1\n" + steps + "check: [linearizable]\n", protocols::registry());
   REQUIRE(asked.diagnostics.size() == 1);
   CHECK(asked.diagnostics[0].message ==
-        "linearizable cannot judge what clients see after the operator's delete: their history "
-        "does not tell of it");
+        "linearizable cannot check client operations after the operator's delete: the history does "
+        "not record that command");
 }
 
-TEST_CASE("a script that says how it is refused has shown what it is to show") {
+TEST_CASE("a script that expects a rejection meets its coverage requirement") {
   check_passes(
       "nodes: {count: 3, run: two_phase_commit}\nworkload: {kind: rw-register}\n"
       "time: {run: 5s, recover: 2s}\nsteps:\n  - {crash: n3}\n"
@@ -79,7 +79,7 @@ TEST_CASE("a script that says how it is refused has shown what it is to show") {
   check_passes("nodes: {count: 3, run: raft}\nsteps:\n  - {until: {role: leader}}\n");
 }
 
-TEST_CASE("a bank that never opened has lost no money, and shows nothing") {
+TEST_CASE("a bank that never opened has lost no money and is inconclusive") {
   int inconclusive = 0;
   for (std::uint64_t seed = 1; seed <= 20; ++seed) {
     CAPTURE(seed);
@@ -94,7 +94,7 @@ TEST_CASE("a bank that never opened has lost no money, and shows nothing") {
   CHECK(inconclusive > 0);
 }
 
-TEST_CASE("a client that crashes goes on when it is back, in doubt about what it had asked") {
+TEST_CASE("a crashed client resumes after restart, with its pending operation indeterminate") {
   const std::string begin = "nodes: {count: 3, run: raft}\ntime: {run: 10s}\nsteps:\n";
   check_passes(begin +
                "  - {begin: write x = 1, client: c1}\n  - {crash: c1, restart_after: 100ms}\n"
@@ -105,14 +105,14 @@ TEST_CASE("a client that crashes goes on when it is back, in doubt about what it
                "  - {perform: write x = 2, client: c1}\n");
 }
 
-TEST_CASE("a step of a client that has a workload, too, waits for its turn") {
+TEST_CASE("a step waits its turn on a client that also runs a workload") {
   check_passes(
       "nodes: {count: 3, run: raft}\nclients: {count: 1}\nworkload: {rate: 20/s}\nsteps:\n"
       "  - {wait: 1s}\n  - {perform: write x = 1}\n",
       50);
 }
 
-TEST_CASE("who asked for nothing, or vanished before it could, shows nothing") {
+TEST_CASE("a run in which no client operation completes is inconclusive") {
   const std::string begin = "nodes: {count: 3, run: raft}\nclients: {count: 1}\nsteps:\n";
   CHECK(evaluated(begin + "  - {begin: write x = 1}\n  - {crash: c1}\n").verdict ==
         RunVerdict::inconclusive);

@@ -48,7 +48,7 @@ std::string told_with_summary(const LoadedScenario& loaded) {
   return text + summary_text(loaded.diagnostics, loaded.left_out) + "\n";
 }
 
-TEST_CASE("every wrong scenario is told what is wrong with it, and where") {
+TEST_CASE("every invalid scenario gets a diagnostic with a position") {
   const std::vector<fs::path> files = bad_files();
   CHECK(files.size() >= 60);
   const char* writing = std::getenv("ORDEAL_WRITE_EXPECTED");
@@ -66,7 +66,7 @@ TEST_CASE("every wrong scenario is told what is wrong with it, and where") {
   }
 }
 
-TEST_CASE("a wrong file gives no scenario, a warned one does") {
+TEST_CASE("a file with errors does not load; a file with warnings does") {
   for (const fs::path& path : bad_files()) {
     CAPTURE(path.string());
     const LoadedScenario loaded = load_scenario(path.string(), specs());
@@ -78,7 +78,7 @@ TEST_CASE("a wrong file gives no scenario, a warned one does") {
   }
 }
 
-TEST_CASE("every code is shown by some file, and every code told is in the table") {
+TEST_CASE("every diagnostic code has an example file and is in the table") {
   std::set<std::string> shown;
   for (const fs::path& path : bad_files()) {
     for (const Diagnostic& one : load_scenario(path.string(), specs()).diagnostics) {
@@ -97,7 +97,7 @@ TEST_CASE("every code is shown by some file, and every code told is in the table
   CHECK(shown == known);
 }
 
-TEST_CASE("places are sorted, and no file is told more than twenty things") {
+TEST_CASE("diagnostics are sorted by position and limited to twenty per file") {
   for (const fs::path& path : bad_files()) {
     CAPTURE(path.string());
     const LoadedScenario loaded = load_scenario(path.string(), specs());
@@ -111,7 +111,7 @@ TEST_CASE("places are sorted, and no file is told more than twenty things") {
   }
 }
 
-TEST_CASE("carets stand under what they point at") {
+TEST_CASE("carets align with the offending text") {
   for (const fs::path& path : bad_files()) {
     for (const Diagnostic& one : load_scenario(path.string(), specs()).diagnostics) {
       if (one.place.line == 0 || one.source_line.empty()) continue;
@@ -126,7 +126,7 @@ TEST_CASE("carets stand under what they point at") {
   }
 }
 
-TEST_CASE("no file cut off anywhere, and no byte changed, brings the loader down") {
+TEST_CASE("no truncation or changed byte crashes the loader") {
   for (const fs::path& path : bad_files()) {
     CAPTURE(path.string());
     const std::string text = content_of(path);

@@ -20,7 +20,7 @@ std::vector<std::string> told(const std::string& a, const std::string& b) {
 
 using Lines = std::vector<std::string>;
 
-TEST_CASE("keys are told by the path that --set takes, however deep they are") {
+TEST_CASE("keys at any depth are reported by their --set path") {
   CHECK(told("nodes:\n  run: raft\n  settings: {heartbeat: 5ms}\n",
              "nodes:\n  run: raft\n  settings: {heartbeat: 5s}\n") ==
         Lines{"nodes.settings.heartbeat: 5ms | 5s"});
@@ -30,14 +30,14 @@ TEST_CASE("keys are told by the path that --set takes, however deep they are") {
         Lines{"disk: {sync: 1ms} | ", "expect:  | pass"});
 }
 
-TEST_CASE("a fault more moves the others, which are the same") {
+TEST_CASE("an inserted fault does not make later faults differ") {
   const std::string a = "faults:\n  - {at: 1s, crash: n1}\n  - {at: 2s, crash: n2}\n";
   CHECK(told(a, "faults:\n  - {at: 1s, crash: n1}\n  - {at: 3s, crash: n2}\n") ==
         Lines{"faults.2.at: 2s | 3s"});
   CHECK(told(a, "faults:\n  - {at: 2s, crash: n2}\n") == Lines{"faults: {at: 1s, crash: n1} | "});
 }
 
-TEST_CASE("names, words for people and seeds are no difference") {
+TEST_CASE("names, descriptions and seeds do not count as differences") {
   CHECK(told("scenario: a\nabout: \"one\"\nseeds: 1..1\n", "scenario: b\nseeds: 1..5\n").empty());
 }
 

@@ -44,7 +44,7 @@ TEST_CASE("a protocol without clients gets none, and no history to check") {
   CHECK(scenario.checks.empty());
 }
 
-TEST_CASE("everything a scenario can say is read") {
+TEST_CASE("every scenario key is parsed") {
   const Scenario scenario = loaded(kFull);
   CHECK(scenario.name == "deposed-leader");
   CHECK(scenario.about == "Ein \"alter\" König: kept # here");
@@ -85,7 +85,7 @@ TEST_CASE("everything a scenario can say is read") {
   CHECK(scenario.stack_size == 128 * 1024);
 }
 
-TEST_CASE("faults are called by their position, or by the id they have") {
+TEST_CASE("faults are named by their position or their explicit id") {
   const Scenario scenario = loaded(kFull);
   REQUIRE(scenario.faults.size() == 13);
   CHECK(scenario.faults[0].id == "1");
@@ -119,7 +119,7 @@ TEST_CASE("the examples of the fault table are good") {
   }
 }
 
-TEST_CASE("brackets without end are told, however deep") {
+TEST_CASE("unclosed brackets are reported at any depth") {
   for (const std::string_view bracket : {"[", "{", "{a: ", "- "}) {
     std::string text = "sim: ";
     if (bracket == "- ") text.clear();
@@ -130,7 +130,7 @@ TEST_CASE("brackets without end are told, however deep") {
   }
 }
 
-TEST_CASE("--set replaces any key, and makes those that are not there") {
+TEST_CASE("--set replaces any key and creates missing keys") {
   const Scenario scenario =
       loaded(kFull, {set("workload.keys=8"), set("nodes.settings.heartbeat=9ms"),
                      set("time={run: 5m, recover: 0s}"), set("seeds=7"), set("faults.2.at=4500ms"),
@@ -149,7 +149,7 @@ TEST_CASE("--set replaces any key, and makes those that are not there") {
   CHECK(made.network.latency == sim::Distribution::exponential(milliseconds(2)));
 }
 
-TEST_CASE("--set is judged like the file, at a place of its own") {
+TEST_CASE("--set is validated like the file and has its own source location") {
   const auto told_of = [](const std::string& option) {
     const LoadedScenario result = load_scenario_text("good.yaml", kFull, specs(), {set(option)});
     CHECK_FALSE(result.scenario.has_value());
@@ -162,16 +162,15 @@ TEST_CASE("--set is judged like the file, at a place of its own") {
         "   = keys of a scenario: sim, scenario, about, nodes, clients, network, disk, clocks, "
         "workload, time, faults, steps, check, expect, guards, seeds, luck, override, limits\n");
   CHECK(told_of("workload.keys=many") ==
-        "error[YAML204]: the number of keys is a whole number, not \"many\"\n"
+        "error[YAML204]: the number of keys must be a whole number, not \"many\"\n"
         "  --> --set workload.keys=many\n");
   CHECK(told_of("time.run=60") ==
         "error[YAML201]: a duration needs a unit\n"
         "  --> --set time.run=60\n"
         "   = write 60ms or 60s\n");
   CHECK(told_of("faults.99.at=1s") ==
-        "error[YAML112]: \"99\" is no item of that list\n"
-        "  --> --set faults.99.at=1s\n"
-        "   = items are counted from 1, and there are 15\n");
+        "error[YAML112]: \"99\" is not an index of that list\n  --> --set faults.99.at=1s\n   = "
+        "items are counted from 1, and there are 15\n");
   CHECK(told_of("nodes.ids=[a, b").starts_with("error[YAML100]: not YAML: "));
   CHECK(told_of("time.run=").starts_with("error[YAML111]: a duration has no value\n"));
 }
@@ -211,7 +210,7 @@ std::pair<std::string, std::vector<std::string>> keys_told(const std::string& he
   return {owner, keys};
 }
 
-TEST_CASE("every key of a scenario stands in its reference") {
+TEST_CASE("every scenario key appears in the reference") {
   std::ifstream file(std::filesystem::current_path() / "docs/reference/scenario.md");
   REQUIRE(file.good());
   const std::string page{std::istreambuf_iterator<char>(file), {}};
@@ -236,7 +235,7 @@ TEST_CASE("every key of a scenario stands in its reference") {
   CHECK(parts == 9);
 }
 
-TEST_CASE("a --set that is none is refused") {
+TEST_CASE("a malformed --set is rejected") {
   SetOption option{"before", "1"};
   for (const char* text : {"", "workload", "=3", "a..b=3", ".a=3", "a.=3", "a b=3"}) {
     CAPTURE(text);
@@ -248,7 +247,7 @@ TEST_CASE("a --set that is none is refused") {
   CHECK(option.value == "c=d");
 }
 
-TEST_CASE("a file that is not there, and a folder, are no scenarios") {
+TEST_CASE("a missing file or a folder is not a scenario") {
   const LoadedScenario missing = load_scenario("tests/tools/no_such_file.yaml", specs());
   CHECK(missing.is_unreadable);
   CHECK_FALSE(missing.scenario.has_value());

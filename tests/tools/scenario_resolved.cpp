@@ -87,7 +87,7 @@ TEST_CASE("a resolved scenario loads again to the same scenario") {
   }
 }
 
-TEST_CASE("the spelling of a scenario does not matter to its hash, what it says does") {
+TEST_CASE("a scenario's hash depends on its content, not its formatting") {
   const Scenario one = loaded("sim: 1\nnodes: {count: 3, run: raft}\ntime: {run: 30s}\n");
   const Scenario two = loaded(
       "# a comment\nnodes:\n  run: 'builtin:raft'\n  ids:\n    - n1\n    - n2\n    - \"n3\"\nsim: "

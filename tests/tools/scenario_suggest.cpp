@@ -18,7 +18,7 @@ TEST_CASE("the distance counts insertions, removals, replacements and swaps") {
   CHECK(edit_distance("ab", "ba") == 1);
 }
 
-TEST_CASE("near words and other tools' words are suggested, others are not") {
+TEST_CASE("similar names and other tools' terms are suggested, others are not") {
   const std::vector<std::string> keys = {"nodes", "network", "faults", "check", "count", "at"};
   CHECK(suggestion_for("nods", keys) == "nodes");
   CHECK(suggestion_for("Nodes", keys) == "nodes");

@@ -62,7 +62,7 @@ std::vector<std::string> story(const RunResult& result) {
 }
 using Lines = std::vector<std::string>;
 
-TEST_CASE("operations are performed in order, by whom and through whom the step says") {
+TEST_CASE("operations run in order, with the client and node that the step specifies") {
   for (std::uint64_t seed = 1; seed <= 20; ++seed) {
     CAPTURE(seed);
     const RunResult result =
@@ -80,7 +80,7 @@ TEST_CASE("operations are performed in order, by whom and through whom the step 
   }
 }
 
-TEST_CASE("a message waits until it is delivered, and the next step is behind it") {
+TEST_CASE("a message is held until a step delivers it, and the next step runs afterwards") {
   for (std::uint64_t seed = 1; seed <= 20; ++seed) {
     CAPTURE(seed);
     const RunResult result =
@@ -108,7 +108,7 @@ TEST_CASE("a message waits until it is delivered, and the next step is behind it
   }
 }
 
-TEST_CASE("at a mark the step acts before the code behind it") {
+TEST_CASE("at a failpoint, the step acts before the code that follows") {
   const RunResult result =
       run("  - {begin: write x = 1}\n"
           "  - {until: {mark: \"store: asked\", node: n1}}\n"
@@ -127,7 +127,7 @@ TEST_CASE("at a mark the step acts before the code behind it") {
   CHECK(result.faults[0].ended.has_value());
 }
 
-TEST_CASE("until waits for what is sent, held or delivered, as often as it says") {
+TEST_CASE("until waits for the specified number of sent, held or delivered messages") {
   const RunResult result =
       run("  - {begin: write x = 1}\n"
           "  - {until: {sent: Do, from: c1, to: n1}}\n"
@@ -146,7 +146,7 @@ TEST_CASE("until waits for what is sent, held or delivered, as often as it says"
   CHECK_MESSAGE(!result.failure, result.failure->text());
 }
 
-TEST_CASE("the nth is the nth from now on") {
+TEST_CASE("nth counts messages from the current step") {
   const RunResult result =
       run("  - {perform: read x}\n"
           "  - {begin: read x, client: c1}\n"
@@ -161,7 +161,7 @@ TEST_CASE("the nth is the nth from now on") {
   CHECK(std::count(lines.begin(), step, "deliver Do n1") == 3);
 }
 
-TEST_CASE("the operator obeys, at once or when awaited") {
+TEST_CASE("an operator command runs immediately or when awaited") {
   const RunResult result =
       run("  - {operator: say, what: a}\n"
           "  - {operator: say, what: b, await: false}\n"
@@ -172,7 +172,7 @@ TEST_CASE("the operator obeys, at once or when awaited") {
   CHECK(result.verdict == RunVerdict::pass);
 }
 
-TEST_CASE("a script may say that the operator is refused") {
+TEST_CASE("a script may expect an operator command to be rejected") {
   const auto why = [](const std::string& steps) {
     const RunResult result = run(steps);
     return result.failure ? result.failure->message : "";
@@ -182,13 +182,12 @@ TEST_CASE("a script may say that the operator is refused") {
   CHECK(why("  - {operator: refuse, what: it, await: false}\n  - {await: operator, result: "
             "fail}\n") == "");
   CHECK(why("  - {operator: say, what: it, result: any}\n") == "");
-  CHECK(
-      why("  - {operator: say, result: fail}\n") ==
-      "test.yaml:6:5: step 1, {operator: say, await: true, result: fail}: was to end in fail, and "
-      "ended in ok");
+  CHECK(why("  - {operator: say, result: fail}\n") ==
+        "test.yaml:6:5: step 1, {operator: say, await: true, result: fail}: was expected to end in "
+        "fail, but ended in ok");
   CHECK(why("  - {operator: refuse, what: it, result: {fail: no}}\n") ==
         "test.yaml:6:5: step 1, {operator: refuse, what: \"it\", await: true, result: {fail: "
-        "\"no\"}}: was to end in {fail: \"no\"}, and ended in fail: refused: it");
+        "\"no\"}}: was expected to end in {fail: \"no\"}, but ended in fail: refused: it");
   CHECK(why("  - {operator: refuse, what: it, await: false}\n  - {wait: 1s}\n") ==
         "test.yaml:6:5: step 1, {operator: refuse, what: \"it\", await: false}: refused: it");
 }
@@ -223,7 +222,7 @@ TEST_CASE("clients pause, have wrong clocks, are cut off and crash, as nodes do"
                       "isolate c2", "crash c3"});
 }
 
-TEST_CASE("a client whose machine was restarted asks on, as a new process") {
+TEST_CASE("a restarted client continues as a new process") {
   const LoadedScenario loaded = load_scenario_text(
       "test.yaml",
       "sim: 1\nnodes: {count: 1, run: store}\nclients: {count: 2}\ntime: {run: 9s, recover: 1s}\n"
@@ -244,7 +243,7 @@ TEST_CASE("a client whose machine was restarted asks on, as a new process") {
   CHECK(late > 20);
 }
 
-TEST_CASE("a script that goes otherwise breaks the run, with its place and what came instead") {
+TEST_CASE("a diverging script breaks the run and reports its position and the actual event") {
   const auto why = [](const std::string& steps, const std::string& more = "") {
     const RunResult result = run(steps, 1, more);
     CHECK(result.verdict == RunVerdict::broken);
@@ -253,16 +252,16 @@ TEST_CASE("a script that goes otherwise breaks the run, with its place and what 
     return result.failure->message;
   };
   CHECK(why("  - {perform: read x, result: 3}\n") ==
-        "test.yaml:6:5: step 1, {perform: read x, client: c1, result: 3}: read x was to end in 3, "
-        "and ended in ok: nil");
+        "test.yaml:6:5: step 1, {perform: read x, client: c1, result: 3}: read x was expected to "
+        "end in 3, but ended in ok: nil");
   CHECK(why("  - {perform: write x = 1}\n  - {perform: cas x 2 -> 3}\n") ==
         "test.yaml:7:5: step 2, {perform: cas x 2 -> 3, client: c1, result: ok}: cas x 2 -> 3 was "
-        "to end in ok, and ended in fail: it does not fit");
+        "expected to end in ok, but ended in fail: it does not fit");
   CHECK(why("  - {hold: Do}\n  - {begin: read x}\n  - {deliver: Do, from: c2}\n") ==
-        "test.yaml:8:5: step 3, {deliver: Do, from: c2, nth: 1}: not done when the faults ended; "
-        "what waits is Do c1>n1");
+        "test.yaml:8:5: step 3, {deliver: Do, from: c2, nth: 1}: not completed when the faults "
+        "ended; held messages: Do c1>n1");
   CHECK(why("  - {until: {role: leader}}\n") ==
-        "test.yaml:6:5: step 1, {until: {role: leader}}: not done when the faults ended");
+        "test.yaml:6:5: step 1, {until: {role: leader}}: not completed when the faults ended");
   CHECK(why("  - {operator: refuse, what: it}\n") ==
         "test.yaml:6:5: step 1, {operator: refuse, what: \"it\", await: true}: refused: it");
   CHECK(why("  - {operator: say, await: false}\n  - {operator: say}\n") ==
@@ -281,7 +280,7 @@ TEST_CASE("a step waits until the workload's operation of its client is over") {
   }
 }
 
-TEST_CASE("a hold or drop that meets no message is told, with its place") {
+TEST_CASE("a hold or drop that matches no message is reported with its position") {
   using Warnings = std::vector<std::string>;
   const RunResult idle =
       run("  - {perform: read x}\n"
@@ -319,7 +318,7 @@ TEST_CASE("a hold or drop that meets no message is told, with its place") {
   CHECK(busy.warnings == Warnings{});
 }
 
-TEST_CASE("a violation found by a script that went otherwise does not count") {
+TEST_CASE("a violation found after a script diverged does not count") {
   const RunResult result =
       run("  - {perform: write x = 1, through: n1}\n"
           "  - {perform: read x, through: n2, result: nil}\n"
@@ -330,14 +329,14 @@ TEST_CASE("a violation found by a script that went otherwise does not count") {
   CHECK(result.verdict == RunVerdict::broken);
 }
 
-TEST_CASE("a scenario's clients do as the script says, unless the workload says how much") {
+TEST_CASE("clients run only the script unless the workload specifies an amount") {
   const std::string steps = "  - {perform: read x}\n  - {wait: 9s}\n";
   CHECK(run(steps).operations == 1);
   CHECK(run(steps, 1, "workload: {kind: set}\n").operations == 1);
   CHECK(run(steps, 1, "workload: {kind: set, final_reads: one}\n").operations == 2);
 }
 
-TEST_CASE("a run with a script is a pure function too, and what a step has caused is known") {
+TEST_CASE("a scripted run is deterministic, and the effects of each step are traced to it") {
   const std::string steps =
       "  - {hold: Do, to: n1}\n  - {begin: write x = 1, client: c1}\n  - {until: {held: Do}}\n"
       "  - {end: s1}\n  - {await: c1}\n";
@@ -358,7 +357,7 @@ TEST_CASE("a run with a script is a pure function too, and what a step has cause
   }
 }
 
-TEST_CASE("an operation is asked for at its time, or when its client is free") {
+TEST_CASE("an operation is invoked at its time, or when its client is free") {
   const RunResult result =
       run("  - {at: 1s, begin: write x = 1, client: c1}\n"
           "  - {at: 1s, begin: write x = 2, client: c1}\n"

@@ -88,7 +88,7 @@ std::vector<Scenario> each_without_one(const Scenario& scenario) {
 
 }  // namespace
 
-TEST_CASE("what is left of a failure is small, needs no luck, and nothing of it can go") {
+TEST_CASE("a shrunk failure is small, needs no randomness and is minimal") {
   for (const char* file :
        {"scenarios/abd/older_replaces_newer.yaml", "scenarios/raft/vote_without_log_check.yaml",
         "scenarios/two_phase_commit/done_without_sync.yaml",
@@ -119,12 +119,12 @@ TEST_CASE("what is left of a failure is small, needs no luck, and nothing of it 
 
 // Without randomness, servers become candidates simultaneously forever and no request succeeds. The
 // shrinker must not settle for that outage.
-TEST_CASE("a small outage comes of what befell somebody") {
+TEST_CASE("a shrunk outage depends on its one remaining fault") {
   const ShrinkResult small = shrunk(first_failure("scenarios/raft/half_cut_leader_leads_on.yaml"));
-  REQUIRE(small.scenario.steps.size() == 1);
-  CHECK(small.scenario.steps.front().kind == StepKind::fault);
+  REQUIRE(small.scenario.steps.size() == 2);  // make n1 the leader, then cut the links to it
+  CHECK(small.scenario.steps.back().kind == StepKind::fault);
   Scenario calm = small.scenario;
-  calm.steps.clear();
+  calm.steps.pop_back();
   CHECK(record_of_seed(calm, 1).verdict == RunVerdict::pass);
 }
 
@@ -155,7 +155,7 @@ TEST_CASE("the message type in a violation survives shrinking") {
   CHECK(small.record.title.find("Token") != std::string::npos);
 }
 
-TEST_CASE("one process finds what two find") {
+TEST_CASE("shrinking gives the same result with one process or two") {
   const Failing failing = first_failure("scenarios/raft/vote_without_log_check.yaml");
   const ShrinkResult one = shrunk(failing, 1);
   const ShrinkResult two = shrunk(failing, 2);
@@ -163,7 +163,7 @@ TEST_CASE("one process finds what two find") {
   CHECK(one.runs == two.runs);
 }
 
-TEST_CASE("what was known is taken, and found again at once") {
+TEST_CASE("a known counterexample is reused and confirmed quickly") {
   const Failing failing = first_failure("scenarios/abd/write_without_read.yaml");
   ShrinkOptions options;
   options.limits = {1, 20'000'000};
@@ -175,14 +175,14 @@ TEST_CASE("what was known is taken, and found again at once") {
   CHECK(again->runs < 50);
 }
 
-TEST_CASE("nothing is found within no events") {
+TEST_CASE("shrinking with an event budget of zero finds nothing") {
   const Failing failing = first_failure("scenarios/abd/write_without_read.yaml");
   ShrinkOptions options;
   options.limits = {1, 0};
   CHECK_FALSE(shrink(failing.scenario, protocol_of(failing.scenario), failing.record, options));
 }
 
-TEST_CASE("a run written down asks for the same at the same times") {
+TEST_CASE("a run saved as a script makes the same requests at the same times") {
   const Scenario scenario = loaded(
       "sim: 1\nnodes: {count: 3, run: abd}\nclients: {count: 2}\n"
       "workload: {kind: register, rate: 5/s}\ntime: {run: 2s, recover: 0s}\n"
@@ -206,7 +206,7 @@ TEST_CASE("a run written down asks for the same at the same times") {
   CHECK(again.faults[0].text == result.faults.at(0).text);
 }
 
-TEST_CASE("a message that is late or lost by an override is so by a fault, too") {
+TEST_CASE("a message delay or loss by override can be expressed as a fault") {
   const Scenario scenario = loaded(
       "sim: 1\nnodes: {count: 3, run: abd}\nclients: {count: 1}\nluck: none\n"
       "time: {run: 2s, recover: 0s}\nnetwork: {latency: 1ms}\n"
@@ -235,7 +235,7 @@ TEST_CASE("a message that is late or lost by an override is so by a fault, too")
 }
 
 // Compilers differ in the evaluation order of two random draws within one expression.
-TEST_CASE("the scenarios in which little happens are the same from every compiler") {
+TEST_CASE("generated small scenarios are the same with every compiler") {
   const Scenario scenario = loaded(R"(
 sim: 1
 scenario: few

@@ -158,7 +158,7 @@ TEST_CASE("the smallest transactions of each anomaly are found by name among sim
   }
 }
 
-TEST_CASE("no checker gives a false alarm of a simulated history that is right") {
+TEST_CASE("no checker gives a false positive on a valid simulated history") {
   for (const Source& source : sources()) {
     CAPTURE(source.name);
     CAPTURE(source.workload);
@@ -183,7 +183,7 @@ TEST_CASE("no checker gives a false alarm of a simulated history that is right")
   }
 }
 
-TEST_CASE("each lie told in a simulated history is found by name") {
+TEST_CASE("each anomaly injected into a simulated history is found by name") {
   for (const Lie& lie : lies()) {
     CAPTURE(lie.name);
     CAPTURE(lie.checker);

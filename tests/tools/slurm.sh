@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# slurm.sh: a sweep as a job array, on a cluster of this one machine that is started for it and stopped again.
-# The recipe is the one of docs/reference/ci.md; its table must be that of one machine.
+# slurm.sh: runs a sweep as a Slurm job array on a temporary single-machine cluster, using the recipe in
+# docs/reference/ci.md. The resulting table must equal that of a local sweep.
 set -euo pipefail
 for program in slurmctld slurmd sbatch; do
   if ! PATH=$PATH:/usr/sbin command -v "$program" >/dev/null; then
@@ -23,7 +23,7 @@ stop() {
 }
 trap stop EXIT
 
-# free_port: one that nobody listens at.
+# free_port: prints an unused port.
 free_port() {
   local port
   while port=$((20000 + RANDOM % 20000)); do
@@ -73,7 +73,7 @@ fi
 
 cd "$work/shared"
 cp "$root/scenarios/raft/everything_at_once.yaml" .
-# The recipe, as the reference has it.
+# The recipe from the reference documentation.
 sed -n '/^#!\/bin\/bash$/,/^```$/{/^```$/!p}' "$root/docs/reference/ci.md" >sweep.sh
 sbatch --wait sweep.sh
 sim run everything_at_once.yaml --seeds 200 --results results >merged.txt

@@ -36,7 +36,7 @@ json data_of(const SpaceTime& space_time) {
   return json::parse(space_time.data(scenario, spec, result));
 }
 
-TEST_CASE("what only passes a cause on is not drawn, and its effects have that cause") {
+TEST_CASE("events that only relay a cause are hidden, and their effects inherit the cause") {
   using enum sim::EventKind;
   SpaceTime space_time({sim::Time{} + 5ms, 4});
   space_time.add(1, event_at(1ms, start, 0));
@@ -53,7 +53,7 @@ TEST_CASE("what only passes a cause on is not drawn, and its effects have that c
   CHECK(run["moment"] == 1);
 }
 
-TEST_CASE("of a long run the events around the telling moment are kept, and what was so before") {
+TEST_CASE("a long run keeps the events around the key event and the state before them") {
   using enum sim::EventKind;
   constexpr std::uint64_t kAll = 200'000;
   SpaceTime space_time({sim::Time{} + 100s, 100'000});
@@ -70,7 +70,7 @@ TEST_CASE("of a long run the events around the telling moment are kept, and what
   CHECK(run["lanes"][2]["client"] == true);
 }
 
-TEST_CASE("what a node holds is told with the event that changed it, once") {
+TEST_CASE("node state is reported once, with the event that changed it") {
   sim::World world({});
   sim::Node& node = world.add_node("n1");
   SpaceTime space_time({sim::Time{} + 1s, 0});
@@ -84,7 +84,7 @@ TEST_CASE("what a node holds is told with the event that changed it, once") {
   CHECK(run["texts"] == json({"log\t1 1\t2\nx\t", "log\t1"}));
 }
 
-TEST_CASE("a fault is told with the lanes and links that it befell") {
+TEST_CASE("a fault is reported with the lanes and links that it affected") {
   SpaceTime space_time({sim::Time{} + 1s, 0});
   space_time.add(1, event_at(3s, sim::EventKind::note, 0));
   RunResult result;
@@ -97,7 +97,7 @@ TEST_CASE("a fault is told with the lanes and links that it befell") {
   CHECK(run["faults"][1]["nodes"] == json({1}));
 }
 
-TEST_CASE("a clock is told with what it shows and how fast it runs") {
+TEST_CASE("a clock is reported with its reading and its rate") {
   sim::World world({});
   sim::Node& node = world.add_node("n1");
   SpaceTime space_time({sim::Time{} + 1s, 0});
@@ -122,7 +122,7 @@ struct Word {
 };
 BOOST_DESCRIBE_STRUCT(Word, (), (text))
 
-TEST_CASE("a message that arrives otherwise than it was sent is damaged, and says what it is now") {
+TEST_CASE("a message altered in transit is marked as damaged and shows its new content") {
   using enum sim::EventKind;
   SpaceTime space_time({sim::Time{} + 1s, 0});
   const auto add = [&](std::uint64_t index, sim::EventKind kind, std::uint64_t cause,
@@ -139,7 +139,7 @@ TEST_CASE("a message that arrives otherwise than it was sent is damaged, and say
   CHECK(run["text"] == json({1, 0, 2}));
 }
 
-TEST_CASE("of an answer and the next question at one instant, the answer is the moment") {
+TEST_CASE("when a response and the next request coincide, the response is the key event") {
   using enum sim::EventKind;
   SpaceTime space_time({sim::Time{} + 1s, 0, sim::NodeId{0}});
   space_time.add(1, event_at(1s, deliver, 0));
@@ -149,7 +149,7 @@ TEST_CASE("of an answer and the next question at one instant, the answer is the 
   CHECK(space_time.key_event()->label == "Completed");
 }
 
-TEST_CASE("messages whose times print alike are all drawn, each in a place of its own") {
+TEST_CASE("messages whose times print alike are all drawn at distinct positions") {
   using enum sim::EventKind;
   SpaceTime space_time({sim::Time{} + 2s, 0});
   for (std::uint64_t i = 0; i < 4; ++i) {
@@ -171,8 +171,7 @@ TEST_CASE("messages whose times print alike are all drawn, each in a place of it
   CHECK(data_of(space_time)["at"] == json({1'000'000'000, 1, 1, 1, 1, 1, 1, 1}));
 }
 
-TEST_CASE(
-    "the still picture has what went between the nodes that caused the moment, and what was lost") {
+TEST_CASE("the static diagram shows messages that led to the key event, and lost messages") {
   using enum sim::EventKind;
   SpaceTime space_time({sim::Time{} + 2s, 6});
   const auto add = [&](std::uint64_t index, sim::EventKind kind, std::uint32_t node,
@@ -193,7 +192,7 @@ TEST_CASE(
   CHECK((arrows[1].to == sim::NodeId{2} && arrows[1].is_lost));
 }
 
-TEST_CASE("the parts of a cut are those of kept events") {
+TEST_CASE("a cut includes only retained events") {
   using enum sim::EventKind;
   SpaceTime space_time({sim::Time{} + 1s, 0});
   space_time.add(1, event_at(1ms, note, 0));

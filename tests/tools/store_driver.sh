@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
-# store_driver.sh postgres|mariadb|redis: a driver against a real server of its kind, alone, which has to pass:
-# every workload at the strongest isolation, and then it is restarted and killed at work, and has lost nothing.
+# store_driver.sh postgres|mariadb|redis: tests a driver against a single real server. Every workload must
+# pass at the strongest isolation level. The server is then restarted and killed under load, and must lose
+# no data.
 set -euo pipefail
 source "$(dirname "${BASH_SOURCE[0]}")/../../docs/ordeals/common.sh"
 declare -A ports=([postgres]=27500 [mariadb]=27510 [redis]=27520)
@@ -27,7 +28,7 @@ case $1 in
     until_so 20 mariadb --no-defaults -S "$work/socket" -u root -e "create user test@'127.0.0.1' identified by 'p@ss'"
     mariadb --no-defaults -S "$work/socket" -u root -e "grant all on *.* to test@'127.0.0.1'"
     store=mysql://test:p%40ss@127.0.0.1:$port/test
-    hold=1ms  # it takes longer than that to die, and has to be started all the same
+    hold=1ms  # the server takes longer than this to exit, and must still be restarted
     ;;
   redis)
     need redis-server redis-server redis-server
@@ -39,7 +40,7 @@ case $1 in
     ;;
 esac
 
-# recorded WORD...: the page of `sim record`, which has to find nothing wrong.
+# recorded ARG...: prints the report of `sim record`, which must find no violation.
 recorded() {
   sim record "$store" "$@" >page 2>errors && return
   sed -n 's/^error.* \(.*: apt install.*\)/SKIPPED: \1/p' errors

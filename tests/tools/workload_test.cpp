@@ -117,7 +117,7 @@ TEST_CASE("counter: small numbers are added, and a read is their sum") {
   CHECK(result.history.operations().back().output == Value::integer(sum));
 }
 
-TEST_CASE("register: a delete is a write of nothing") {
+TEST_CASE("register: a delete is a write of nil") {
   const std::string mix = ", mix: {read: 50%, write: 30%, delete: 20%}";
   const RunResult result = run(scenario("register, keys: 1" + mix, "check: [linearizable]\n"));
   CHECK(result.verdict == RunVerdict::pass);
@@ -128,7 +128,7 @@ TEST_CASE("register: a delete is a write of nothing") {
   CHECK(deletes > 5);
 }
 
-TEST_CASE("counter: numbers are taken away too, where a scenario says so") {
+TEST_CASE("counter: decrements occur when the scenario enables them") {
   const RunResult result = run(scenario("counter, add_max: 2, subtract_max: 4"));
   std::set<std::int64_t> added;
   for (const Operation& operation : result.history.operations()) {
@@ -137,7 +137,7 @@ TEST_CASE("counter: numbers are taken away too, where a scenario says so") {
   CHECK(added == std::set<std::int64_t>{-4, -3, -2, -1, 1, 2});
 }
 
-TEST_CASE("queue: in the end all comes out") {
+TEST_CASE("queue: the queue is drained at the end") {
   const RunResult result = run(scenario("queue, mix: {enqueue: 80%, dequeue: 20%}"));
   std::size_t inside = 0;
   for (const Operation& operation : result.history.operations()) {
@@ -150,7 +150,7 @@ TEST_CASE("queue: in the end all comes out") {
   CHECK(inside == 0);
 }
 
-TEST_CASE("lock: who holds it writes with its token, and gives it back") {
+TEST_CASE("lock: the holder writes with its fencing token, then releases the lock") {
   const RunResult result = run(scenario("lock"));
   const History& history = result.history;
   std::map<std::string, std::int64_t> held;  // keyed by process
@@ -170,7 +170,7 @@ TEST_CASE("lock: who holds it writes with its token, and gives it back") {
   CHECK(writes > 10);
 }
 
-TEST_CASE("bank: every read sees all accounts, and the whole money; nobody overdraws") {
+TEST_CASE("bank: every read sees all accounts and the full total; no account is overdrawn") {
   for (const char* variant : {"", "silent"}) {
     CAPTURE(variant);
     Scenario bank = scenario("bank, accounts: 3, balance: 20, transfer_max: 9");
@@ -208,7 +208,7 @@ TEST_CASE("bank: every read sees all accounts, and the whole money; nobody overd
   }
 }
 
-TEST_CASE("list-append: values are appended once, reads are lists, also of one, or nil") {
+TEST_CASE("list-append: values are appended once, and reads return a list or nil") {
   const RunResult result = run(scenario("list-append, transactions_per_key: 8"));
   std::set<std::int64_t> appended;
   std::set<std::string> keys;
@@ -257,7 +257,7 @@ std::vector<std::string> final_reads(const RunResult& result, const std::string&
   return keys;
 }
 
-TEST_CASE("in the end nobody, one process or every process reads each key once") {
+TEST_CASE("final reads of each key are made by no process, one process or every process") {
   const std::vector<std::string> every = {"x", "y", "z", "k4"};
   const std::vector<std::string> none;
   for (const char* who : {"none", "one", "all"}) {
@@ -268,7 +268,7 @@ TEST_CASE("in the end nobody, one process or every process reads each key once")
   }
 }
 
-TEST_CASE("final reads are marked where a scenario asks for no more than agreement in the end") {
+TEST_CASE("final reads are marked when a scenario requires only eventual consistency") {
   const auto marked = [](const std::string& checks) {
     const RunResult result =
         run(scenario("counter, keys: 2, final_reads: one", "check: " + checks));
@@ -292,7 +292,7 @@ std::vector<std::string> asked(const RunResult& result, const std::string& machi
   return texts;
 }
 
-TEST_CASE("one client more changes nothing that the others ask") {
+TEST_CASE("adding a client does not change the other clients' requests") {
   for (const WorkloadSpec& row : workload_table()) {
     CAPTURE(row.name);
     // In these workloads, requests depend on earlier responses: a CAS's expected value, or whether
@@ -341,7 +341,7 @@ std::string lint(const std::string& workload, const std::string& checker) {
   return loaded.diagnostics.empty() ? "" : loaded.diagnostics.front().message;
 }
 
-TEST_CASE("before a run it is known which checkers cannot judge it, of every pair") {
+TEST_CASE("checker and workload incompatibilities are known before the run, for every pair") {
   for (const WorkloadSpec& row : workload_table()) {
     CAPTURE(row.name);
     if (row.checkers.empty()) continue;
@@ -359,21 +359,21 @@ TEST_CASE("before a run it is known which checkers cannot judge it, of every pai
       CHECK(told.empty() == (history_checker.ask(checker).verdict == checkers::Verdict::kValid));
       if (told.empty()) ++judging;
       if (told.empty()) continue;
-      CHECK(told.starts_with(check.name + " cannot judge the workload " + workload + ": "));
+      CHECK(told.starts_with(check.name + " cannot check the workload " + workload + ": "));
     }
     CHECK(judging > 0);
   }
   CHECK(lint("register", "linearizable: {model: queue}") != "");
 }
 
-TEST_CASE("the bank's checker knows what the workload put in") {
+TEST_CASE("the bank checker knows the workload's initial total") {
   const RunResult result = run(scenario("bank, accounts: 4, balance: 30"));
   REQUIRE(result.checks.size() == 1);
   REQUIRE(result.checks[0].report.has_value());
   CHECK(result.checks[0].report->switches.front().second == "120");
 }
 
-TEST_CASE("without operations nobody asks for anything but to open the bank") {
+TEST_CASE("with zero operations, the only request opens the bank") {
   RunOptions options;
   options.seed = 3;
   Scenario quiet = scenario("bank, operations: 0, final_reads: none");

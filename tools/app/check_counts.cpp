@@ -27,7 +27,7 @@ std::string CheckCounts::line() const {
   if (refused_ > 0) text += ", " + counted(refused_, "certificate") + " refused";
   if (has_unread()) text += ", " + grouped(unreadable_ + absent_) + " unreadable";
   if (passed_over_ > 0) {
-    text += "; passed over " + counted(passed_over_, "file") + " of other kinds";
+    text += "; skipped " + counted(passed_over_, "file") + " of other kinds";
   }
   return text;
 }

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "checkers/core/stop.hpp"
+#include "checkers/linearizability/model_spec.hpp"
 #include "tools/app/check_readings.hpp"
 #include "tools/app/missing_value.hpp"
 #include "tools/support/log.hpp"
@@ -70,15 +71,6 @@ std::optional<checkers::Certification> order_for_picture(
   return certify(history_checker, report);
 }
 
-// Returns `history` without its indeterminate (info) operations, as if they never took effect.
-checkers::History without_doubt(const checkers::History& history) {
-  std::vector<checkers::OperationId> certain;
-  for (checkers::OperationId id = 0; id < history.operations().size(); ++id) {
-    if (!history.operation(id).is_info()) certain.push_back(id);
-  }
-  return history.select(certain);
-}
-
 // Adds the `--info` setting to the switches that the checker listed in `report`.
 void record_info(const std::string& info, checkers::Report& report) {
   if (!report.refusal.empty()) return;
@@ -98,12 +90,13 @@ checkers::Certification certify_in_time(checkers::HistoryChecker& history_checke
   return none;
 }
 
-void history_checker(CheckedFile& file, const CheckRequest& request,
-                     checkers::CheckOptions options) {
+// `fitting` is the checker to use if the request names none; it may be null.
+void run_checkers(CheckedFile& file, const CheckRequest& request,
+                  const checkers::CheckerSpec* fitting, checkers::CheckOptions options) {
   checkers::HistoryChecker history_checker(*file.history, std::move(options));
   std::vector<const checkers::CheckerSpec*> rows;
   for (const std::string& name : request.checkers) rows.push_back(checkers::find_checker(name));
-  if (rows.empty()) rows.push_back(checkers::checker_that_fits(*file.history));
+  if (rows.empty()) rows.push_back(fitting);
   for (const checkers::CheckerSpec* row : rows) {
     if (row != nullptr) {
       log_info("checking ", file.history->operations().size(), " operations with ", row->name);
@@ -164,8 +157,18 @@ CheckedFile check_read_file(const CheckInput& input, const CheckRequest& request
   }
   file.history = std::move(read.history);
   file.faults = std::move(read.faults);
-  if (request.info == "never-happened") file.history = without_doubt(*file.history);
   checkers::CheckOptions options = request.options;
+  const checkers::CheckerSpec* fitting =
+      request.checkers.empty() ? checkers::checker_that_fits(*file.history) : nullptr;
+  if (request.info == "never-happened") {
+    // The omitted operations may be the only ones that reveal the type of the object.
+    const checkers::ModelSpec* model = checkers::model_that_fits(*file.history);
+    if (fitting != nullptr && fitting->name == "linearizable" && options.model.empty() &&
+        model != nullptr) {
+      options.model = model->name;
+    }
+    file.history = file.history->without_indeterminate();
+  }
   options.semantics = read.semantics;
   if (request.scales_budget) {
     constexpr std::uint64_t kStepsPerOperation = 1000;
@@ -180,7 +183,7 @@ CheckedFile check_read_file(const CheckInput& input, const CheckRequest& request
   for (const auto& [name, value] : request.switches) {
     checkers::set_switch(name, value, options.semantics);
   }
-  history_checker(file, request, options);
+  run_checkers(file, request, fitting, options);
   return file;
 }
 

@@ -165,8 +165,8 @@ checkers::HistoryFile read_logs(const CheckInput& folder, std::string& blamed) {
     if (!is_logger(folder.logger)) return file;
     if (file.error.byte == 0 || (file.error.line == 1 && file.error.column == 1)) {
       file.error.message +=
-          "; the *.log files of a folder with a log of Cobra or Viper are one history: name files "
-          "that are not";
+          "; the *.log files of a folder with a log of Cobra or Viper are one history: pass "
+          "unrelated files individually";
     }
     return file;
   }

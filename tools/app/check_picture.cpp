@@ -24,7 +24,7 @@ std::optional<UsageError> check_picture_words(const std::string& place,
   read.push_back(inputs.front().name);
   for (const std::string& name : read) {
     if (!std::filesystem::equivalent(place, name, ignored)) continue;
-    return UsageError{"CLI006", "--picture would be written over the history " + place};
+    return UsageError{"CLI006", "--picture would overwrite the history " + place};
   }
   return std::nullopt;
 }

@@ -67,12 +67,12 @@ void report_nil_reads(checkers::HistoryChecker& history_checker,
       counted(count, "read") + " found nothing where something had been written: ";
   const bool is_valid = report.verdict == Verdict::kValid;
   report.warnings.push_back(
-      {kRestsOnReading,
-       is_valid ? "valid, but " + found +
-                      "taken for reads that learned nothing. Invalid if "
-                      "there was nothing (--nil-read nothing-there)"
-                : found + "that decides it. Valid if these reads learned nothing (--nil-read "
-                          "matches-anything)"});
+      {kRestsOnReading, is_valid ? "valid, but " + found +
+                                       "assumed to give no information. Invalid if the key was "
+                                       "empty (--nil-read nothing-there)"
+                                 : found + "the verdict depends on this. Valid if these reads give "
+                                           "no information (--nil-read "
+                                           "matches-anything)"});
 }
 
 // Warns if the history would be valid with failed writes treated as indeterminate. Many recorders
@@ -91,7 +91,7 @@ void report_failed(checkers::HistoryChecker& history_checker, const checkers::Ch
   semantics.fail = checkers::FailMeaning::kInDoubt;
   if (verdict_if(history_checker, checker, semantics) != Verdict::kValid) return;
   report.warnings.push_back({kRestsOnReading,
-                             "valid if what failed may have happened all the same, as after a "
+                             "valid if failed operations may still have taken effect, as after a "
                              "timeout (--fail in-doubt)"});
 }
 
@@ -104,8 +104,8 @@ void report_initial_values(checkers::Report& report) {
   if (is_unwritten && may_hold_something(report.model)) {
     report.warnings.push_back(
         {kRestsOnReading,
-         "if the key held that value before the history began, say so: "
-         "--initial KEY=VALUE, or --initial unknown for what was read first"});
+         "if the key held that value before the history began, pass "
+         "--initial KEY=VALUE, or --initial unknown to use the first value read"});
   }
 }
 
@@ -183,8 +183,8 @@ void report_missing_times(const checkers::HistoryChecker& history_checker,
                           checkers::Report& report) {
   if (report.verdict != Verdict::kValid || history_checker.history().has_real_time()) return;
   report.warnings.push_back({kRestsOnReading,
-                             "valid as far as each client by itself goes: the file has no times of "
-                             "calls and returns, so nobody can tell whether a read was stale"});
+                             "valid for the order within each client only: the file has no "
+                             "invocation and completion times, so stale reads cannot be detected"});
 }
 
 void report_readings(checkers::HistoryChecker& history_checker,

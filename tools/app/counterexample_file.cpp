@@ -31,7 +31,7 @@ std::optional<RunRecord> failure_of(const ReferencedRun& run, const std::string&
   if (failure.record.verdict == RunVerdict::violation) return std::move(failure.record);
   env.err << listed_line("error[RUN002]: ", reference + " ends in " +
                                                 run_verdict_text(failure.record.verdict) +
-                                                ": there is no violation to make smaller");
+                                                ": there is no violation to shrink");
   return std::nullopt;
 }
 
@@ -46,7 +46,7 @@ std::optional<Scenario> read_small_file(const std::string& file,
 
 std::string small_file_text(const ShrinkResult& small, const protocols::ProtocolSpec& spec) {
   const std::string need = small.is_minimal ? "Without any one of them it passes: each was tried."
-                                            : "Not each of them was tried to be left out.";
+                                            : "Not all of them were tested for removal.";
   return "# The smallest run found that breaks " + ViolatedProperty::of(small.record).check +
          " so: " + size_text(small.scenario) + ".\n# " + need + "\n" +
          brief_text(small.scenario, spec);
@@ -72,7 +72,7 @@ std::optional<SmallFile> find_small_file(const ReferencedRun& run, const std::st
   if (const int signal = RunWatch::interrupted()) {
     exit = interrupted_by(signal);
   } else if (!small) {
-    env.err << listed_line("error[RUN003]: ", "no run without luck was found that breaks " +
+    env.err << listed_line("error[RUN003]: ", "no run without randomness was found that violates " +
                                                   ViolatedProperty::of(*failure).check);
     exit = ExitCode::inconclusive;
   } else if (!problem.empty()) {

@@ -23,8 +23,9 @@ void FlagEffects::add_file(const CheckedFile& file) {
 std::optional<UsageError> FlagEffects::error(const CheckRequest& request) const {
   for (const auto& [theirs, ours] : request.functions) {
     if (!has_history_ || renamed_functions_.contains(theirs)) continue;
-    return UsageError{"CLI007", "--function has no effect: no operation is called \"" + theirs +
-                                    "\". Write the file's name first, then ours"};
+    return UsageError{"CLI007",
+                      "--function has no effect: no operation is called \"" + theirs +
+                          "\". Write the name used in the file first, then the checker's"};
   }
   for (const std::string& flag : request.checker_flags) {
     const auto reads = [&](const auto& used) {

@@ -31,6 +31,14 @@ bool is_named_like_link(const CheckInput& run) {
   return name == "latest" || name == "current";
 }
 
+// Returns true if a file in a run's folder may be a history that Jepsen did not write.
+bool may_be_other_history(const std::filesystem::path& file) {
+  const std::filesystem::path stem = file.stem();
+  const std::filesystem::path extension = file.extension();
+  return (extension == ".edn" || extension == ".json" || extension == ".jsonl") &&
+         stem != "history" && stem != "results" && stem != "test";
+}
+
 bool have_same_bytes(const std::string& a, const std::string& b) {
   std::error_code ignored;
   if (std::filesystem::equivalent(a, b, ignored)) return true;
@@ -86,8 +94,9 @@ std::vector<std::filesystem::path> files_outside_jepsen_runs(const std::string& 
       at.disable_recursion_pending();  // copies of the run's history, split by key
     } else if (at->is_directory(ignored)) {
       add_if_run(path, at.depth());
-    } else if (!is_in_run && at->is_regular_file(ignored) && path.filename() != "results.edn") {
-      files.push_back(path);
+    } else if (at->is_regular_file(ignored) && path.filename() != "results.edn") {
+      const bool is_beside_run = is_in_run && at.depth() == run_depth + 1;
+      if (!is_in_run || (is_beside_run && may_be_other_history(path))) files.push_back(path);
     }
   }
   return files;

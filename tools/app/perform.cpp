@@ -44,7 +44,7 @@ std::fstream scratch_file() {
 std::string difference_text(const ReadyScenario& ready, const PerformOptions& requested,
                             std::uint64_t events, sim::StackPool& stacks) {
   constexpr std::uint64_t kEventsMax = 4'000'000;  // more would fill the disk
-  if (events > kEventsMax) return "Where, was not looked for: it has too many events.";
+  if (events > kEventsMax) return "The divergence was not located: the run has too many events.";
   std::fstream file = scratch_file();
   EventsWriter writer(file, ready.scenario.name, requested.seed);
   retrace(ready, requested, std::bind_front(&EventsWriter::add, &writer), stacks);
@@ -52,7 +52,7 @@ std::string difference_text(const ReadyScenario& ready, const PerformOptions& re
   EventsComparison comparison(file);
   retrace(ready, requested, std::bind_front(&EventsComparison::add, &comparison), stacks);
   const auto difference = comparison.finish();
-  if (!difference) return "Where, is not known: two more runs were the same.";
+  if (!difference) return "The divergence was not located: two more runs were identical.";
   const auto side = [](const std::string& text) { return text.empty() ? "(no event)" : text; };
   return "Event " + std::to_string(difference->index) + " was \"" + side(difference->stored) +
          "\" one time and \"" + side(difference->now) + "\" another.";

@@ -118,7 +118,7 @@ void warn_of_another_trace(const ReferencedRun& run, std::uint64_t digest, Envir
   const Style style = style_for(env, "auto", env.err_is_terminal);
   env.err << listed_line(style.painted(Tint::doubt, "warning:") + ' ',
                          "this is not the trace of the run that was kept; " + as_typed("replay") +
-                             " shows where they part");
+                             " shows where they diverge");
 }
 
 }  // namespace ordeal::tools

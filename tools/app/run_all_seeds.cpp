@@ -6,6 +6,7 @@
 #include "tools/app/run_seeds.hpp"
 #include "tools/app/shown_run.hpp"
 #include "tools/report/run_page.hpp"
+#include "tools/scenario/fields.hpp"
 #include "tools/search/run_watch.hpp"
 #include "tools/search/sweep.hpp"
 #include "tools/support/numbers.hpp"
@@ -30,7 +31,7 @@ class SeedCampaign {
     for (const auto& [name, value] : session.flags().overrides) unused_.push_back(name);
     if (!session.flags().results.empty() && !session.made_runs().has(origin_)) {
       session.warn("--results has no run of " + ready.scenario.name +
-                   " as it is here: all are made again");
+                   " in its current form: all seeds are run again");
     }
   }
 
@@ -145,7 +146,7 @@ class SeedCampaign {
   }
   std::string covered_text() const {
     const sim::EachFault& each = *ready_.scenario.each_fault;
-    return hanging("  covered  ", grouped(covered_) + " combinations came to be, of " +
+    return hanging("  covered  ", grouped(covered_) + " combinations occurred, of " +
                                       grouped(each.combinations()) + ": " + listed(each.kinds) +
                                       " of " + counted(each.nodes.size(), "node") + ", the first " +
                                       counted(each.times, "time") + " at each of " +

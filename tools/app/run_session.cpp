@@ -196,7 +196,7 @@ ExitCode RunSession::finish() {
   commit();
   report_cases();
   if (flags_.picture && !has_picture_ && !is_interrupted()) {
-    warn("no run was shown, so there is no picture; --seed N shows one");
+    warn("no run was shown, so there is no diagram; --seed N shows one");
   }
   campaign_.reset();  // close the database so that SQLite removes its side files
   const bool is_lesser = worse(exit_, ExitCode::violation) != exit_;

@@ -37,9 +37,9 @@ CheckResult check_of(const Replay& replay) {
   }
   check.verdict = RunVerdict::inconclusive;
   check.code = "EVD006";
-  check.title = "nobody can tell any more whether the failure is there: " + replay.missing +
-                "; of " + counted(replay.runs, "run") + " near it " + grouped(replay.reached) +
-                " passed on the way to it";
+  check.title = "this regression can no longer detect the failure: " + replay.missing + "; of " +
+                counted(replay.runs, "run") + " near it, " + grouped(replay.reached) +
+                " reached that state and passed";
   return check;
 }
 
@@ -54,8 +54,8 @@ void write_folder(RunSession& session, RunFolder& folder, const ReadyScenario& r
   if (!folder.error().empty()) {
     session.warn(folder.error() + "; the verdict is not affected");
   } else if (folder.place() != told) {
-    session.warn("the run is kept in " + folder.place().string() + ": another stands in " +
-                 told.string() + " by now");
+    session.warn("the run is kept in " + folder.place().string() + ": another run now occupies " +
+                 told.string());
   }
 }
 
@@ -75,8 +75,7 @@ void ShownRun::conclude(const Replay& replay) {
   RunResult& result = run_.result;
   result.standing = replay.standing;
   if (replay.is_near) {
-    result.warnings.push_back(
-        "the run that was kept passes by now: an edit has moved it; this one near it fails");
+    result.warnings.push_back("the saved run passes after an edit, but this similar run fails");
   }
   if (replay.standing != Standing::fails) {
     // the check added below covers all runs
@@ -102,7 +101,7 @@ std::uint64_t ShownRun::trace_again(bool keeps_events) {
                                    : retrace(ready_, requested_, keep, stacks_, &*traced_);
   const bool was_cut_short = RunWatch::interrupted() != 0;
   if (!folder_->finish_events(digest, was_cut_short) && !was_cut_short) {
-    session_.warn("no room for the events of the run; " + as_typed("trace") + " makes them again");
+    session_.warn("no space to save the run's events; " + as_typed("trace") + " regenerates them");
   }
   return digest;
 }
@@ -207,7 +206,8 @@ void ShownRun::print_outcome(bool is_shown) {
   for (std::size_t i = 0; i < needed.size(); ++i) run_.record.faults[i].needed = needed[i].needed;
   if (is_shown && session_.is_human()) {
     session_.show(session_.flags().quiet
-                      ? header_text(session_.style(), ready_.scenario, run_.record)
+                      ? header_text(session_.style(), ready_.scenario, run_.record) +
+                            warnings_text(session_.style(), run_.record)
                       : page(session_.style(), needed));
   }
   if (!is_shown && !folder_) return;
@@ -222,7 +222,7 @@ void ShownRun::print_outcome(bool is_shown) {
   if (!passed() && run_.result.event_count > kKeptEventsMax) {
     session_.warn("seed " + std::to_string(requested_.seed) + " had " +
                   grouped(run_.result.event_count) + " events, more than are kept; " +
-                  as_typed("trace") + " makes them again");
+                  as_typed("trace") + " regenerates them");
   }
 }
 
@@ -270,7 +270,7 @@ void warn_of_unused(RunSession& session, const ReadyScenario& ready, std::uint64
     asked.push_back(decision.name);
   for (const std::string& name : unused) {
     const std::string meant = probably_meant(name, asked);
-    session.warn("the override \"" + name + "\" was never asked for in " + ready.scenario.name +
+    session.warn("the override \"" + name + "\" matched no decision in " + ready.scenario.name +
                  (meant.empty() ? "; " + as_typed("run --decisions") + " lists the names"
                                 : did_you_mean(meant)));
   }

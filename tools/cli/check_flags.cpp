@@ -16,71 +16,75 @@ namespace {
 // Adds the flags that choose among conventions for transactions on read-write registers.
 void add_conventions_of_registers(CheckArgs& words, CommandLine& line) {
   line.add({"--sessions", "MEANING",
-            "of rw-register, the order of a process: bind-every-level, or "
+            "rw-register: which levels require process order: bind-every-level, or "
             "bind-causal-and-session-levels; default: the format's"},
            words.sessions);
   line.add({"--wfr-keys", "YES",
-            "of rw-register: what a transaction read of a key is older than what it then wrote; "
+            "rw-register: a transaction's write of a key follows its read of that key; "
             "default: yes"},
            words.wfr_keys);
-  line.add({"--sequential-keys", "NO",
-            "of rw-register: each key keeps the order of every process; default: no"},
-           words.sequential_keys);
-  line.add({"--linearizable-keys", "NO",
-            "of rw-register: each key keeps the order of real time; default: no"},
+  line.add(
+      {"--sequential-keys", "NO", "rw-register: each key is sequentially consistent; default: no"},
+      words.sequential_keys);
+  line.add({"--linearizable-keys", "NO", "rw-register: each key is linearizable; default: no"},
            words.linearizable_keys);
 }
 
 // Adds the flags that choose how a history is interpreted where conventions differ between tools.
 void add_conventions(CheckArgs& words, CommandLine& line) {
   line.add({"--initial", "VALUE",
-            "of every key: nil, 0, a text; of one: KEY=VALUE; or unknown: what was first read of "
-            "each. May be given several times; default: the format's"},
+            "initial value of all keys (nil, 0, a string) or of one (KEY=VALUE); unknown: the "
+            "first value read from each key; repeatable; default: the format's"},
            words.initial);
-  line.add({"--fail", "MEANING", "never-happened, or in-doubt: it may have happened all the same"},
+  line.add({"--fail", "MEANING",
+            "never-happened, or in-doubt: the operation may still have taken effect"},
            words.fail);
   line.add({"--info", "MEANING",
-            "in-doubt: it may have happened, at once or later, as did what never returned; or "
+            "in-doubt: the operation may take effect at any later time, like one that never "
+            "returned; or "
             "never-happened"},
            words.info);
-  line.add({"--failed-cas", "MEANING", "no-information, or value-differed: the value was another"},
+  line.add({"--failed-cas", "MEANING",
+            "no-information, or value-differed: the value was not the expected one"},
            words.failed_cas);
-  line.add({"--nil-read", "MEANING", "nothing-there, or matches-anything: nothing was learned"},
+  line.add({"--nil-read", "MEANING",
+            "nothing-there, or matches-anything: the read gives no information"},
            words.nil_read);
-  line.add(
-      {"--negative-balance", "MEANING", "of a bank: allowed, or forbidden; default: the format's"},
-      words.negative_balance);
+  line.add({"--negative-balance", "MEANING", "bank: allowed or forbidden; default: the format's"},
+           words.negative_balance);
   line.add({"--failed-adds", "MEANING",
-            "of sets and queues, as --fail: what failed to be added may be there all the same; "
+            "like --fail, for sets and queues: whether an element whose add failed may be present; "
             "default: the format's"},
            words.failed_adds);
   line.add({"--duplicates", "MEANING",
-            "of sets and total queues: forbidden, or allowed; default: forbidden for sets, the "
+            "sets and total queues: forbidden or allowed; default: forbidden for sets, the "
             "format's for queues"},
            words.duplicates);
-  line.add({"--unseen-messages", "MEANING",
-            "of logs: allowed, or forbidden: all that was sent is polled at last; default: the "
-            "format's"},
-           words.unseen_messages);
+  line.add(
+      {"--unseen-messages", "MEANING",
+       "logs: allowed, or forbidden: every sent message must eventually be polled; default: the "
+       "format's"},
+      words.unseen_messages);
   add_conventions_of_registers(words, line);
 }
 
 void add_places(CheckArgs& words, CommandLine& line) {
   line.add({"--picture", "OUT.html",
-            "draws a single history and its verdicts: one page that needs no network"},
+            "write a diagram of a single history and its verdicts as self-contained HTML"},
            words.picture);
-  line.add({"--runs-dir", "DIR", "where runs are kept; default: runs"}, words.runs_dir);
-  line.add({"--json", "", "one JSON document, for programs"}, words.json);
+  line.add({"--runs-dir", "DIR", "directory of saved runs; default: runs"}, words.runs_dir);
+  line.add({"--json", "", "print one JSON document"}, words.json);
   line.add({"--color", "WHEN", "auto, always or never"}, words.color);
 }
 
 void add_budgets(CheckArgs& words, CommandLine& line) {
-  line.add({"--budget", "STEPS", "of the search, per key: 200M, or 1000 per operation if more"},
-           words.budget);
-  line.add({"--memory", "BYTES", "of the search, per key: 1G"}, words.memory);
+  line.add(
+      {"--budget", "STEPS", "search steps per key; default: 200M, or 1000 per operation if more"},
+      words.budget);
+  line.add({"--memory", "BYTES", "search memory per key; default: 1G"}, words.memory);
   line.add({"--time", "SECONDS",
-            "of each file, or a span such as 500ms: what is not decided then is unknown; default: "
-            "as long as the other two allow"},
+            "timeout per file, in seconds or such as 500ms, after which the verdict is unknown; "
+            "default: none"},
            words.time);
 }
 
@@ -92,45 +96,43 @@ void add_semantic_flags(CheckArgs& words, CommandLine& line) {
             "default: nil"},
            words.missing);
   add_conventions(words, line);
-  line.add({"--total", "NUMBER", "what a bank holds in all; default: what most reads say"},
+  line.add({"--total", "NUMBER", "total balance of a bank; default: the total of most reads"},
            words.total);
 }
 
 CommandLine check_command_line(CheckArgs& words) {
   CommandLine line(
       "check", "check FILE... [--checker NAME]... [flags]",
-      "judges recorded histories, whoever recorded them. A FILE may be a folder: all "
-      "histories below it, Cobra's logs in one folder being one; - is stdin. A run that "
-      "is kept is named as everywhere: @last, quiet_cluster@17, or its folder.",
-      {{"check @last", "a run's history, by what fits it"},
-       {"check @last --picture run.html", "and as a picture"},
-       {"check store/latest/history.edn --checker serializable", "Jepsen's"},
+      "checks recorded histories from any source. FILE may be - for stdin, or a folder, which is "
+      "searched recursively (a folder of Cobra logs is one history). A saved run is named as in "
+      "other commands: @last, quiet_cluster@17, or its folder.",
+      {{"check @last", "a run's history, with the default checker"},
+       {"check @last --picture run.html", "also write a diagram"},
+       {"check store/latest/history.edn --checker serializable", "a Jepsen history"},
        {"check - --checker linearizable --model register <FILE", "from a pipe"}});
   line.add_positionals("FILE", words.files, 1, 0);
   line.add({"--checker", "NAME",
-            "see " + as_typed("list checkers") +
-                "; default: the first that fits. May be given several times"},
+            "see " + as_typed("list checkers") + "; default: the first that fits; repeatable"},
            words.checkers);
   line.add({"--model", "NAME", "see " + as_typed("list models") + "; default: the first that fits"},
            words.model);
   line.add({"--format", "NAME",
-            "of the files, see " + as_typed("list formats") + "; default: what each looks like"},
+            "file format, see " + as_typed("list formats") + "; default: detected per file"},
            words.format);
   line.add({"--function", "THEIRS=OURS",
-            "reads the file's function THEIRS as our function OURS: put-member=add. May be given "
-            "several times"},
+            "treat the file's function THEIRS as the checker's function OURS: put-member=add; "
+            "repeatable"},
            words.functions);
   add_semantic_flags(words, line);
   add_budgets(words, line);
   line.add({"--border", "",
-            "finds the strongest models that are satisfied and the weakest violated; default: what "
-            "is found at once, of a single history of at most 10,000 operations"},
+            "find the strongest satisfied and the weakest violated models; default: a quick "
+            "search, for a single history of at most 10,000 operations"},
            words.border);
-  line.add(
-      {"--verify", "",
-       "certificates of the verdicts (an order that explains the history, or a part of it that "
-       "fails alone), verified by code of their own"},
-      words.verify);
+  line.add({"--verify", "",
+            "produce a certificate for each verdict (an order that explains the history, or a "
+            "subset that fails alone) and verify it independently"},
+           words.verify);
   add_places(words, line);
   return line;
 }
@@ -212,7 +214,7 @@ std::optional<UsageError> read_budgets(const CheckArgs& words, CheckRequest& req
     const auto steps = parse_count(*words.budget);
     if (!steps || *steps == 0) {
       return UsageError{"CLI006", "--budget takes a number of steps such as 200M, not \"" +
-                                      *words.budget + "\"; for a span of time there is --time"};
+                                      *words.budget + "\"; for a timeout, use --time"};
     }
     request.options.steps_max = *steps;
     request.scales_budget = false;

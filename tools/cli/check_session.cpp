@@ -48,7 +48,7 @@ void CheckSession::draw(const CheckedFile& file, const std::string& place) {
 }
 
 ExitCode CheckSession::finish() {
-  if (counts_.total_files() == 0) print_error("there is no history below what was named");
+  if (counts_.total_files() == 0) print_error("no history was found in the given paths");
   if (json_) {
     const bool one = !many_ && checks_.size() == 1;
     if (one || !checks_.empty() || !unreadable_.empty() || many_) {

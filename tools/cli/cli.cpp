@@ -28,38 +28,39 @@ std::string guide(const Environment& env) {
   return "docs/guide/01_first_run.md";
 }
 
-// Returns the short (twelve-line) help: a description, three commands to try, and groups of
-// subcommands.
+// Returns the short help: a description, the main workflow and pointers to further help.
 std::string greeting(const Environment& env) {
-  std::string out = hanging("", "sim " + sim_version() +
-                                    ": puts distributed protocols through ordeals that can be "
-                                    "repeated.") +
-                    "\nTry:\n";
+  std::string out =
+      hanging("", "sim " + sim_version() +
+                      ": deterministic simulator and consistency checker for distributed systems") +
+      "\nTry:\n";
   constexpr std::pair<const char*, const char*> kToTry[] = {
-      {"list scenarios", "what can be run here"},
-      {"run raft/quiet_cluster", "one run, checked"},
-      {"replay @last", "the same again, compared"}};
-  const std::size_t width = as_typed(kToTry[1].first).size() + 3;
+      {"run raft/quiet_cluster", "simulate a scenario and check it"},
+      {"open @last", "view the run in the browser"},
+      {"shrink @last", "minimize a failing run"},
+      {"keep @last", "save a failure as a regression test"},
+      {"new my_protocol", "create a project for your own protocol"},
+      {"learn", "work through graded exercises"}};
+  const std::size_t width = as_typed(kToTry[0].first).size() + 3;
   for (const auto& [words, about] : kToTry) {
     out += hanging("  " + padded(as_typed(words), width), about);
   }
-  return out + "\n" + hanging("Everyday  ", "run, replay, trace") +
-         hanging("CI        ", "run --for 2m --junit OUT.xml, check") +
-         hanging("Tools     ", "lint, list, version") +
-         hanging("Help      ", as_typed("help") + ", " + as_typed("help VERB")) +
+  return out + "\n" +
+         hanging("Help      ", as_typed("help") + ", " + as_typed("help COMMAND") + ", " +
+                                   as_typed("list scenarios")) +
          hanging("Learn     ", guide(env));
 }
 
 std::string full_help(const Environment& env) {
-  std::string out = greeting(env) + "\nVerbs:\n";
+  std::string out = greeting(env) + "\nCommands:\n";
   for (const CommandSpec& command : commands()) {
     out += hanging("  " + padded(std::string(command.verb), 10), command.about);
   }
   return out + '\n' +
          hanging("Environment: ",
                  "SIM_SEED, SIM_SEEDS, SIM_JOBS, SIM_RUNS_DIR; NO_COLOR, CLICOLOR_FORCE, TERM, "
-                 "COLUMNS, CI, GITHUB_ACTIONS. A flag wins over the environment, that over the "
-                 "scenario, that over the default.") +
+                 "COLUMNS, CI, GITHUB_ACTIONS. Precedence, highest first: flag, environment, "
+                 "scenario, default.") +
          '\n' + hanging("Exit codes: ", exit_codes_text());
 }
 
@@ -78,23 +79,24 @@ ExitCode unknown_verb(const std::string& word, Environment& env) {
   }
   const Style style = style_for(env, "auto", env.err_is_terminal);
   if (const auto error = unicode_dash_error({word})) {
-    return report_usage_error(*error, as_typed("VERB ..."), style, env);
+    return report_usage_error(*error, as_typed("COMMAND ..."), style, env);
   }
   const std::string meant = probably_meant(word, verbs);
   const bool is_flag = word.starts_with("-");
-  return report_usage_error({is_flag ? "CLI001" : "CLI002",
-                             (is_flag ? "unknown flag \"" : "unknown verb \"") + word + '"' +
-                                 (meant.empty() ? "; the verbs are " + all : did_you_mean(meant))},
-                            as_typed("VERB ..."), style, env);
+  return report_usage_error(
+      {is_flag ? "CLI001" : "CLI002",
+       (is_flag ? "unknown flag \"" : "unknown command \"") + word + '"' +
+           (meant.empty() ? "; the commands are " + all : did_you_mean(meant))},
+      as_typed("COMMAND ..."), style, env);
 }
 
-// Implements `sim help` and `sim help VERB`.
+// Implements `sim help` and `sim help COMMAND`.
 ExitCode help(const std::vector<std::string>& arguments,
               const std::vector<protocols::ProtocolSpec>& specs, Environment& env) {
   if (arguments.size() > 1) {
     return report_usage_error({"CLI005", "unexpected argument \"" + arguments[1] + '"'},
-                              as_typed("help [VERB]"), style_for(env, "auto", env.err_is_terminal),
-                              env);
+                              as_typed("help [COMMAND]"),
+                              style_for(env, "auto", env.err_is_terminal), env);
   }
   if (arguments.empty()) {
     env.out << for_terminal(style_for(env, "never", false), full_help(env));
@@ -160,7 +162,7 @@ int run_cli(const std::vector<std::string>& arguments,
   } catch (const std::exception& error) {
     std::string command = terminal().program;
     for (const std::string& argument : arguments) command += ' ' + shell_word(argument);
-    env.err << "error[SIM001]: this is a bug in sim, not in what you gave it: " << error.what()
+    env.err << "error[SIM001]: this is a bug in sim, not in your input: " << error.what()
             << "\n  sim " << sim_version() << ", " << compiler_text() << ", " << build_text()
             << "\n  " << command << '\n';
     return static_cast<int>(ExitCode::bug);

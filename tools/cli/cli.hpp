@@ -3,9 +3,9 @@
 // protocols and get the same command line:
 //
 //   int main(int argc, char** argv) {
-//     std::vector<ordeal::protocols::ProtocolSpec> rooms = ordeal::protocols::registry();
-//     rooms.push_back(my_room());
-//     return ordeal::tools::run_cli(argc, argv, rooms);
+//     std::vector<ordeal::protocols::ProtocolSpec> specs = ordeal::protocols::registry();
+//     specs.push_back(my_protocol());
+//     return ordeal::tools::run_cli(argc, argv, specs);
 //   }
 
 #include <string>

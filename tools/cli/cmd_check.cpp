@@ -33,7 +33,7 @@ bool name_histories(CheckArgs& words, const ProtocolSpecs& specs, Environment& e
           as_typed("run " + shell_word(named->file) + " --seed " + std::to_string(run->seed));
       const Style style = style_for(env, "auto", env.err_is_terminal);
       env.err << listed_line(style.painted(Tint::bad, "error[RUN001]:") + ' ',
-                             "no run of " + word + " is kept; " + command + " makes one");
+                             "no run of " + word + " is kept; " + command + " creates one");
       exit = ExitCode::not_found;
       return false;
     }

@@ -18,25 +18,25 @@ namespace {
 CommandLine compare_command_line(RunArgs& words) {
   CommandLine line(
       "compare", "compare A [B] [flags]",
-      "puts two runs side by side: what differs in their scenarios, what came of it in numbers, "
-      "and "
-      "the event at which they part.",
+      "compares two runs: the differences in their scenarios, their metrics, and "
+      "the event at which they diverge.",
       {{"compare FILE --set network.loss=5%", "a run, and the same with one key changed"},
-       {"compare FILE --set network.loss=5% --seeds 50", "what that changes over many seeds"},
+       {"compare FILE --set network.loss=5% --seeds 50", "the effect over many seeds"},
        {"compare FILE@1 FILE@2", "two seeds"},
-       {"compare @last OTHER.yaml --output a.html", "with charts on one scale, for a browser"}});
+       {"compare @last OTHER.yaml --output a.html", "an HTML report with charts"}});
   line.add_positionals("REF", words.files, 1, 2);
-  line.add({"--set", "PATH=VALUE", "changes a key of B's scenario; without B, of A's; repeatable"},
+  line.add({"--set", "PATH=VALUE",
+            "set a key in B's scenario (without B: in a copy of A's); repeatable"},
            words.sets);
-  line.add({"--seeds", "A..B",
-            "medians over every seed from A to B; a number alone: so many, from 1 on"},
+  line.add({"--seeds", "A..B", "compare medians over seeds A to B; a single number N means 1..N"},
            words.seeds);
-  line.add({"-j,--jobs", "N", "processes for many seeds; default: one for each processor"},
+  line.add({"-j,--jobs", "N", "number of worker processes; default: one per processor"},
            words.jobs);
-  line.add({"--output", "OUT.html", "the comparison as a page with charts, too"}, words.picture);
+  line.add({"--output", "OUT.html", "also write an HTML report with charts"}, words.picture);
   line.add_no_exec();
-  line.add({"--runs-dir", "DIR", "where runs are kept; default: runs"}, words.runs_dir);
-  line.add({"--progress", "HOW", "auto, bar, plain, json or none; on stderr"}, words.progress);
+  line.add({"--runs-dir", "DIR", "directory of saved runs; default: runs"}, words.runs_dir);
+  line.add({"--progress", "HOW", "progress on stderr: auto, bar, plain, json or none"},
+           words.progress);
   line.add({"--color", "WHEN", "auto, always or never"}, words.color);
   return line;
 }
@@ -143,8 +143,7 @@ ExitCode compare_seeds(const Sides& sides, const RunFlags& flags, Environment& e
 std::optional<UsageError> contradiction_in(const RunArgs& words) {
   if (words.files.size() == 1 && words.sets.empty()) {
     return UsageError{"CLI008",
-                      "nothing to compare it with: name another run, or --set what B has "
-                      "otherwise"};
+                      "nothing to compare it with: name another run, or change a key with --set"};
   }
   if (words.seeds && words.picture) {
     return UsageError{"CLI007", "--output shows two runs, and --seeds asks for many"};

@@ -22,10 +22,9 @@ constexpr std::uint64_t kContinuedEvents = 1'000'000;  // per resume point; at m
 CommandLine explain_command_line(ReferenceArgs& words) {
   CommandLine line(
       "explain", "explain REF [flags]",
-      "says why a run fails: what it takes, what came of it, and the moment after which "
-      "the failure was bound to come.",
-      {{"explain @last", "of the run that was kept last"},
-       {"explain FILE@17", "of a scenario and a seed"}});
+      "explains why a run fails: the conditions it needs, their consequences, and the point after "
+      "which the failure was inevitable.",
+      {{"explain @last", "the most recent run"}, {"explain FILE@17", "a scenario and a seed"}});
   add_reference(line, words);
   return line;
 }

@@ -27,14 +27,14 @@ CommandLine export_command_line(ExportArgs& words) {
   CommandLine line("export", "export REF --to FORMAT [flags]",
                    "writes a run in the format of another tool.",
                    {{"export @last --to perfetto --output run.json", "for ui.perfetto.dev"},
-                    {"export FILE@17 --to jepsen-edn", "of a scenario and a seed, to stdout"}});
+                    {"export FILE@17 --to jepsen-edn", "a scenario and a seed, to stdout"}});
   std::string formats;
   for (const ExportFormat& format : export_formats()) {
     formats += (formats.empty() ? "" : "; ") + std::string(format.name) + ": ";
     formats += format.about;
   }
   line.add({"--to", "FORMAT", formats}, words.to);
-  line.add({"--output", "FILE", "where it is written; default: stdout"}, words.output);
+  line.add({"--output", "FILE", "output file; default: stdout"}, words.output);
   add_reference(line, words);
   return line;
 }
@@ -74,8 +74,8 @@ ExitCode cmd_export(const Args& arguments, const ProtocolSpecs& specs, Environme
   if (const int signal = RunWatch::interrupted()) return interrupted_by(signal);
   if (format->is_of_clients && result.history.operations().empty()) {
     return report_usage_error({"CLI006", "--to " + std::string(format->name) +
-                                             " writes what clients did, and in this run they did "
-                                             "nothing"},
+                                             " exports client operations, and this run has "
+                                             "none"},
                               line.usage(), style_for(env, "auto", env.err_is_terminal), env);
   }
   warn_of_another_trace(*run, result.digest, env);

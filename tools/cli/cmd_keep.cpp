@@ -23,11 +23,11 @@ struct KeepArgs : ReferenceArgs {
 
 CommandLine keep_command_line(KeepArgs& words) {
   CommandLine line("keep", "keep REF [flags]",
-                   "keeps a failure: writes a scenario that fails by itself, to be committed.",
-                   {{"keep @last", "the run that was kept last"},
+                   "saves a failure as a regression test: a self-contained scenario to commit.",
+                   {{"keep @last", "the most recent run"},
                     {"keep raft@17 --to tests/regressions", "in another folder"},
-                    {"run regressions", "what became of all of them"}});
-  line.add({"--to", "FOLDER", "where regressions are; default: regressions"}, words.to);
+                    {"run regressions", "run all regression tests"}});
+  line.add({"--to", "FOLDER", "folder of regression tests; default: regressions"}, words.to);
   add_reference(line, words);
   return line;
 }

@@ -30,22 +30,23 @@ struct LearnArgs {
 };
 
 CommandLine learn_command_line(LearnArgs& words) {
-  CommandLine line("learn", "learn [N] [flags]",
-                   "lists the exercises; makes a folder for the Nth, or checks what is in it.",
-                   {{"learn", "which there are"},
-                    {"learn 3", "begin with the third; later: does it work?"},
-                    {"learn 3 --hint", "one hint more each time"},
-                    {"learn 3 --grade gradescope --folder HANDED_IN", "for the teacher"}});
+  CommandLine line(
+      "learn", "learn [N] [flags]",
+      "lists the exercises. With N, creates a folder for exercise N, or checks the solution in it.",
+      {{"learn", "list the exercises"},
+       {"learn 3", "start exercise 3; run again to check it"},
+       {"learn 3 --hint", "show the next hint"},
+       {"learn 3 --grade gradescope --folder HANDED_IN", "grade a submission"}});
   line.add_positionals("N", words.numbers, 0, 1);
-  line.add({"--language", "NAME", "to begin in: python (default) or cpp"}, words.language);
-  line.add({"--folder", "DIR", "where the program is; default: the exercise's name"}, words.folder);
-  line.add({"--hint", "", "a hint for the first check that fails"}, words.hint);
-  line.add({"--grade", "FORM", "every check, and the points: plain, junit or gradescope"},
+  line.add({"--language", "NAME", "language of the starter code: python (default) or cpp"},
+           words.language);
+  line.add({"--folder", "DIR", "folder of the solution; default: the exercise's name"},
+           words.folder);
+  line.add({"--hint", "", "show a hint for the first check that fails"}, words.hint);
+  line.add({"--grade", "FORM", "run every check and print the score: plain, junit or gradescope"},
            words.grade);
-  line.add({"--seeds", "A..B", "other seeds than those that students see, for a grade"},
-           words.seeds);
-  line.add({"--salt", "FILE", "for a grade: seeds that nobody can guess without this file"},
-           words.salt);
+  line.add({"--seeds", "A..B", "grade with these seeds instead of the public seeds"}, words.seeds);
+  line.add({"--salt", "FILE", "derive secret grading seeds from this file"}, words.salt);
   return line;
 }
 
@@ -116,10 +117,10 @@ class Lesson {
     const std::string file = add_handout(draft, exercise, course_context);
     if (!draft.publish()) {
       return print_outcome(ExitCode::output_lost,
-                           folder.string() + "/ was not made: " + draft.error());
+                           folder.string() + "/ was not created: " + draft.error());
     }
     env_.out << "made " << folder.string() << "/: read README.md there, work in " << file
-             << ", and ask " << as_typed("learn " + std::to_string(exercise.number()))
+             << ", and run " << as_typed("learn " + std::to_string(exercise.number()))
              << " again\n";
     return ExitCode::ok;
   }
@@ -257,7 +258,7 @@ ExitCode cmd_learn(const Args& arguments, const ProtocolSpecs& specs, Environmen
   std::error_code ignored;
   if (words.salt && (!fs::is_regular_file(*words.salt, ignored) || fs::is_empty(*words.salt))) {
     env.err << style.painted(Tint::bad, "error:") << " there is no salt in " << *words.salt
-            << ": it is a file with some random text\n";
+            << ": the file must contain some random text\n";
     return ExitCode::not_found;
   }
   if (words.seeds) {
@@ -277,7 +278,7 @@ ExitCode cmd_learn(const Args& arguments, const ProtocolSpecs& specs, Environmen
   std::uint64_t number = 0;
   if (!parse_unsigned(words.numbers.front(), number)) {
     return report_usage_error(
-        {"CLI006", "an exercise has a number, and \"" + words.numbers.front() + "\" is none"},
+        {"CLI006", "expected an exercise number, not \"" + words.numbers.front() + "\""},
         line.usage(), style, env);
   }
   return lesson.study(number);

@@ -20,14 +20,14 @@ struct LintArgs {
 
 CommandLine lint_command_line(LintArgs& words) {
   CommandLine line("lint", "lint FILE... [flags]",
-                   "reads scenarios without running them, and tells everything that is wrong.",
-                   {{"lint scenarios/raft", "all of a folder"},
-                    {"lint FILE --set network.loss=5%", "as it would be run"}});
+                   "validates scenarios without running them and reports all errors.",
+                   {{"lint scenarios/raft", "all scenarios in a folder"},
+                    {"lint FILE --set network.loss=5%", "with one key changed"}});
   line.add_positionals("FILE", words.files, 1, 0);
-  line.add({"--set", "PATH=VALUE", "changes a key first; repeatable"}, words.sets);
+  line.add({"--set", "PATH=VALUE", "set a key before validating; repeatable"}, words.sets);
   line.add_no_exec();
-  line.add({"--runs-dir", "DIR", "where runs are kept; default: runs"}, words.runs_dir);
-  line.add({"--json", "", "one JSON document, for programs"}, words.json);
+  line.add({"--runs-dir", "DIR", "directory of saved runs; default: runs"}, words.runs_dir);
+  line.add({"--json", "", "print one JSON document"}, words.json);
   line.add({"--color", "WHEN", "auto, always or never"}, words.color);
   return line;
 }

@@ -43,17 +43,16 @@ const Args& list_names() {
 }
 
 CommandLine list_command_line(ListArgs& words) {
-  CommandLine line(
-      "list", "list WHAT [NAME [NAME] | FOLDER]",
-      "says what there is of " + listed(list_names()) + '.',
-      {{"list scenarios", "below the folder scenarios, and what came with sim"},
-       {"list protocols", "with broken variants, settings, and what scripts may name"},
-       {"list protocols raft", "one of a list alone"},
-       {"list lattice", "the models of consistency, and who implies whom"},
-       {"list lattice SER SI", "what is lost from one to another: the smallest history"},
-       {"list codes", "of errors, warnings and violations"}});
+  CommandLine line("list", "list WHAT [NAME [NAME] | FOLDER]",
+                   "lists one of: " + listed(list_names()) + '.',
+                   {{"list scenarios", "in the folder scenarios, and those bundled with sim"},
+                    {"list protocols", "with broken variants, settings, and names for scripts"},
+                    {"list protocols raft", "a single entry"},
+                    {"list lattice", "consistency models and their implications"},
+                    {"list lattice SER SI", "the smallest history that distinguishes two models"},
+                    {"list codes", "codes of errors, warnings and violations"}});
   line.add_positionals("what to list", words.what, 1, 3);
-  line.add({"--json", "", "one JSON document, for programs"}, words.json);
+  line.add({"--json", "", "print one JSON document"}, words.json);
   return line;
 }
 
@@ -90,7 +89,7 @@ Entries scenarios_in(const std::string& folder, const Args& shared, const Protoc
 
 // Lists a protocol's settings with their defaults and allowed values.
 Entry settings_of(const protocols::ProtocolSpec& spec) {
-  Entry settings{"settings", "what nodes.settings may say, and what it says if it does not"};
+  Entry settings{"settings", "the keys of nodes.settings, with their defaults"};
   for (const protocols::SettingSpec& row : spec.settings) {
     const bool is_choice = row.kind.find('|') != std::string::npos;
     settings.parts.push_back(
@@ -125,7 +124,7 @@ Entries protocols_of(const ProtocolSpecs& specs) {
       constexpr std::size_t kNodes = 5;
       entry.parts.push_back(
           {"promises", "to serve while " + std::to_string(spec.serves_with({}, kNodes)) + " of " +
-                           std::to_string(kNodes) + " nodes are whole" +
+                           std::to_string(kNodes) + " nodes are healthy" +
                            (spec.leader_condition ? ", unless a leader has a gray failure" : "")});
     }
     add_words_of_scripts(spec, entry);
@@ -147,7 +146,7 @@ Entry entry_of(const WorkloadSpec& row) {
     mix += (mix.empty() ? "" : ", ") + std::string(part.name) + ": " +
            std::to_string(part.percent) + "%";
   }
-  entry.parts.push_back({"mix", "what is asked for how often: {" + mix + "}"});
+  entry.parts.push_back({"mix", "relative frequency of operations: {" + mix + "}"});
   return entry;
 }
 

@@ -18,23 +18,22 @@ struct MaelstromFlags {
 };
 
 void add_cluster(MaelstromTest& test, CommandLine& line) {
-  line.add(
-      {"-w,--workload", "NAME", "lin-kv (default), broadcast, g-set, ...: as Maelstrom has it"},
-      test.workload);
-  line.add({"--bin", "FILE", "the program that each node runs; needed"}, test.bin);
+  line.add({"-w,--workload", "NAME", "lin-kv (default), broadcast, g-set, ...: as in Maelstrom"},
+           test.workload);
+  line.add({"--bin", "FILE", "the program that each node runs; required"}, test.bin);
   line.add({"--node-count", "N", "nodes n0, n1, ...; default: n1 to n5"}, test.node_count);
-  line.add({"--nodes", "NAMES", "their names, with commas"}, test.nodes);
-  line.add({"--time-limit", "SECONDS", "of simulated time; default: 60"}, test.time_limit);
-  line.add({"--rate", "N", "operations a second, of all clients together; default: 5"}, test.rate);
-  line.add({"--concurrency", "N", "clients; 4n is four for each node; default: 1n"},
+  line.add({"--nodes", "NAMES", "comma-separated node names"}, test.nodes);
+  line.add({"--time-limit", "SECONDS", "duration in simulated time; default: 60"}, test.time_limit);
+  line.add({"--rate", "N", "total operations per second; default: 5"}, test.rate);
+  line.add({"--concurrency", "N", "number of clients; 4n is four per node; default: 1n"},
            test.concurrency);
 }
 
 void add_environment(MaelstromTest& test, CommandLine& line) {
   line.add({"--nemesis", "FAULTS", "partition, kill, pause"}, test.nemesis);
-  line.add({"--nemesis-interval", "SECONDS", "between faults, in the mean; default: 10"},
+  line.add({"--nemesis-interval", "SECONDS", "mean time between faults; default: 10"},
            test.nemesis_interval);
-  line.add({"--latency", "MILLIS", "of messages, in the mean; default: about one"}, test.latency);
+  line.add({"--latency", "MILLIS", "mean message latency; default: about 1"}, test.latency);
   line.add({"--latency-dist", "KIND", "constant (default), uniform or exponential"},
            test.latency_dist);
   line.add({"--topology", "SHAPE", "line, grid (default), tree2, tree3, tree4 or total"},
@@ -44,27 +43,26 @@ void add_environment(MaelstromTest& test, CommandLine& line) {
 CommandLine maelstrom_command_line(MaelstromFlags& flags) {
   CommandLine line(
       "maelstrom", "maelstrom test -w WORKLOAD --bin FILE [flags] [-- ARGUMENTS]",
-      "tests programs that were written for Maelstrom, with its own flags: the test is written "
-      "down "
-      "as a scenario, and run.",
-      {{"maelstrom test -w echo --bin ./echo.py", "the first"},
-       {"maelstrom test -w g-set --bin ./x.py --rate 100", "with partitions"}});
+      "tests programs written for Maelstrom, using Maelstrom's flags: the test is converted to a "
+      "scenario and run.",
+      {{"maelstrom test -w echo --bin ./echo.py", "a first test"},
+       {"maelstrom test --bin ./x.py --nemesis partition", "with partitions"}});
   line.add_positionals("test", flags.positionals, 1, 0);
   MaelstromTest& test = flags.test;
   add_cluster(test, line);
   add_environment(test, line);
-  line.add({"--key-count", "N", "keys that are asked for at once"}, test.key_count);
-  line.add({"--max-txn-length", "N", "parts of a transaction at most"}, test.max_txn_length);
-  line.add({"--availability", "SHARE", "total, or the share of time in which clients are served"},
+  line.add({"--key-count", "N", "number of keys in use at a time"}, test.key_count);
+  line.add({"--max-txn-length", "N", "maximum operations per transaction"}, test.max_txn_length);
+  line.add({"--availability", "SHARE", "required availability: total, or a fraction of the time"},
            test.availability);
-  line.add({"--consistency-models", "NAMES", "that transactions have to keep"},
+  line.add({"--consistency-models", "NAMES", "models that transactions must satisfy"},
            test.consistency_models);
-  line.add({"--test-count", "N", "so many runs, each with a seed of its own"}, flags.test_count);
+  line.add({"--test-count", "N", "number of runs, each with a different seed"}, flags.test_count);
   line.add({"--seed", "N", "the seed; default: 1"}, flags.seed);
-  line.add({"--runs-dir", "DIR", "where runs are kept; default: runs"}, flags.runs_dir);
-  line.add({"--max-writes-per-key", "N", "taken and not needed"}, flags.ignored);
+  line.add({"--runs-dir", "DIR", "directory of saved runs; default: runs"}, flags.runs_dir);
+  line.add({"--max-writes-per-key", "N", "accepted and ignored"}, flags.ignored);
   for (const char* flag : {"--log-stderr", "--log-net-send", "--log-net-recv", "--no-ssh"}) {
-    line.add({flag, "", "taken and not needed: logs are in the run's folder"}, flags.is_ignored);
+    line.add({flag, "", "accepted and ignored: logs are in the run's folder"}, flags.is_ignored);
   }
   return line;
 }
@@ -72,9 +70,10 @@ CommandLine maelstrom_command_line(MaelstromFlags& flags) {
 std::optional<UsageError> objection(const MaelstromFlags& flags) {
   if (flags.positionals.front() != "test") {
     return UsageError{"CLI005",
-                      "maelstrom knows \"test\", not \"" + flags.positionals.front() + '"'};
+                      "maelstrom supports only \"test\", not \"" + flags.positionals.front() + '"'};
   }
-  if (!flags.test.bin) return UsageError{"CLI008", "--bin FILE is missing: what the nodes run"};
+  if (!flags.test.bin)
+    return UsageError{"CLI008", "--bin FILE is missing: the program that the nodes run"};
   return std::nullopt;
 }
 

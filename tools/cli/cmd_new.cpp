@@ -19,13 +19,13 @@ struct NewArgs {
 
 CommandLine new_command_line(NewArgs& words) {
   CommandLine line("new", "new NAME [flags]",
-                   "makes a project for a protocol of your own: a program with every command of "
-                   "sim, a protocol of twenty lines with a bug, and scenarios that find it.",
+                   "creates a project for your own protocol: a program with all of sim's commands, "
+                   "a twenty-line protocol with a bug, and scenarios that find the bug.",
                    {{"new mailbox", "in the new folder mailbox/"},
-                    {"new my_raft --from raft", "a copy of Raft, to change a rule of it"},
+                    {"new my_raft --from raft", "a copy of Raft, to modify"},
                     {"new rumour --language python", "nodes in Python, and a scenario for them"}});
   line.add_positionals("NAME", words.names, 1, 1);
-  line.add({"--from", "PROTOCOL", "begin with a copy of a protocol that there is, such as raft"},
+  line.add({"--from", "PROTOCOL", "start from a copy of a built-in protocol, such as raft"},
            words.from);
   line.add({"--language", "NAME", "cpp (default) or python"}, words.language);
   return line;
@@ -87,8 +87,8 @@ std::optional<UsageError> check(const NewArgs& words, const fs::path& shared) {
   const std::string& name = words.names.front();
   if (!is_name(name)) {
     return UsageError{"CLI006", '"' + name +
-                                    "\" is no name for a program and its namespace: small letters, "
-                                    "digits and underscores, a letter first"};
+                                    "\" is not a valid project name: use lowercase letters, digits "
+                                    "and underscores, and start with a letter"};
   }
   const std::string language = words.language.value_or("cpp");
   if (language != "cpp" && (language != "python" || words.from)) {
@@ -120,7 +120,7 @@ ExitCode cmd_new(const Args& arguments, const ProtocolSpecs& /*rooms*/, Environm
   const std::string error = style.painted(Tint::bad, "error:") + ' ';
   const fs::path shared = find_shared(env, "example/keeper").parent_path().parent_path();
   if (shared.empty()) {
-    env.err << error << "the example that is copied did not come with this program\n";
+    env.err << error << "the project template is not installed\n";
     return ExitCode::not_found;
   }
   if (const auto wrong = check(words, shared)) {
@@ -129,7 +129,7 @@ ExitCode cmd_new(const Args& arguments, const ProtocolSpecs& /*rooms*/, Environm
   const std::string& name = words.names.front();
   FolderDraft draft{fs::path(name)};
   std::error_code ignored;
-  if (fs::exists(name, ignored)) draft.fail("there is something of that name");
+  if (fs::exists(name, ignored)) draft.fail("it already exists");
   const bool is_python = words.language == "python";
   if (draft.error().empty()) {
     if (words.from) {
@@ -139,10 +139,10 @@ ExitCode cmd_new(const Args& arguments, const ProtocolSpecs& /*rooms*/, Environm
     }
   }
   if (!draft.error().empty() || !draft.publish()) {
-    env.err << listed_line(error, name + "/ was not made: " + draft.error());
+    env.err << listed_line(error, name + "/ was not created: " + draft.error());
     return ExitCode::output_lost;
   }
-  env.out << "made " << name << "/; what comes next:\n  cd " << name << '\n';
+  env.out << "made " << name << "/; next steps:\n  cd " << name << '\n';
   if (is_python) {
     env.out << "  sim run " << name << ".yaml\n";
   } else {

@@ -24,14 +24,13 @@ struct OpenArgs : ReferenceArgs {
 };
 
 CommandLine open_command_line(OpenArgs& words) {
-  CommandLine line("open", "open REF [flags]",
-                   "makes a run's picture, a page with all that happened, and opens it in the "
-                   "browser where there is one.",
-                   {{"open @last", "the run that was kept last"},
-                    {"open FILE@17 --output run.html", "of a scenario and a seed, into a file"}});
-  line.add(
-      {"--output", "OUT.html", "where it is written; default: report.html in the run's folder"},
-      words.output);
+  CommandLine line(
+      "open", "open REF [flags]",
+      "writes an HTML report with a diagram of the run, and opens it if a browser is available.",
+      {{"open @last", "the most recent run"},
+       {"open FILE@17 --output run.html", "a scenario and a seed, into a file"}});
+  line.add({"--output", "OUT.html", "output file; default: report.html in the run's folder"},
+           words.output);
   add_reference(line, words);
   return line;
 }

@@ -79,13 +79,13 @@ class RecordSession {
       create_new_folder(request_.folder, error);
     }
     if (error) {
-      print_error("cannot make the folder " + request_.folder + ": " + error.message());
+      print_error("cannot create the folder " + request_.folder + ": " + error.message());
       return ExitCode::output_lost;
     }
     for (std::size_t i = 0; i < request_.holds.size(); ++i) {
       const std::string file = request_.plan_of(i).file;
       if (!std::filesystem::exists(file, error)) continue;
-      print_error(file + " is there already: name another folder with --output");
+      print_error(file + " already exists: choose another folder with --output");
       return ExitCode::usage;
     }
     const ExitCode exit = request_.holds.size() == 1 ? record_once() : record_each();
@@ -194,7 +194,7 @@ class RecordSession {
     for (const std::string& failure : recording.fault_failures) print_error(failure);
     for (const std::string& warning : recording.warnings) warn(warning);
     if (request_.plan.retries > 0 && recording.retried == 0 && recording.error.empty()) {
-      warn("--retries had no effect: no operation had an unknown outcome");
+      warn("--retries had no effect: no operation was indeterminate");
     }
     if (recording.missing > 0) {
       warn(counted(recording.missing, "acknowledged element") + " did not appear within " +
@@ -203,8 +203,7 @@ class RecordSession {
     }
     if (recording.unread > 0) {
       warn(counted(recording.unread, "key") +
-           " could not be read in the end: whatever was lost "
-           "there is not known");
+           " could not be read at the end: data lost there is not detected");
     }
     for (const auto& [line, count] : recording.oddities) {
       warn("clients answered " + counted(count, "time") + ": " + line);

@@ -24,12 +24,12 @@ struct ReplayArgs : ReferenceArgs {
 
 CommandLine replay_command_line(ReplayArgs& words) {
   CommandLine line("replay", "replay REF [flags]",
-                   "makes a run again and compares it, event by event, with what was kept of it.",
-                   {{"replay quiet_cluster@1", "the kept run of that scenario and seed"},
-                    {"replay @last", "the run that was kept last"},
+                   "repeats a run and compares it, event by event, with the saved trace.",
+                   {{"replay quiet_cluster@1", "the saved run of that scenario and seed"},
+                    {"replay @last", "the most recent run"},
                     {"replay runs/quiet_cluster/1", "a run's folder"},
-                    {"replay FILE@17", "a scenario file that has no kept run: runs it twice"}});
-  line.add({"--json", "", "one JSON document, for programs"}, words.json);
+                    {"replay FILE@17", "a scenario file that has no saved run: runs it twice"}});
+  line.add({"--json", "", "print one JSON document"}, words.json);
   add_reference(line, words);
   return line;
 }
@@ -60,7 +60,7 @@ Comparison compare_with_stored(const ReadyScenario& ready, const StoredRun& stor
   } else {
     comparison.now = perform(ready, requested, stacks);
     if (!comparison.is_identical()) {
-      comparison.remark = "where they part is not known: its events were not kept";
+      comparison.remark = "the point of divergence is unknown: the events were not saved";
     }
   }
   if (stored.sim != sim_version()) {
@@ -81,7 +81,7 @@ Comparison compare_two_runs(const ReferencedRun& run) {
   comparison.remark = "no run of it is kept; it was run twice";
   if (run.is_other_kept) {
     comparison.remark = "the run that is kept as " + comparison.name +
-                        " is of another scenario (the file was edited since, or --set changed "
+                        " used a different scenario (the file was edited since, or --set changed "
                         "it); this one was run twice";
   }
   return comparison;
@@ -104,7 +104,7 @@ std::string comparison_text(const Style& style, const Comparison& comparison) {
       out += hanging("    kept  ", side(comparison.difference->stored));
       out += hanging("    now   ", side(comparison.difference->now));
     } else if (comparison.remark.empty()) {
-      out += "  every kept event is the same, so the digest in run.json is not theirs\n";
+      out += "  every kept event is the same, so the digest in run.json is wrong\n";
     }
   }
   return comparison.remark.empty() ? out : out + hanging("  ", comparison.remark);

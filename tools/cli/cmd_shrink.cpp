@@ -17,11 +17,11 @@ struct ShrinkArgs : ReferenceArgs {
 
 CommandLine shrink_command_line(ShrinkArgs& words) {
   CommandLine line("shrink", "shrink REF [flags]",
-                   "finds the smallest run that breaks the same claim in the same way, and writes "
-                   "it as a scenario without luck.",
-                   {{"shrink @last", "of the run that was kept last, into its folder"},
-                    {"shrink FILE@17 --output small.yaml", "of a scenario and a seed"}});
-  line.add({"--output", "FILE", "where it is written; default: small.yaml in the run's folder"},
+                   "finds a minimal counterexample that violates the same property in the same "
+                   "way, and writes it as a scenario without randomness.",
+                   {{"shrink @last", "the most recent run, into its folder"},
+                    {"shrink FILE@17 --output small.yaml", "a scenario and a seed"}});
+  line.add({"--output", "FILE", "output file; default: small.yaml in the run's folder"},
            words.output);
   add_reference(line, words);
   return line;

@@ -28,15 +28,14 @@ struct TeachArgs {
 CommandLine teach_command_line(TeachArgs& words) {
   CommandLine line(
       "teach", "teach [N] FOLDER [flags]",
-      "makes a course in a new folder; with a number, grades what a class handed in "
-      "for the Nth exercise, and says which wrong ideas are how common.",
+      "creates a course in a new folder. With N, grades the submissions for exercise N and reports "
+      "how common each misconception is.",
       {{"teach spring --due 2027-01-18", "handouts, points, due dates and a salt"},
        {"teach 3 handed_in --salt spring/staff/salt",
-        "each folder in handed_in/ is one answer; the grades go to handed_in-grades/"}});
+        "each folder in handed_in/ is one submission; the grades go to handed_in-grades/"}});
   line.add_positionals("FOLDER", words.places, 1, 2);
-  line.add({"--due", "DATE", "of a course: when the first week ends, as 2027-01-18"}, words.due);
-  line.add({"--salt", "FILE", "of grades: seeds that nobody can guess without this file"},
-           words.salt);
+  line.add({"--due", "DATE", "the course's first due date, such as 2027-01-18"}, words.due);
+  line.add({"--salt", "FILE", "derive secret grading seeds from this file"}, words.salt);
   return line;
 }
 
@@ -99,17 +98,17 @@ class Staff {
   ExitCode make_course(const fs::path& place) {
     const auto due = read_date(words_.due.value_or(""));
     if (!due)
-      return print_outcome(ExitCode::usage, "--due takes the first due date, as 2027-01-18");
+      return print_outcome(ExitCode::usage, "--due takes the first due date, such as 2027-01-18");
     std::vector<Exercise> exercises;
     for (const fs::path& folder : exercise_folders(course_)) exercises.push_back(read(folder));
     FolderDraft draft(place);
     add_course(draft, exercises, *due, {specs_, env_});
     if (!draft.publish()) {
       return print_outcome(ExitCode::output_lost,
-                           place.string() + "/ was not made: " + draft.error());
+                           place.string() + "/ was not created: " + draft.error());
     }
     env_.out << "made " << place.string() << "/: " << exercises.size()
-             << " exercises; give away handouts/, and keep staff/\n";
+             << " exercises; distribute handouts/, and keep staff/ private\n";
     return ExitCode::ok;
   }
 
@@ -149,7 +148,7 @@ class Staff {
     draft.write("report.txt", report);
     if (!draft.replace()) {
       return print_outcome(ExitCode::output_lost,
-                           place.string() + "/ was not made: " + draft.error());
+                           place.string() + "/ was not created: " + draft.error());
     }
     env_.out << report << "\nSee " << place.string() << "/grades.csv\n";
     return ExitCode::ok;
@@ -187,7 +186,7 @@ ExitCode cmd_teach(const Args& arguments, const ProtocolSpecs& specs, Environmen
   std::uint64_t number = 0;
   if (!parse_unsigned(words.places.front(), number)) {
     return report_usage_error(
-        {"CLI006", "an exercise has a number, and \"" + words.places.front() + "\" is none"},
+        {"CLI006", "expected an exercise number, not \"" + words.places.front() + "\""},
         line.usage(), style_for(env, "auto", env.err_is_terminal), env);
   }
   return staff.grade(number, words.places.back());

@@ -34,29 +34,28 @@ struct TraceArgs : ReferenceArgs {
 };
 
 CommandLine trace_command_line(TraceArgs& words) {
-  CommandLine line(
-      "trace", "trace REF [flags]",
-      "prints what happened in a run, event by event, and what could have influenced what.",
-      {{"trace @last", "every event of the run that was kept last"},
-       {"trace FILE@17 --only send,deliver", "messages alone, of a run that is made now"},
-       {"trace @last --at 13.98s", "how the nodes stood then: roles, logs, what they hold"},
-       {"trace @last --only send --json", "each message as a JSON object, for programs"},
-       {"trace @last --causal", "with Lamport times and vector clocks"},
-       {"trace @last --between 12,40", "did one happen before the other, and how?"},
-       {"trace @last --history 40", "all that could have influenced an event"}});
-  line.add({"--causal", "", "beside each event its Lamport time and vector clock"}, words.causal);
+  CommandLine line("trace", "trace REF [flags]",
+                   "prints the events of a run and their causal order.",
+                   {{"trace @last", "every event of the most recent run"},
+                    {"trace FILE@17 --only send,deliver", "only the messages of a new run"},
+                    {"trace @last --at 13.98s", "node states at that time: roles, logs, data"},
+                    {"trace @last --only send --json", "each message as a JSON object"},
+                    {"trace @last --causal", "with Lamport times and vector clocks"},
+                    {"trace @last --between 12,40", "did one happen before the other, and how?"},
+                    {"trace @last --history 40", "the causal history of an event"}});
+  line.add({"--causal", "", "show each event's Lamport time and vector clock"}, words.causal);
   line.add({"--only", "KINDS",
-            "events of these kinds only: send,deliver,note,...; clocks count what is shown"},
+            "only events of these kinds: send,deliver,note,...; clocks count only these"},
            words.kinds);
-  line.add({"--node", "NAMES", "events of these nodes only"}, words.nodes);
-  line.add({"--at", "TIME", "no events, but how each node stood at that time"}, words.at);
-  line.add({"--from", "TIME", "events from this time on only"}, words.from);
-  line.add({"--to", "TIME", "events up to this time only"}, words.to);
-  line.add({"--events", "A..B", "events with these numbers only; or one, A"}, words.events);
+  line.add({"--node", "NAMES", "only events of these nodes"}, words.nodes);
+  line.add({"--at", "TIME", "print each node's state at this time instead of events"}, words.at);
+  line.add({"--from", "TIME", "only events from this time on"}, words.from);
+  line.add({"--to", "TIME", "only events up to this time"}, words.to);
+  line.add({"--events", "A..B", "only events A to B, or the single event A"}, words.events);
   line.add({"--between", "A,B", "which of the two events happened before the other"},
            words.between);
   line.add({"--history", "A", "the events that happened before this one"}, words.history);
-  line.add({"--json", "", "the events as JSON, one a line, and nothing else"}, words.json);
+  line.add({"--json", "", "print only the events, as one JSON object per line"}, words.json);
   add_reference(line, words);
   return line;
 }
@@ -96,7 +95,7 @@ std::optional<UsageError> read_kinds(const TraceArgs& words, TraceViewOptions& r
     if (found == known.end()) {
       const std::string meant = probably_meant(word, known);
       return UsageError{
-          "CLI006", "--only knows no kind of event \"" + word + '"' +
+          "CLI006", "--only: unknown event kind \"" + word + '"' +
                         (meant.empty() ? "; the kinds are " + listed(known) : did_you_mean(meant))};
     }
     requested.kinds.push_back(static_cast<sim::EventKind>(found - known.begin()));
@@ -125,7 +124,8 @@ std::optional<UsageError> read_times(const TraceArgs& words, TraceViewOptions& r
 std::optional<UsageError> read_view_options(const TraceArgs& words, TraceViewOptions& requested) {
   if (words.json && (words.causal || words.at || words.between || words.history)) {
     return UsageError{"CLI007",
-                      "--json tells events alone, without --at, --between, --causal and --history"};
+                      "--json prints only events and cannot be used with --at, --between, --causal "
+                      "and --history"};
   }
   requested.is_json = words.json;
   requested.is_causal = words.causal;
@@ -133,7 +133,7 @@ std::optional<UsageError> read_view_options(const TraceArgs& words, TraceViewOpt
   if (const auto error = read_kinds(words, requested)) return error;
   const auto wrong = [](const std::string& flag, const std::string& text,
                         const std::string& example) {
-    return UsageError{"CLI006", flag + " takes numbers of events, as in " + flag + ' ' + example +
+    return UsageError{"CLI006", flag + " takes event numbers, as in " + flag + ' ' + example +
                                     ", not \"" + text + '"'};
   };
   if (words.events && read_number(*words.events, requested.first)) {
@@ -170,7 +170,7 @@ std::string missing_in(const RunResult& result, const TraceViewOptions& requeste
   const bool is_beyond = (requested.history && is_none(*requested.history)) ||
                          (requested.between && (is_none(requested.between->first) ||
                                                 is_none(requested.between->second)));
-  return is_beyond ? "the run has " + counted(count, "event") + ", and not so many" : "";
+  return is_beyond ? "the run has only " + counted(count, "event") : "";
 }
 
 ExitCode show_nodes(const ReferencedRun& run, sim::Time at, sim::StackPool& stacks,

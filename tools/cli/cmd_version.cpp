@@ -9,9 +9,9 @@ namespace ordeal::tools {
 namespace {
 
 CommandLine version_command_line(bool& json) {
-  CommandLine line("version", "version [--json]", "says what this sim is.",
-                   {{"version", "version, compiler, kind of build"}});
-  line.add({"--json", "", "one JSON document, for programs"}, json);
+  CommandLine line("version", "version [--json]", "prints version information.",
+                   {{"version", "version, compiler, build type"}});
+  line.add({"--json", "", "print one JSON document"}, json);
   return line;
 }
 

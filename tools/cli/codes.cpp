@@ -16,43 +16,39 @@ struct OwnCodeSpec {
 };
 
 constexpr std::array kRuns = {
-    OwnCodeSpec{"PRP001", "a property of the protocol was false"},
-    OwnCodeSpec{
-        "AVL001",
-        "clients were served for less of the time than the scenario demands, or not for too long"},
-    OwnCodeSpec{
-        "AVL002",
-        "nobody was served, though as many nodes were whole as the protocol says that it needs"},
-    OwnCodeSpec{"EVD002",
-                "a property that has to come true sometimes never did: the run proves little"},
-    OwnCodeSpec{"EVD003", "no operation succeeded: the run says nothing"},
+    OwnCodeSpec{"PRP001", "a property of the protocol was violated"},
+    OwnCodeSpec{"AVL001",
+                "availability was lower than the scenario requires, or an outage lasted too long"},
+    OwnCodeSpec{"AVL002",
+                "liveness violation: no request succeeded although enough nodes were healthy"},
+    OwnCodeSpec{"EVD002", "a \"sometimes\" property was never satisfied: the run is weak evidence"},
+    OwnCodeSpec{"EVD003", "no operation succeeded: the run is inconclusive"},
     OwnCodeSpec{"EVD004", "a requested fault had no effect"},
     OwnCodeSpec{"EVD005",
                 "a verdict rests on an assumption: the meaning of nil reads, or the initial state"},
-    OwnCodeSpec{"EVD006", "a regression passes, and was not on its way to what it guards against"},
+    OwnCodeSpec{"EVD006", "a regression passes without reaching the state that it tests"},
     OwnCodeSpec{"EVD007", "a node got a message that its program does not handle"},
     OwnCodeSpec{"EVD010", "no requested fault took effect in any seed: the sweep is inconclusive"},
     OwnCodeSpec{"EVD011",
                 "exec programs are nondeterministic: two runs with the same seed differed"},
     OwnCodeSpec{"EVD012",
                 "the run did not read the final state, so lost updates could not be checked"},
-    OwnCodeSpec{"RUN001", "no such run is kept, or its folder cannot be read"},
-    OwnCodeSpec{"RUN002", "the run does not fail, so there is nothing to keep or to make smaller"},
+    OwnCodeSpec{"RUN001", "no such run is saved, or its folder cannot be read"},
+    OwnCodeSpec{"RUN002", "the run does not fail, so there is nothing to keep or shrink"},
     OwnCodeSpec{"RUN003", "no smaller run was found that fails in the same way"},
-    OwnCodeSpec{"RUN004", "the run was recorded, and cannot be made again"},
+    OwnCodeSpec{"RUN004", "the run is nondeterministic and cannot be replayed"},
 };
 
 constexpr std::array kCommandLine = {
     OwnCodeSpec{"CLI001", "unknown flag"},
-    OwnCodeSpec{"CLI002", "unknown verb"},
-    OwnCodeSpec{"CLI003", "a flag that starts with a dash which is not '-'"},
-    OwnCodeSpec{"CLI004", "a flag without its value"},
-    OwnCodeSpec{"CLI005", "an argument too many"},
-    OwnCodeSpec{"CLI006", "a value that cannot be read"},
-    OwnCodeSpec{"CLI007",
-                "flags that exclude each other, or one that is given twice or has no effect"},
+    OwnCodeSpec{"CLI002", "unknown command"},
+    OwnCodeSpec{"CLI003", "a flag starts with a Unicode dash instead of '-'"},
+    OwnCodeSpec{"CLI004", "a flag is missing its value"},
+    OwnCodeSpec{"CLI005", "too many arguments"},
+    OwnCodeSpec{"CLI006", "invalid value"},
+    OwnCodeSpec{"CLI007", "flags conflict, or a flag is repeated or has no effect"},
     OwnCodeSpec{"CLI008", "an argument is missing"},
-    OwnCodeSpec{"CLI009", "an override whose value its decision cannot take"},
+    OwnCodeSpec{"CLI009", "an override's value is invalid for its decision"},
 };
 
 }  // namespace

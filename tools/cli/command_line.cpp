@@ -77,10 +77,10 @@ CommandLine::CommandLine(std::string verb, std::string usage, std::string about,
       usage_(std::move(usage)),
       about_(std::move(about)),
       examples_(std::move(examples)) {
-  add({"-h", "", "the usage in short"}, short_help_);
-  add({"--help", "", "this page"}, help_);
+  add({"-h", "", "show a usage summary"}, short_help_);
+  add({"--help", "", "show this help"}, help_);
   Flag& verbose = flags_.emplace_back();
-  verbose.row = {"-v,--verbose", "", "log the work of sim to stderr; -vv: in more detail"};
+  verbose.row = {"-v,--verbose", "", "write a log to stderr; -vv: in more detail"};
   verbose.count = &verbosity_;
 }
 

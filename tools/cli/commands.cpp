@@ -6,34 +6,34 @@ namespace ordeal::tools {
 namespace {
 
 constexpr std::array kCommands = {
-    CommandSpec{"run", "one simulation or many: faults, checks, verdict", &cmd_run, &run_help},
-    CommandSpec{"replay", "a run again, compared event by event", &cmd_replay, &replay_help},
-    CommandSpec{"shrink", "the smallest run that fails in the same way", &cmd_shrink, &shrink_help},
-    CommandSpec{"explain", "why a run fails, and since when it had to", &cmd_explain,
-                &explain_help},
-    CommandSpec{"open", "a run as a picture, in the browser: who sent what to whom", &cmd_open,
-                &open_help},
-    CommandSpec{"compare", "two runs side by side: settings, numbers, where they part",
-                &cmd_compare, &compare_help},
-    CommandSpec{"trace", "what happened in a run, and what could have influenced what", &cmd_trace,
+    CommandSpec{"run", "simulate scenarios with one or many seeds and check the results", &cmd_run,
+                &run_help},
+    CommandSpec{"replay", "repeat a run and compare it event by event", &cmd_replay, &replay_help},
+    CommandSpec{"shrink", "reduce a failing run to a minimal counterexample", &cmd_shrink,
+                &shrink_help},
+    CommandSpec{"explain", "explain why a run fails and when the failure became inevitable",
+                &cmd_explain, &explain_help},
+    CommandSpec{"open", "open a diagram of a run in the browser", &cmd_open, &open_help},
+    CommandSpec{"compare", "compare the settings, metrics and traces of two runs", &cmd_compare,
+                &compare_help},
+    CommandSpec{"trace", "print the events of a run and their causal order", &cmd_trace,
                 &trace_help},
-    CommandSpec{"keep", "a failure as a scenario that is committed, and fails by itself", &cmd_keep,
-                &keep_help},
-    CommandSpec{"learn", "exercises that grade themselves", &cmd_learn, &learn_help},
-    CommandSpec{"teach", "a course of them: handouts, due dates, the grades of a class", &cmd_teach,
+    CommandSpec{"keep", "save a failure as a regression test", &cmd_keep, &keep_help},
+    CommandSpec{"learn", "work through automatically graded exercises", &cmd_learn, &learn_help},
+    CommandSpec{"teach", "create a course from the exercises and grade submissions", &cmd_teach,
                 &teach_help},
-    CommandSpec{"new", "make a project for a protocol of your own", &cmd_new, &new_help},
-    CommandSpec{"export", "a run in the format of another tool: Perfetto, ShiViz, Jaeger, Jepsen",
-                &cmd_export, &export_help},
-    CommandSpec{"lint", "read scenarios without running them", &cmd_lint, &lint_help},
-    CommandSpec{"record", "what a real system does under load and faults, judged", &cmd_record,
-                &record_help},
-    CommandSpec{"check", "judge recorded histories", &cmd_check, &check_help},
-    CommandSpec{"list", "scenarios, protocols, faults, checkers, models, formats", &cmd_list,
+    CommandSpec{"new", "create a project for your own protocol", &cmd_new, &new_help},
+    CommandSpec{"export", "export a run for Perfetto, ShiViz, Jaeger or Jepsen", &cmd_export,
+                &export_help},
+    CommandSpec{"lint", "validate scenarios without running them", &cmd_lint, &lint_help},
+    CommandSpec{"record", "run a workload against a real system, record the history and check it",
+                &cmd_record, &record_help},
+    CommandSpec{"check", "check recorded histories", &cmd_check, &check_help},
+    CommandSpec{"list", "list scenarios, protocols, faults, checkers, models, formats", &cmd_list,
                 &list_help},
-    CommandSpec{"maelstrom", "test programs written for Maelstrom, with its own flags",
+    CommandSpec{"maelstrom", "test programs written for Maelstrom, using Maelstrom's flags",
                 &cmd_maelstrom, &maelstrom_help},
-    CommandSpec{"version", "what this sim is", &cmd_version, &version_help},
+    CommandSpec{"version", "print version information", &cmd_version, &version_help},
 };
 
 }  // namespace
@@ -42,9 +42,9 @@ std::span<const CommandSpec> commands() { return kCommands; }
 
 std::string_view exit_codes_text() {
   return "0 all pass, or every violation was expected; 1 a violation; 2 inconclusive; 3 broken; "
-         "64 bad command line; 65 a file that is invalid; 66 no such file; 70 a bug in sim; 74 the "
-         "output could not be written; 130 ended by Ctrl-C, 143 by SIGTERM, 141 because nobody "
-         "read its output any more, and nothing that had finished was a violation. Of several, 70 "
+         "64 bad command line; 65 invalid file; 66 no such file; 70 a bug in sim; 74 the "
+         "output could not be written; 130 interrupted by Ctrl-C, 143 by SIGTERM, 141 by SIGPIPE, "
+         "if no finished run was a violation. Precedence: 70 "
          "> 1 > 130, 141 and 143 > 3 > 2 > 0.";
 }
 

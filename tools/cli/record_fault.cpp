@@ -76,7 +76,7 @@ std::optional<UsageError> read_server_fault(const FaultFlags& flags, FaultPlan& 
   std::string error;
   plan.server = std::make_shared<ServerFault>(flags.fault, error, flags.signal);
   if (error.empty() && plan.heal_command.empty() && plan.server->needs_heal()) {
-    error = "that server does not say how it was started: --heal COMMAND has to start it again";
+    error = "cannot determine how that server was started: pass --heal COMMAND to restart it";
   }
   if (error.empty()) return std::nullopt;
   return UsageError{"CLI006", error};
@@ -122,12 +122,13 @@ std::optional<UsageError> first_error_in(const char* flag, const Document& docum
 }
 
 void add_record_fault_flags(CommandLine& line, RecordArgs& words) {
-  line.add({"--fault", "FAULT",
-            "pause:PORTS, crash:PORTS (or kill:) or restart:PORTS (a clean shutdown) of a server "
-            "on this machine, of several the one that wrote last; cut:PORT=PORT, which forwards "
-            "the first port to the second except during the fault; the same as in a scenario, "
-            "'{at: 5s, crash: 6379, restart_after: 1s}'; or a shell command"},
-           words.fault);
+  line.add(
+      {"--fault", "FAULT",
+       "pause:PORTS, crash:PORTS (or kill:) or restart:PORTS (a clean shutdown) of a server "
+       "on this machine, or, of several, the last to accept a write; cut:PORT=PORT, which forwards "
+       "the first port to the second except during the fault; the same as in a scenario, "
+       "'{at: 5s, crash: 6379, restart_after: 1s}'; or a shell command"},
+      words.fault);
   line.add({"--at", "TIME", "the delay between the clients' start and the fault; default: 2s"},
            words.at);
   line.add({"--hold", "TIME,...",
@@ -140,8 +141,7 @@ void add_record_fault_flags(CommandLine& line, RecordArgs& words) {
 std::optional<UsageError> read_record_fault(const RecordArgs& words, RecordRequest& request) {
   request.holds = {""};
   if (!words.fault) {
-    if (words.heal)
-      return UsageError{"CLI008", "--heal ends what --fault began; there is no --fault"};
+    if (words.heal) return UsageError{"CLI008", "--heal requires --fault"};
     if (!words.at && !words.hold) return std::nullopt;
     return UsageError{"CLI008",
                       std::string(words.at ? "--at" : "--hold") + " has no effect without --fault"};
@@ -165,7 +165,7 @@ std::optional<UsageError> read_record_fault(const RecordArgs& words, RecordReque
   plan.command = flags.fault;
   if (words.heal) return read_holds(flags, request);
   if (!words.hold) return std::nullopt;
-  return UsageError{"CLI008", "--hold says when to do what --heal says; there is no --heal"};
+  return UsageError{"CLI008", "--hold requires --heal when the fault is a shell command"};
 }
 
 }  // namespace ordeal::tools

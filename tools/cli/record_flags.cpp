@@ -58,7 +58,8 @@ std::optional<UsageError> find_one_driver(const Args& stores, const DriverSpec*&
                                       "and for any other system -- COMMAND"};
     }
     if (row != nullptr && row != its) {
-      return UsageError{"CLI006", "stores of one kind only: " + stores.front() + " and " + store};
+      return UsageError{"CLI006",
+                        "all stores must be of the same kind: " + stores.front() + " and " + store};
     }
     row = its;
   }
@@ -79,7 +80,7 @@ std::optional<UsageError> read_stores(const RecordArgs& words, const std::string
   if (words.isolation) {
     const Args levels(row->isolations.begin(), row->isolations.end());
     if (levels.empty()) {
-      return UsageError{"CLI006", std::string(row->name) + " has no levels of isolation"};
+      return UsageError{"CLI006", std::string(row->name) + " has no isolation levels"};
     }
     if (auto error = check_choice("--isolation", *words.isolation, levels)) return error;
     plan.isolation = *words.isolation;
@@ -95,16 +96,17 @@ std::optional<UsageError> read_system(const RecordArgs& words, const std::string
                                       RecordingPlan& plan) {
   plan.command = words.command;
   if (words.stores.empty() && words.command.empty()) {
-    return UsageError{"CLI008",
-                      "whom to ask? A store such as postgres://localhost/test, or -- COMMAND, "
-                      "which starts a client"};
+    return UsageError{
+        "CLI008",
+        "nothing to record: give a store such as postgres://localhost/test, or -- COMMAND, "
+        "which starts a client"};
   }
   if (words.command.empty()) return read_stores(words, workload, plan.stores);
   if (!words.stores.empty()) {
-    return UsageError{"CLI008", "either stores or -- COMMAND, not both"};
+    return UsageError{"CLI008", "give either stores or -- COMMAND, not both"};
   }
   if (!words.isolation) return std::nullopt;
-  return UsageError{"CLI008", "--isolation is for stores; a COMMAND decides by itself"};
+  return UsageError{"CLI008", "--isolation is for stores; a COMMAND sets its own isolation level"};
 }
 
 // Reads a rate as scenarios have it. A bare number means operations per second.
@@ -145,7 +147,8 @@ std::optional<UsageError> read_client_flags(const RecordArgs& words, RecordReque
           read_spans("--patience", client_timeout, request.timeout_count, plan.client_timeout))
     return error;
   if (plan.client_timeout.size() <= clients) return std::nullopt;
-  return UsageError{"CLI007", "--patience has more times than there are clients: raise --clients"};
+  return UsageError{"CLI007",
+                    "--patience has more timeouts than there are clients: raise --clients"};
 }
 
 bool uses_checker(const Args& names, std::string_view checker) {
@@ -194,18 +197,19 @@ std::optional<UsageError> read_settle(const RecordArgs& words, RecordingPlan& pl
 }
 
 void add_client_flags(CommandLine& line, RecordArgs& words) {
-  line.add({"--clients", "N", "how many work at once; default: 10"}, words.clients);
+  line.add({"--clients", "N", "number of concurrent clients; default: 10"}, words.clients);
   line.add({"--rate", "RATE", "the mean rate of each client: 20/s, 90/min; default: unlimited"},
            words.rate);
-  line.add({"--for", "TIME", "how long, after a fault is healed where there is one; default: 10s"},
-           words.length);
+  line.add(
+      {"--for", "TIME", "duration, counted from the healing of the fault, if any; default: 10s"},
+      words.length);
   line.add({"--patience", "TIME,...",
-            "how long clients wait for an answer: the first, the second, and so on, in turn; "
+            "client timeouts, assigned to the clients in turn; "
             "default: 5s, and with a fault 1s,10s"},
            words.client_timeout);
   line.add({"--retries", "N",
-            "sends an operation with an unknown outcome up to N more times with the same id, and "
-            "expects it to take effect once; default: 0"},
+            "resend an indeterminate operation up to N more times with the same id, and "
+            "expect it to take effect once; default: 0"},
            words.retries);
   line.add({"--settle", "TIME",
             "how long the final reads wait for missing elements of a set, queue or log; default: "
@@ -215,16 +219,16 @@ void add_client_flags(CommandLine& line, RecordArgs& words) {
 
 void add_report_flags(CommandLine& line, RecordArgs& words) {
   line.add({"--checker", "NAME",
-            "see " + as_typed("list checkers") +
-                "; default: the workload's. May be given several times"},
+            "see " + as_typed("list checkers") + "; default: the workload's; repeatable"},
            words.check.checkers);
   line.add({"--model", "NAME", "see " + as_typed("list models") + "; default: the first that fits"},
            words.check.model);
   add_semantic_flags(words.check, line);
-  line.add({"--output", "FOLDER", "for the histories; default: recorded/ and the time"},
+  line.add({"--output", "FOLDER", "folder for the histories; default: recorded/ and the time"},
            words.output);
-  line.add({"--picture", "OUT.html", "draws the history, or the first that is a violation"},
-           words.picture);
+  line.add(
+      {"--picture", "OUT.html", "write a diagram of the history, or of the first invalid history"},
+      words.picture);
   line.add({"--color", "WHEN", "auto, always or never"}, words.color);
 }
 
@@ -241,14 +245,14 @@ CommandLine record_command_line(RecordArgs& words) {
       "client's number. Each recording uses new keys.",
       {{"record postgres://localhost/db --workload list-append", "transactions, for 10 s"},
        {"record redis://localhost:26379 --fault pause:6379,6380",
-        "what a pause loses, by how long it is and how patient clients are"},
+        "lost writes by pause length and client timeout"},
        {"record --workload register -- ./client.sh {client}", "reads and writes by your client"}});
   line.add({"--workload", "NAME", listed(workloads_to_record()) + "; default: set"},
            words.workload);
   line.add_positionals("STORE", words.stores, 0, 0);
   line.add(
       {"--isolation", "LEVEL",
-       "of a store's transactions: serializable, repeatable-read, ...; default: the store's own"},
+       "transaction isolation level: serializable, repeatable-read, ...; default: the store's own"},
       words.isolation);
   add_client_flags(line, words);
   add_record_fault_flags(line, words);

@@ -13,12 +13,11 @@ namespace {
 void report_recorded(const StoredRun& run, const Style& style, Environment& env) {
   const std::filesystem::path picture = run.folder / kPictureFile;
   const bool is_drawn = std::filesystem::exists(picture);
-  env.err << listed_line(
-      style.painted(Tint::bad, "error[RUN004]:") + ' ',
-      "this run was recorded: its programs go on by themselves, and would do something else "
-      "another time. " +
-          (is_drawn ? picture.string() + " shows it; " : "") + as_typed("check ") +
-          run.history_file().string() + " judges it again");
+  env.err << listed_line(style.painted(Tint::bad, "error[RUN004]:") + ' ',
+                         "this run is nondeterministic: its programs run in real time and would "
+                         "behave differently if repeated. " +
+                             (is_drawn ? picture.string() + " shows it; " : "") +
+                             as_typed("check ") + run.history_file().string() + " checks it again");
 }
 
 }  // namespace
@@ -26,7 +25,7 @@ void report_recorded(const StoredRun& run, const Style& style, Environment& env)
 void add_reference(CommandLine& line, ReferenceArgs& words) {
   line.add_positionals("REF", words.references, 1, 1);
   line.add_no_exec();
-  line.add({"--runs-dir", "DIR", "where runs are kept; default: runs"}, words.runs_dir);
+  line.add({"--runs-dir", "DIR", "directory of saved runs; default: runs"}, words.runs_dir);
   line.add({"--color", "WHEN", "auto, always or never"}, words.color);
 }
 

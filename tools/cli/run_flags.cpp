@@ -34,7 +34,7 @@ Problem read_seeds(const RunArgs& words, const Environment& env, RunFlags& flags
     if (!range || range->first > range->last || (source.one && !is_number)) {
       return bad_value(
           source.name,
-          source.one ? "a whole number such as 17" : "a range such as 1..200, or how many",
+          source.one ? "a whole number such as 17" : "a range such as 1..200, or a count",
           *source.word);
     }
     flags.seeds = SeedChoice{*range, source.name};
@@ -46,13 +46,14 @@ Problem read_seeds(const RunArgs& words, const Environment& env, RunFlags& flags
 Problem read_time(const RunArgs& words, RunFlags& flags) {
   if (!words.time) return std::nullopt;
   if (words.seed) {
-    return UsageError{"CLI007", "--seed and --for exclude each other: --seeds A..B begins at A"};
+    return UsageError{"CLI007",
+                      "--seed and --for exclude each other: use --seeds A..B to begin at A"};
   }
   sim::Duration time{};
   const bool is_read =
       sim::parse_duration(*words.time, time) || sim::parse_duration(*words.time + 's', time);
   if (!is_read || time <= sim::Duration{}) {
-    return bad_value("--for", "a span of time such as 2m", *words.time);
+    return bad_value("--for", "a duration such as 2m", *words.time);
   }
   // Much more would overflow when it is added to the clock.
   if (time > std::chrono::years(100)) return bad_value("--for", "at most 100 years", *words.time);
@@ -168,47 +169,46 @@ Problem read_limits(const RunArgs& words, RunFlags& flags) {
 
 void add_seeds(RunArgs& words, CommandLine& line) {
   line.add({"--seed", "N", "the seed; default: the scenario's seeds, or 1"}, words.seed);
-  line.add({"--seeds", "A..B", "every seed from A to B; a number alone: so many, from 1 on"},
+  line.add({"--seeds", "A..B", "every seed from A to B; a single number N means 1..N"},
            words.seeds);
-  line.add(
-      {"--for", "TIME",
-       "of wall-clock time, such as 2m, shared among the scenarios: as many seeds as it allows, "
-       "from new ones each day if --seeds does not say"},
-      words.time);
+  line.add({"--for", "TIME",
+            "run as many seeds as fit in this wall-clock time, such as 2m, shared among the "
+            "scenarios; without --seeds, the seeds change daily"},
+           words.time);
   line.add({"--shard", "I/N",
-            "the Ith of N parts of the seeds, for one of N machines; prints its runs as --format "
-            "jsonl, and no verdict"},
+            "run part I of N of the seeds, on one of N machines; prints runs as --format jsonl, "
+            "without a verdict"},
            words.shard);
   line.add({"--results", "PATH",
-            "a file of such runs, or a folder of them: they are not made again, all else is as if "
-            "they had been made here; repeatable"},
+            "merge results from a --shard output file, or a folder of them, instead of running "
+            "those seeds again; repeatable"},
            words.results);
 }
 
 void add_output(RunArgs& words, CommandLine& line) {
   line.add({"--json", "", "the same as --format json"}, words.json);
-  line.add({"--format", "FORMAT", "human (default), json: one document, or jsonl: one line a run"},
-           words.format);
-  line.add({"--junit", "OUT.xml", "a test case for each scenario, as Jenkins and GitLab show them"},
+  line.add(
+      {"--format", "FORMAT", "human (default), json: one document, or jsonl: one line per run"},
+      words.format);
+  line.add({"--junit", "OUT.xml", "write a JUnit report with one test case per scenario"},
            words.junit);
-  line.add({"--picture", "OUT.html", "the run whose page is shown, as a picture for a browser"},
-           words.picture);
-  line.add({"--runs-dir", "DIR", "where runs are kept; default: runs"}, words.runs_dir);
-  line.add({"--keep", "WHICH",
-            "the runs whose folders are kept: fail, all or none; default: single runs, and what "
-            "failed of many"},
-           words.keep);
+  line.add({"--picture", "OUT.html", "write an HTML diagram of the reported run"}, words.picture);
+  line.add({"--runs-dir", "DIR", "directory of saved runs; default: runs"}, words.runs_dir);
+  line.add(
+      {"--keep", "WHICH",
+       "which runs to save: fail, all or none; default: single runs, and the failures of a sweep"},
+      words.keep);
 }
 
 void add_checking(RunArgs& words, CommandLine& line) {
-  line.add({"--budget", "STEPS", "of a checker's search, per key: 200M"}, words.budget);
+  line.add({"--budget", "STEPS", "checker search steps per key; default: 200M"}, words.budget);
   line.add({"--border", "",
-            "the strongest models the history satisfies and the weakest it violates; default: of a "
-            "violation shown, up to 10,000 operations"},
+            "find the strongest satisfied and the weakest violated models; default: for a reported "
+            "violation, up to 10,000 operations"},
            words.border);
   line.add({"--verify", "",
-            "certificates of the checkers' verdicts (an order that explains the history, or a part "
-            "of it that fails alone), verified by code of their own"},
+            "produce a certificate for each verdict (an order that explains the history, or a "
+            "subset that fails alone) and verify it independently"},
            words.verify);
 }
 
@@ -217,37 +217,36 @@ void add_checking(RunArgs& words, CommandLine& line) {
 CommandLine run_command_line(RunArgs& words) {
   CommandLine line(
       "run", "run SCENARIO... [flags]",
-      "runs scenarios, one seed or many, and says what came of them.",
+      "simulates scenarios with one or many seeds and reports the results.",
       {{"run scenarios/raft/quiet_cluster.yaml", "one run"},
        {"run regressions", "all scenarios below a folder"},
-       {"run FILE --seed 17", "the run of another seed"},
-       {"run FILE --seeds 1..200 -j 2", "many, in two processes"},
-       {"run FILE... --for 2m", "as many as there is time for, new ones each day"},
+       {"run FILE --seed 17", "another seed"},
+       {"run FILE --seeds 1..200 -j 2", "200 seeds in two processes"},
+       {"run FILE... --for 2m", "for two minutes, with new seeds each day"},
        {"run FILE --seeds 9000 --shard 2/3 >results/2.jsonl", "a third, on one of three machines"},
-       {"run FILE --seeds 9000 --results results", "and what came of all three"},
+       {"run FILE --seeds 9000 --results results", "merge the results of all three"},
        {"run FILE --set network.loss=5%", "with one key of the scenario changed"},
        {"run FILE --decisions", "every named decision of the run"},
        {"run FILE --override faults/1/happens=false", "with one decision replaced"},
-       {"run FILE --picture run.html", "and as a picture: who sent what to whom"},
-       {"run FILE --json", "one JSON document, for programs"}});
+       {"run FILE --picture run.html", "also write a diagram of the messages"},
+       {"run FILE --json", "print one JSON document"}});
   line.add_positionals("SCENARIO", words.files, 1, 0);
   add_seeds(words, line);
-  line.add(
-      {"--set", "PATH=VALUE", "changes a key of the scenario: --set network.loss=5%; repeatable"},
-      words.sets);
-  line.add({"--override", "NAME=VALUE", "replaces a named decision; repeatable"}, words.overrides);
-  line.add({"--decisions", "", "lists the decisions of the run, in the order they were asked"},
+  line.add({"--set", "PATH=VALUE", "set a key of the scenario: --set network.loss=5%; repeatable"},
+           words.sets);
+  line.add({"--override", "NAME=VALUE", "replace a named decision; repeatable"}, words.overrides);
+  line.add({"--decisions", "", "list the run's decisions in the order they were made"},
            words.decisions);
   line.add_no_exec();
   add_output(words, line);
-  line.add({"-j,--jobs", "N", "processes for many seeds; default: one for each processor"},
+  line.add({"-j,--jobs", "N", "number of worker processes; default: one per processor"},
            words.jobs);
   add_checking(words, line);
-  line.add(
-      {"--stall", "SECONDS",
-       "of wall-clock time without an event, after which a run counts as spinning; default: 10"},
-      words.stall);
-  line.add({"--progress", "HOW", "auto, bar, plain, json or none; on stderr"}, words.progress);
+  line.add({"--stall", "SECONDS",
+            "wall-clock time without an event after which a run counts as stalled; default: 10"},
+           words.stall);
+  line.add({"--progress", "HOW", "progress on stderr: auto, bar, plain, json or none"},
+           words.progress);
   line.add({"--color", "WHEN", "auto, always or never"}, words.color);
   line.add({"-q,--quiet", "", "verdicts only"}, words.quiet);
   return line;
@@ -326,7 +325,7 @@ std::optional<UsageError> check_choice(const std::string& flag, const std::strin
   const std::string question = did_you_mean(meant);
   constexpr std::size_t kListedMax = 6;  // a longer list does not help with a typo
   if (!meant.empty() && choices.size() > kListedMax) {
-    return UsageError{"CLI006", flag + " knows no \"" + word + '"' + question};
+    return UsageError{"CLI006", flag + " does not accept \"" + word + '"' + question};
   }
   UsageError error = bad_value(flag, "one of " + all, word);
   error.text += question;

@@ -3,7 +3,7 @@
 // random choices as bytes. This class implements ordeal.h, which documents the meaning of the
 // bytes. C++ programs with their own protocols can use it directly:
 //
-//   static ordeal::tools::DrivenCluster cluster("scenarios/crashes.yaml", {mailbox_room()});
+//   static ordeal::tools::DrivenCluster cluster("scenarios/crashes.yaml", {mailbox_spec()});
 //   if (cluster.run(bytes) == ordeal::tools::RunVerdict::violation) cluster.save("found.yaml");
 
 #include <cstdint>

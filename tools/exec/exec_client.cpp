@@ -103,11 +103,11 @@ void ExecClient::fail(const std::string& node, const Json& request, const Json& 
   machine_.kernel().fail(sim::FailureKind::program,
                          mistake_text(Mistake::wrong_answer,
                                       node + " answered " + request.at("type").get<std::string>() +
-                                          " with something else than its answer",
+                                          " with an unexpected response",
                                       {"sent      " + on_one_line(request),
                                        "got       " + on_one_line(answer), "expected  " + expected},
                                       command_));
-  throw std::logic_error("a fiber goes on after its run has broken");
+  throw std::logic_error("a fiber continued after its run was aborted");
 }
 
 }  // namespace ordeal::tools

@@ -35,13 +35,13 @@ std::string shortened(const std::string& line) {
 
 // Returns advice for a program that failed to start with errno `error`.
 std::string advice_on(const std::string& program, int error) {
-  if (error == EACCES) return "a file that is run has to be executable: chmod +x FILE";
+  if (error == EACCES) return "the file must be executable: chmod +x FILE";
   std::string first_line;
   std::getline(std::ifstream(program), first_line);
   if (first_line.starts_with("#!")) {
-    return "its first line asks for " + first_line.substr(2) + ", which is not there";
+    return "its #! line names " + first_line.substr(2) + ", which does not exist";
   }
-  return "files are looked for beside the scenario, programs as a shell does";
+  return "files are resolved relative to the scenario, programs through PATH";
 }
 
 }  // namespace
@@ -157,8 +157,8 @@ void ExecProgram::wait_for_rest(std::chrono::nanoseconds settle_timeout) {
   require_alive();
   if (activity_ == Activity::rests) return;
   const std::string seen =
-      activity_ == Activity::works ? "it works on" : "it sleeps, or has a timer";
-  fail(Mistake::never_waits, node_.name() + " did not ask for its next message: " + seen,
+      activity_ == Activity::works ? "it is still busy" : "it sleeps, or has a timer";
+  fail(Mistake::never_waits, node_.name() + " did not read its next message: " + seen,
        {"Time is simulated, and stands still until a program waits for input.",
         "To do something later, send {\"type\": \"sleep\", \"ms\": 100} to \"clock\", as "
         "node.after does."});
@@ -208,7 +208,7 @@ void ExecProgram::take_line(const std::string& line) {
                              R"(", "dest": "c1", "body": {"type": "...", "in_reply_to": 1}})";
   const std::string what = message.is_discarded() ? "that is not JSON"
                            : is_message           ? "whose body has no \"type\""
-                                                  : "that is no message";
+                                                  : "that is not a message";
   fail(Mistake::not_json,
        node_.name() + " wrote a line to its standard output " + what + " (line " +
            std::to_string(taken_) + ")",
@@ -227,9 +227,9 @@ void ExecProgram::send(const std::string& line, const Json& message) {
     std::string names;
     for (const std::string& node : names_) names += (names.empty() ? "" : ", ") + node;
     fail(Mistake::no_destination,
-         node_.name() + " sent a message to \"" + destination + "\", who does not exist",
-         {shortened(line),
-          "there are: " + names + "; the clients c1, c2, ...; lin-kv, seq-kv, lww-kv, lin-tso"});
+         node_.name() + " sent a message to \"" + destination + "\", which does not exist",
+         {shortened(line), "valid destinations: " + names +
+                               "; the clients c1, c2, ...; lin-kv, seq-kv, lww-kv, lin-tso"});
   }
   const auto source = message.find("src");
   const bool is_named = source != message.end() && source->is_string();
@@ -289,7 +289,7 @@ void ExecProgram::require_init_answer() {
   std::string line;
   if (child_->take_line(line)) {
     fail(Mistake::not_flushed,
-         name + " answered init only when its input was closed: its output waits in a buffer",
+         name + " answered init only when its input was closed: its output is buffered",
          {shortened(line), "Flush after every message."});
   }
   fail(Mistake::no_init_answer, name + " did not answer init and waits for more input", {wanted});
@@ -299,7 +299,7 @@ void ExecProgram::fail(Mistake mistake, const std::string& title,
                        const std::vector<std::string>& shown) {
   node_.kernel().fail(sim::FailureKind::program,
                       mistake_text(mistake, title, shown, options_.command));
-  throw std::logic_error("a fiber goes on after its run has broken");
+  throw std::logic_error("a fiber continued after its run was aborted");
 }
 
 void ExecProgram::follow_pause(bool is_paused) const {

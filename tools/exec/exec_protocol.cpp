@@ -80,7 +80,7 @@ std::vector<std::string> command_of(const protocols::Settings& settings) {
 protocols::ProtocolSpec exec_protocol() {
   protocols::ProtocolSpec spec;
   spec.name = kExec;
-  spec.about = "programs in any language that speak Maelstrom's protocol: nodes: {exec: [COMMAND]}";
+  spec.about = "external programs that implement the Maelstrom protocol: nodes: {exec: [COMMAND]}";
   for (const ExecWorkload& workload : exec_workloads()) {
     const bool is_known =
         // one workload can have two Maelstrom names
@@ -91,11 +91,10 @@ protocols::ProtocolSpec exec_protocol() {
   spec.roles.emplace();  // no roles
   spec.settings = {
       {"time", "watched|lockstep|simulated|real", "watched",
-       "how it passes: as it likes while no program has a timer, and none may have one in "
-       "lockstep; "
-       "as it likes always; or as in reality"},
+       "watched: simulated until a program has a timer; lockstep: simulated, timers are an error; "
+       "simulated: always simulated; real: wall-clock time"},
       {"topology", std::string(kTopologies), "grid",
-       "the neighbours that broadcast nodes are told"},
+       "the neighbor topology sent to broadcast nodes"},
   };
   spec.prerequisites = {{{"topology"}, protocols::kNeedsWorkload, "broadcast"}};
   spec.boot = [](const protocols::Cluster& cluster, sim::NodeId node) {

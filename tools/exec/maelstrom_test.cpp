@@ -30,7 +30,7 @@ class MaelstromArgs {
   }
   std::int64_t count(const char* flag, const Word& word, std::int64_t default_value) {
     const double value = number(flag, word, static_cast<double>(default_value));
-    if (value < 1 || value != std::floor(value)) refuse(flag, "a whole number above 0", *word);
+    if (value < 1 || value != std::floor(value)) refuse(flag, "a positive integer", *word);
     return static_cast<std::int64_t>(value);
   }
   void refuse(const std::string& flag, const std::string& wanted, const std::string& word) {

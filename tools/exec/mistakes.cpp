@@ -9,17 +9,17 @@ namespace {
 constexpr std::array kMistakes = {
     MistakeSpec{Mistake::ended, "NODE001", "a node's program ended before the run did"},
     MistakeSpec{Mistake::not_json, "NODE002",
-                "a node's program wrote a line that is no message to its standard output"},
+                "a node's program wrote a line that is not a message to standard output"},
     MistakeSpec{Mistake::no_newline, "NODE003", "a node's program did not end its line"},
     MistakeSpec{Mistake::not_flushed, "NODE004",
-                "a node's program keeps its answers in a buffer instead of sending them"},
+                "a node's program buffers its responses instead of flushing them"},
     MistakeSpec{Mistake::no_init_answer, "NODE005", "a node's program did not answer init"},
     MistakeSpec{Mistake::no_destination, "NODE006",
-                "a node's program sent a message to somebody who does not exist"},
+                "a node's program sent a message to an unknown destination"},
     MistakeSpec{Mistake::never_waits, "NODE007",
-                "a node's program was given a message and never asked for the next"},
+                "a node's program received a message and never read the next one"},
     MistakeSpec{Mistake::wrong_answer, "RPC001",
-                "a client was answered something else than it had asked for"},
+                "a client received a response that does not match its request"},
 };
 
 struct Language {

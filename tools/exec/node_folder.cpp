@@ -30,7 +30,7 @@ NodeFolder::NodeFolder() : log_(::memfd_create("log", MFD_CLOEXEC)) {
   ::fcntl(log_.number(), F_SETFL, O_APPEND);
   std::string name = (place_of_folders() / "sim-node-XXXXXX").string();
   if (::mkdtemp(name.data()) == nullptr) {
-    throw std::system_error(errno, std::generic_category(), "a folder for a node");
+    throw std::system_error(errno, std::generic_category(), "cannot create a node's directory");
   }
   path_ = name;
   // A program started by root may run as an unprivileged user.

@@ -45,8 +45,9 @@ CheckedPart run_check(const ReadyScenario& ready, const ExerciseCheck& check) {
     if (const auto& failure = run.result.failure) {
       part.title = without_folder(run.record.broke, ready.file);  // omit fiber details
       const bool is_script = failure->kind == sim::FailureKind::script;
-      part.story = is_script ? "That was at " + sim::seconds_text(failure->time.time_since_epoch())
-                             : lines_behind_first(failure->message);  // the program's output
+      part.story = is_script
+                       ? "The step failed at " + sim::seconds_text(failure->time.time_since_epoch())
+                       : lines_behind_first(failure->message);  // the program's output
     }
     return part;
   }

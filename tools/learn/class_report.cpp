@@ -78,7 +78,7 @@ std::string class_report(const Exercise& exercise, const std::vector<Grade>& gra
     }
   }
   std::ostringstream text;
-  text << exercise.title << ": " << grades.size() << " handed in, " << all << " with all points";
+  text << exercise.title << ": " << grades.size() << " submitted, " << all << " with full marks";
   if (lost > 0) text << ", " << lost << " not graded";
   text << '\n';
   const auto ideas = known_ideas(exercise);

@@ -47,7 +47,7 @@ void add_salt(FolderDraft& draft) {
 
 void add_course(FolderDraft& draft, const std::vector<Exercise>& exercises,
                 std::chrono::sys_days due, const CourseContext& course_context) {
-  std::string table = "| | exercise | points | due | begin with |\n|---|---|---|---|---|\n";
+  std::string table = "| | exercise | points | due | start with |\n|---|---|---|---|---|\n";
   for (const Exercise& exercise : exercises) {
     const std::string number = std::to_string(exercise.number());
     table += "| " + number + " | " + exercise.title + " | " + std::to_string(exercise.points()) +

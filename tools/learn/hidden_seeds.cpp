@@ -13,7 +13,7 @@ std::uint64_t hidden_seed(const std::filesystem::path& salt, const std::string& 
   constexpr std::size_t kDigits = 12;
   const ShellRun run = run_in_shell("{ cat " + shell_word(salt.string()) + "; printf %s " +
                                     shell_word(check) + "; } | b2sum");
-  if (run.output.size() < kDigits) throw std::runtime_error("b2sum of the coreutils is not there");
+  if (run.output.size() < kDigits) throw std::runtime_error("b2sum not found: install coreutils");
   return std::stoull(run.output.substr(0, kDigits), nullptr, 16);
 }
 

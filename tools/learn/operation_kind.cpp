@@ -60,9 +60,9 @@ std::string begin_operation(FolderDraft& draft, const Exercise& exercise, const 
   draft.write("histories.txt", text);
   draft.write(kAnswersFile,
               empty_answers(exercise,
-                            "# Of each history: an order that explains all of it, as in\n"
+                            "# For each history, give a valid order of its operations, as in\n"
                             "#   monday: {order: [2, 1, 3]}\n"
-                            "# or the operation that is impossible beside the others:\n"
+                            "# or the operation that is impossible given the others:\n"
                             "#   monday: {impossible: 3}\n"));
   return kAnswersFile;
 }
@@ -74,8 +74,8 @@ std::optional<OperationId> read_number(const Value& value, const checkers::Histo
   if (parse_unsigned(value.text, number) && number >= 1 && number <= history.operations().size()) {
     return static_cast<OperationId>(number - 1);
   }
-  problem = "the operations have numbers from 1 to " + std::to_string(history.operations().size()) +
-            ", and \"" + value.text + "\" is none";
+  problem = "the operations are numbered 1 to " + std::to_string(history.operations().size()) +
+            ", and \"" + value.text + "\" is not one of them";
   return std::nullopt;
 }
 
@@ -96,7 +96,7 @@ std::string problem_with_order(const AskedHistory& asked, const Value& order) {
       asked.history, {"linearizable", model, asked.options.semantics, checkers::Verdict::kValid},
       certificate);
   if (verification.outcome == checkers::Verification::Outcome::kVerified) return "";
-  return "that order explains nothing: " + verification.why;
+  return "that order is not valid: " + verification.why;
 }
 
 // Checks that the history is not linearizable, but becomes so without the marked operation. Returns
@@ -108,7 +108,7 @@ std::string problem_with_mark(const AskedHistory& asked, const Value& mark) {
   const auto is_valid = [&](const checkers::History& history) {
     return check_linearizable(history, asked.options).verdict == checkers::Verdict::kValid;
   };
-  if (is_valid(asked.history)) return "there is an order that explains all of it";
+  if (is_valid(asked.history)) return "the history has a valid order";
   std::vector<OperationId> others(asked.history.operations().size());
   std::iota(others.begin(), others.end(), OperationId{0});
   std::erase(others, *marked);

@@ -51,14 +51,15 @@ class Ordeal {
     CheckedPart part;
     part.check = &check;
     if (!theirs_.scenario) {
-      part.title = theirs_.is_unreadable ? "there is no ordeal.yaml" : "it is no scenario yet";
+      part.title =
+          theirs_.is_unreadable ? "there is no ordeal.yaml" : "ordeal.yaml is not a valid scenario";
       for (const Diagnostic& each : theirs_.diagnostics) part.story += render(each, false);
       return part;
     }
     if (check.variant.empty()) return right_one(check);
     if (!is_fair_) is_fair_ = right_one(exercise_.checks.front()).is_passed;
     if (*is_fair_) return broken_one(check);
-    part.title = "this counts when the right protocol passes";
+    part.title = "this check counts only if the correct protocol passes";
     return part;
   }
 
@@ -118,7 +119,7 @@ class Ordeal {
       part.is_passed = run.record.verdict == RunVerdict::violation;
     }
     if (part.is_passed) return part;
-    part.title = "nothing goes wrong in " + std::to_string(part.runs) +
+    part.title = "no violation in " + std::to_string(part.runs) +
                  (part.runs == 1 ? " run" : " runs") + " although that rule is missing";
     part.next = {{"again", again("--set nodes.variant=" + check.variant)}};
     return part;

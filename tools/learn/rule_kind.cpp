@@ -37,7 +37,7 @@ std::string begin_rule(FolderDraft& draft, const Exercise& exercise,
   }
   draft.write(kAnswersFile, empty_answers(exercise, "# The rule that was missing in each run. " +
                                                         as_typed("list protocols " + protocol) +
-                                                        " has their names.\n"));
+                                                        " lists the names.\n"));
   return kAnswersFile;
 }
 
@@ -54,7 +54,7 @@ CheckedPart check_rule(const Answers& answers, const Exercise& exercise,
   for (const protocols::VariantSpec& row : asked.spec->variants) names.push_back(row.name);
   if (std::ranges::find(names, answer->text) == names.end()) {
     part.title = "no rule of " + asked.scenario.protocol + " is called \"" + answer->text + '"';
-    part.story = "there are: " + listed(names);
+    part.story = "valid names: " + listed(names);
     return part;
   }
   const FinishedRun wanted = first_run(asked);
@@ -63,10 +63,10 @@ CheckedPart check_rule(const Answers& answers, const Exercise& exercise,
   part.runs = 1;
   part.is_passed = found.record.digest == wanted.record.digest;
   if (part.is_passed) return part;
-  part.title = "it was another one";
+  part.title = "a different rule was missing";
   part.story = found.record.verdict == RunVerdict::violation
-                   ? "Where that rule is missing, something else goes wrong: " + found.record.title
-                   : "Where only that rule is missing, nothing goes wrong in this run.";
+                   ? "Without that rule, a different violation occurs: " + found.record.title
+                   : "If only that rule is missing, this run has no violation.";
   return part;
 }
 

@@ -83,8 +83,9 @@ Line limits() {
 // listed here. The result is one shell script because a scenario replaces any word of its command
 // that names a file in the current folder, which may be the submission.
 Line with_clean_environment(const Line& command) {
-  std::string script =
-      R"(exec env -i PATH="$PATH" LANG=C.UTF-8 PYTHONHASHSEED=0 SIM_SEED="$SIM_SEED")";
+  std::string script =  // the sandbox may hide the folders on the caller's PATH
+      R"(exec env -i PATH="$PATH:/usr/bin:/bin" LANG=C.UTF-8 PYTHONHASHSEED=0 )"
+      R"(SIM_SEED="$SIM_SEED")";
   for (const std::string& word : command) script += ' ' + shell_word(word);
   return {"/bin/sh", "-c", script};
 }

@@ -20,8 +20,8 @@ class Sandbox {
   /// Empty if the sandbox works.
   const std::string& warning() const { return warning_; }
 
-  /// The command, as it is run in the sandbox. `folder` is what was handed in: it can be read, as
-  /// the folder seen_folder(). The command begins in the folder that it is started in, which is
+  /// Returns `command` wrapped to run in the sandbox. The submission in `folder` is readable at
+  /// seen_folder(). The command runs in the directory that it is started from, which is mounted as
   /// its /tmp. With or without bubblewrap, it inherits no environment variable except PATH.
   std::vector<std::string> wrap_command(const std::vector<std::string>& command,
                                         const std::filesystem::path& folder) const;

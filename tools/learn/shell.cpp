@@ -13,7 +13,7 @@ ShellRun run_in_shell(const std::string& command) {
   log_info("running ", command);
   close_descriptors_on_exec();
   std::FILE* output = ::popen(command.c_str(), "r");
-  if (output == nullptr) return {"no program can be started", false};
+  if (output == nullptr) return {"cannot start a process", false};
   ShellRun run;
   std::array<char, 4096> some{};
   while (const std::size_t count = std::fread(some.data(), 1, some.size(), output)) {

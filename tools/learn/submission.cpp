@@ -20,6 +20,15 @@ std::string first_line_of(const std::string& command) {
   return run.is_good ? run.output.substr(0, run.output.find('\n')) : "";
 }
 
+// Follows a link to an interpreter, except in a Python virtual environment. The sandbox exposes the
+// folder above the interpreter's `bin`, which for a link in ~/bin would be the home directory.
+std::string installed_interpreter(const fs::path& path) {
+  std::error_code error;
+  if (fs::exists(path.parent_path().parent_path() / "pyvenv.cfg", error)) return path;
+  const fs::path target = fs::canonical(path, error);
+  return error ? path : target;
+}
+
 }  // namespace
 
 std::span<const CourseLanguage> course_languages() {
@@ -47,7 +56,8 @@ std::string Submission::exec() const {
     words.push_back(is_file ? (here / fs::path(word).filename()).string() : word);
   }
   if (!language->interpreter.empty()) {
-    static const std::string path = first_line_of(std::string(language->interpreter));
+    static const std::string path =
+        installed_interpreter(first_line_of(std::string(language->interpreter)));
     if (!path.empty()) words.front() = path;
   }
   if (sandbox != nullptr) words = sandbox->wrap_command(words, folder);
@@ -79,7 +89,7 @@ std::optional<std::string> reason_to_refuse(const fs::path& folder) {
     const std::string name = entry.lexically_relative(root).string();
     const fs::path target = fs::canonical(entry, error);
     if (error || std::ranges::mismatch(root, target).in1 != root.end()) {
-      return name + " is a symbolic link that leaves the submission; hand in the file itself";
+      return name + " is a symbolic link that leaves the submission; submit the file itself";
     }
     if (!fs::is_regular_file(target, error) && !fs::is_directory(target, error)) {
       return name + " is neither a regular file nor a folder; remove it";

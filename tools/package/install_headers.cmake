@@ -1,5 +1,5 @@
-# Run by `cmake --install`. In an installed tree our headers are "ordeal/sim/world.hpp", so that a
-# folder sim/ or tools/ of the user's own does not clash with them. SOURCE, FOLDER: from and to.
+# Run by `cmake --install`. Installed headers are included as "ordeal/sim/...", so that they do not clash
+# with a sim/ or tools/ folder in the user's project. SOURCE is the source and FOLDER the destination.
 file(GLOB_RECURSE headers RELATIVE ${SOURCE} ${SOURCE}/sim/*.hpp ${SOURCE}/protocols/*.hpp
   ${SOURCE}/checkers/*.hpp ${SOURCE}/tools/*.hpp)
 foreach(header IN LISTS headers)

@@ -1,5 +1,5 @@
-# What is installed, in two components. `program`: sim, with its scenarios, its guide, its man page and
-# its completion. `library`: for find_package(ordeal). `./dev package` makes a .deb of both.
+# Installs two components. `program` is sim with its scenarios, guide, man page and shell completion.
+# `library` supports find_package(ordeal). `./dev package` builds a .deb that contains both.
 
 set(share ${CMAKE_INSTALL_DATADIR}/ordeal)  # /usr/share/doc is left out of many containers
 install(DIRECTORY scenarios DESTINATION ${share} COMPONENT program)
@@ -13,7 +13,7 @@ install(FILES tools/package/completion.bash RENAME sim COMPONENT program
 install(FILES ${PROJECT_BINARY_DIR}/sim.1 DESTINATION ${CMAKE_INSTALL_MANDIR}/man1
   COMPONENT program OPTIONAL)  # `./dev package` writes it
 
-# The built program finds them as the installed one does: in share/ordeal beside its bin/.
+# Both the built and the installed program look for their data files in share/ordeal, next to bin/.
 file(MAKE_DIRECTORY ${PROJECT_BINARY_DIR}/share/ordeal)
 foreach(folder scenarios protocols docs/guide docs/example docs/exercises)
   cmake_path(GET folder FILENAME name)
@@ -25,7 +25,7 @@ include(CMakePackageConfigHelpers)
 set(package_dir ${CMAKE_INSTALL_LIBDIR}/cmake/ordeal)
 install(EXPORT ordeal NAMESPACE ordeal:: FILE ordeal-targets.cmake DESTINATION ${package_dir}
   COMPONENT library)
-# In a folder where find_package() does not look: what is built is not yet installed.
+# Written to a folder that find_package() does not search, because the build tree is not an installation.
 set(package_files ${PROJECT_BINARY_DIR}/package)
 configure_package_config_file(tools/package/ordeal-config.cmake.in
   ${package_files}/ordeal-config.cmake
@@ -41,10 +41,10 @@ install(FILES tools/embed/ordeal.h DESTINATION ${CMAKE_INSTALL_INCLUDEDIR} COMPO
 set(CPACK_GENERATOR DEB)
 set(CPACK_PACKAGE_NAME ordeal)
 set(CPACK_PACKAGE_CONTACT "Ordeal")
-set(CPACK_PACKAGE_DESCRIPTION_SUMMARY "Puts distributed protocols through ordeals that can be repeated")
+set(CPACK_PACKAGE_DESCRIPTION_SUMMARY "Deterministic simulator and consistency checker for distributed systems")
 set(CPACK_PACKAGE_DESCRIPTION "A deterministic distributed-systems simulator and fault-injection harness, and a
 checker of recorded histories: the command sim, with scenarios and a guide, and the library for
-protocols of one's own.")
+writing your own protocols.")
 set(CPACK_PACKAGING_INSTALL_PREFIX /usr)
 set(CPACK_STRIP_FILES ON)
 set(CPACK_COMPONENTS_ALL program library)

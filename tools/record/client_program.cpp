@@ -80,7 +80,7 @@ ClientProgram::ClientProgram(const std::vector<std::string>& command, int stderr
   const Pipe requests;
   const Pipe answers;
   if (answers.read < 0) {
-    error = "no more files can be opened: fewer clients, or a higher ulimit -n";
+    error = "too many open files: use fewer clients or raise ulimit -n";
   } else {
     pid_ = start_process(command, requests.read, answers.write, stderr_fd, error);
   }

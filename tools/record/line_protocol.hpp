@@ -1,11 +1,11 @@
 #pragma once
-// What is said to a client, and what it says: one line each way.
+// The line protocol of client programs: one request line, one response line.
 //
-//   read x           ok 17          a value, or `nil` where nothing is
+//   read x           ok 17          a value, or `nil` if the key is absent
 //   write x 17       ok
 //   cas x 17 23      ok             or `fail` if the value was not 17
 //   read s           ok [17 23]     of a set: all its elements
-//   txn r x w y 17   ok 23          what the reads saw, in their order: values, `nil` or [lists]
+//   txn r x w y 17   ok 23          the results of the reads, in order: values, `nil` or [lists]
 //   enqueue q 17     ok
 //   dequeue q        ok 17          or `nil` from an empty queue
 //   acquire l        ok 5           with the lock's fencing token, if it has one
@@ -16,8 +16,8 @@
 //   transfer a b 5   ok             or `fail` if account a has less than 5
 //   read a b c       ok 95 105 100  the balances of these accounts
 //
-// `fail` says that it did not happen and never will; whatever else comes, and silence, says that
-// nobody knows. After ` @` may stand which node served: `ok 17 @n2`.
+// `fail` means that the operation never takes effect. After any other response, or none, it is
+// indeterminate. An optional ` @` suffix names the serving node: `ok 17 @n2`.
 
 #include <string>
 #include <string_view>

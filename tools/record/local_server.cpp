@@ -41,7 +41,7 @@ std::string within(std::chrono::seconds timeout) {
 LocalServer::LocalServer(int port, std::string& error) : port_(port), sockets_(sockets_at(port)) {
   const std::string place = "port " + std::to_string(port) + " of this machine";
   if (sockets_.empty()) {
-    error = "nobody listens at " + place;
+    error = "no process is listening on " + place;
     return;
   }
   const pid_t owner = owner_of(sockets_);

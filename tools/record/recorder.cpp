@@ -125,7 +125,7 @@ class Recorder {
     clients_.know_start();
     recording_.error = clients_.error();
     if (goes_on() && clients_.ok_count() == 0) {
-      recording_.error = "no operation was ok: is the system up, and does the client work?";
+      recording_.error = "no operation succeeded: is the system up, and does the client work?";
     }
     return recording_.error.empty();
   }

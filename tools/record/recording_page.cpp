@@ -19,10 +19,10 @@ using checkers::OperationId;
 std::string worth_text(const RecordingQuality& worth, const UnavailablePeriod& silence) {
   std::string text = "recorded " + counted(worth.operations, "operation") + " in " +
                      simulated_text(worth.length_ns) + ": " +
-                     rate_text(worth.operations, worth.length_ns) + " a second, " +
-                     grouped(worth.at_once) + " at once";
-  if (worth.unanswered > 0) text += ", " + grouped(worth.unanswered) + " without an answer";
-  return text + "; silent for at most " + wall_text(silence.length_ns) + ", from " +
+                     rate_text(worth.operations, worth.length_ns) + " per second, " +
+                     grouped(worth.at_once) + " concurrent";
+  if (worth.unanswered > 0) text += ", " + grouped(worth.unanswered) + " without a response";
+  return text + "; unavailable for at most " + wall_text(silence.length_ns) + ", from " +
          simulated_text(silence.since_ns);
 }
 
@@ -55,7 +55,7 @@ std::string recording_text(const checkers::HistoryFile& file, const UnavailableP
   if (!lost_writes.lost.empty()) {
     text += hanging("  lost    ",
                     grouped(lost_writes.lost.size()) + " of " +
-                        grouped(lost_writes.acknowledged.size()) + " that were acknowledged, " +
+                        grouped(lost_writes.acknowledged.size()) + " acknowledged writes, " +
                         when_text(file, lost_writes.lost, &checkers::Operation::completed_ns));
   }
   if (!lost_writes.stale.empty()) {
@@ -93,8 +93,8 @@ std::string sweep_table(const std::vector<HeldFault>& rows,
                         const std::vector<std::string>& timeout_count) {
   std::vector<std::vector<std::string>> table = {{"held"}};
   for (const std::string& client_timeout : timeout_count)
-    table[0].push_back("patient for " + client_timeout);
-  for (const char* title : {"operations", "silence", "verdict"}) table[0].emplace_back(title);
+    table[0].push_back("timeout " + client_timeout);
+  for (const char* title : {"operations", "unavailable", "verdict"}) table[0].emplace_back(title);
   for (const HeldFault& row : rows) {
     std::vector<std::string>& cells = table.emplace_back(std::vector<std::string>{row.hold});
     cells.insert(cells.end(), row.lost_write_notes.begin(), row.lost_write_notes.end());

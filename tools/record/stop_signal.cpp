@@ -1,23 +1,34 @@
 #include "tools/record/stop_signal.hpp"
 
+#include <atomic>
+#include <chrono>
 #include <utility>
 
 namespace ordeal::tools {
 namespace {
 
 volatile std::sig_atomic_t first_signal = 0;
-volatile std::sig_atomic_t signals = 0;
+volatile std::sig_atomic_t is_repeated = 0;
+std::atomic<std::chrono::steady_clock::time_point> first_signal_time;
+
+// timeout(1) signals both the process and its group, which is one request and not two.
+constexpr auto kSameRequest = std::chrono::milliseconds(300);
 
 void note_signal(int signal) {
-  if (first_signal == 0) first_signal = signal;
-  signals = signals + 1;
+  const auto now = std::chrono::steady_clock::now();
+  if (first_signal == 0) {
+    first_signal_time = now;
+    first_signal = signal;
+  } else if (now - first_signal_time.load() > kSameRequest) {
+    is_repeated = 1;
+  }
 }
 
 }  // namespace
 
 StopSignal::StopSignal() {
   first_signal = 0;
-  signals = 0;
+  is_repeated = 0;
   for (const int signal : {SIGINT, SIGTERM, SIGHUP, SIGPIPE}) {
     struct sigaction action = {};
     action.sa_handler = signal == SIGPIPE ? SIG_IGN : &note_signal;
@@ -31,6 +42,6 @@ StopSignal::~StopSignal() {
 }
 
 int StopSignal::first() { return first_signal; }
-bool StopSignal::is_urgent() { return signals > 1; }
+bool StopSignal::is_urgent() { return is_repeated != 0; }
 
 }  // namespace ordeal::tools

@@ -31,7 +31,7 @@ std::string why_text(const RunRecord& record) {
 std::string small_text(const MinimalCounterexample& small) {
   std::vector<std::string> faults;
   for (const RunRecord::FaultLine& fault : small.record.faults) faults.push_back(fault.text);
-  return "It takes no more than " + size_text(small.scenario) +
+  return "Minimal counterexample with " + size_text(small.scenario) +
          (faults.empty() ? "" : ": " + with_semicolons(faults)) + '.';
 }
 
@@ -43,8 +43,8 @@ std::string needed_text(const RunRecord& record) {
     if (fault.needed.value_or(false)) needed.push_back(fault.text);
   }
   if (tried == 0) return "";
-  if (needed.empty()) return "Without any single one of its faults it still ends so.";
-  return "Without this it does not happen: " + with_semicolons(needed) + '.';
+  if (needed.empty()) return "The violation persists if any single fault is removed.";
+  return "Faults required for the violation: " + with_semicolons(needed) + '.';
 }
 
 }  // namespace

@@ -14,7 +14,7 @@ std::string flush_right(const std::string& text, std::size_t columns) {
 }
 
 std::string events_of(const std::string& who, const std::vector<std::string>& events) {
-  if (events.empty()) return std::string(kMargin) + who + "(it was over)\n";
+  if (events.empty()) return std::string(kMargin) + who + "(end of run)\n";
   std::string text;
   for (const std::string& event : events) {
     text += clipped(std::string(kMargin) + who + event, terminal().columns) + '\n';
@@ -25,8 +25,8 @@ std::string events_of(const std::string& who, const std::vector<std::string>& ev
 }  // namespace
 
 std::string differences_text(const Style& style, const std::vector<ScenarioDifference>& all) {
-  if (all.empty()) return "\n  The scenarios say the same.\n";
-  std::string text = "\n  What differs in the scenarios:\n";
+  if (all.empty()) return "\n  The scenarios are identical.\n";
+  std::string text = "\n  Scenario differences:\n";
   const auto side = [](const std::string& value) { return value.empty() ? "nothing" : value; };
   for (const auto& [path, a, b] : all) {
     text += hanging(std::string(kMargin) + path + ": ",
@@ -59,14 +59,13 @@ std::string numbers_text(const std::string& title, const std::vector<ComparedNum
 
 std::string describe_divergence(const std::optional<Divergence>& found_divergence,
                                 std::uint64_t events) {
-  if (!found_divergence)
-    return "\n  The runs are the same, event by event: " + grouped(events) + ".\n";
-  std::string text = "\n  The runs part at event " + grouped(found_divergence->event) + ":\n";
+  if (!found_divergence) return "\n  The runs are identical: " + counted(events, "event") + ".\n";
+  std::string text = "\n  The runs diverge at event " + grouped(found_divergence->event) + ":\n";
   if (!found_divergence->before.empty()) text += events_of("both  ", found_divergence->before);
   text += events_of("A     ", found_divergence->after[0]) +
           events_of("B     ", found_divergence->after[1]);
   if (found_divergence->nodes.empty()) return text;
-  text += "\n  How the nodes stood until then, in both:\n";
+  text += "\n  Node states before the divergence:\n";
   return text + events_of("", found_divergence->nodes);
 }
 

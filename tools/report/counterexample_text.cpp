@@ -20,9 +20,9 @@ std::string without_braces(const std::string& text) { return text.substr(1, text
 }  // namespace
 
 std::string small_run_text(const Scenario& small, bool is_minimal) {
-  const std::string need = is_minimal ? "; without any one of them it does not break"
-                                      : "; some may not be needed: not all was tried";
-  return hanging("  ", "The same breaks with " + size_text(small) + need + ":") +
+  const std::string need =
+      is_minimal ? "; each is required" : "; shrinking is incomplete, so some may be unnecessary";
+  return hanging("  ", "Minimal counterexample with " + size_text(small) + need + ":") +
          elements_text(small);
 }
 
@@ -36,7 +36,7 @@ std::string size_text(const Scenario& small) {
   add(operations, "operation");
   add(small.steps.size() - operations, "other step");
   add(small.overrides.size(), "decision");
-  return (parts.empty() ? "nothing but time" : enumerated(parts)) + " on " +
+  return (parts.empty() ? "no faults or operations" : enumerated(parts)) + " on " +
          counted(small.nodes.size(), "node");
 }
 

@@ -13,7 +13,7 @@ std::string exhaustion_text(const checkers::BudgetReport& budget) {
   std::string text = exhausted_budget(budget) + " ran out";
   if (!budget.key.empty()) text += " on key \"" + budget.key + '"';
   return text + " (" + counted(budget.operations, "operation") + ", " + grouped(budget.in_doubt) +
-         " in doubt): raise --" + budget.setting + budget.advice;
+         " indeterminate): raise --" + budget.setting + budget.advice;
 }
 
 }  // namespace ordeal::tools

@@ -68,18 +68,16 @@ std::string bound_text(const Style& style, const FailureProbability& bound,
   const std::string run = "seed " + std::to_string(result.seed);
   const std::string tries = std::to_string(bound.open.continued);
   if (bound.open.from == bound.bound.from) {
-    return hanging("  ", "Whatever the luck, " + run +
-                             " fails: look at what the scenario says, not at times.");
+    return hanging("  ", "With any randomness, " + run +
+                             " fails: the cause is in the scenario, not in the timing.");
   }
-  std::string out =
-      hanging("  ", "Since when was " + run + " bound to fail? Continued " + tries +
-                        " times with fresh luck from each of these instants, it fails "
-                        "in so many:");
+  std::string out = hanging("  ", "Failure rate when " + run + " is resumed from each point with " +
+                                      tries + " new seeds:");
   for (const FailureRate& share : told(bound)) out += bar_line(style, share);
   const auto instant = [](sim::Time time) { return sim::seconds_text(time.time_since_epoch()); };
   const std::string happened = between(result, bound.open.from, bound.bound.from);
   return out +
-         hanging("  ", "It was settled between " + instant(bound.open.from) + " and " +
+         hanging("  ", "The outcome was determined between " + instant(bound.open.from) + " and " +
                            instant(bound.bound.from) + (happened.empty() ? "." : ", when")) +
          happened;
 }

@@ -105,7 +105,8 @@ std::string github_summary(const TestCases& cases) {
   }
   if (failed == 0) return {};
   return "### " + grouped(failed) + " of " + counted(cases.size(), "scenario") +
-         " failed\n\n| scenario | what broke | seeds | again |\n|---|---|---|---|\n" + rows + pages;
+         " failed\n\n| scenario | failure | seeds | reproduce |\n|---|---|---|---|\n" + rows +
+         pages;
 }
 
 }  // namespace ordeal::tools

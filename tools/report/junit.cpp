@@ -17,7 +17,7 @@ std::string decimal_seconds(std::int64_t nanoseconds) {
 // the attributes first.
 std::string verdict_element(const TestCase& test) {
   if (test.status == Status::passed) return {};
-  if (test.status == Status::skipped) return "<skipped>ended before its turn</skipped>";
+  if (test.status == Status::skipped) return "<skipped>stopped before this scenario ran</skipped>";
   const std::string element = test.status == Status::failed ? "failure" : "error";
   const Tally::Kind& first = test.failures.front().kind;
   return '<' + element + attribute("message", first.title) + attribute("type", first.label()) +

@@ -32,13 +32,13 @@ std::string nothing_lost(std::string_view from, std::string_view to) {
   }
   const std::string size = "up to " + reads_and_writes(enumerated(from, to));
   if (is_level(from) && !is_level(to)) {
-    return " what belongs together in a transaction, and nothing else: of single operations, " +
-           old_model + " allows whatever " + new_model + " allows of " + size + ".";
+    return " only the grouping of operations into transactions: for single operations, " +
+           old_model + " allows every history of " + size + " that " + new_model + " allows.";
   }
-  return " nothing that was found: " + old_model + " allows whatever " + new_model + " allows of " +
-         size +
-         ". The two are defined apart by what no history here has, such as predicates and "
-         "cursors.";
+  return " nothing in the histories searched: " + old_model + " allows every history of " + size +
+         " that " + new_model +
+         " allows. The definitions differ in features that these histories lack, such as "
+         "predicates and cursors.";
 }
 
 std::string way_text(const Style& style, std::string_view from, std::string_view to) {
@@ -57,9 +57,9 @@ std::string way_text(const Style& style, std::string_view from, std::string_view
   }
   text += hanging("  ", "No history of fewer than " +
                             reads_and_writes(checkers::size_of(history->lanes)) +
-                            " does that: all of them were tried.");
+                            " separates them (exhaustive search).");
   return text +
-         command_lines("  Try it, and change it: ",
+         command_lines("  Check it yourself: ",
                        "echo '" + lanes + "' | " + as_typed("check - --checker ") + old_model);
 }
 
@@ -68,9 +68,9 @@ std::string common_ground(std::string_view one, std::string_view other) {
   if (is_level(one) == is_level(other)) return "";
   const std::string level(is_level(one) ? one : other);
   const std::string alone(is_level(one) ? other : one);
-  return hanging("", level + " is about transactions, " + alone +
-                         " about single operations. "
-                         "They are compared where each transaction is one operation.") +
+  return hanging("", level + " applies to transactions, " + alone +
+                         " to single operations. They are compared on histories with one operation "
+                         "per transaction.") +
          '\n';
 }
 
@@ -88,7 +88,7 @@ Json way_json(std::string_view from, std::string_view to) {
 }  // namespace
 
 std::string difference_text(const Style& style, std::string_view from, std::string_view to) {
-  if (from == to) return std::string(from) + " is one model: nothing is lost.\n";
+  if (from == to) return std::string(from) + " is the same model: nothing is lost.\n";
   return common_ground(from, to) + way_text(style, from, to) + '\n' + way_text(style, to, from);
 }
 

@@ -31,7 +31,7 @@ VerdictSign sign_of(const Style& style, const Scenario& scenario, const RunRecor
     case RunVerdict::pass:
       if (record.expected) return {style.tick(), "", Tint::good};
       return {style.cross(),
-              scenario.expect.inconclusive ? "PASSED, but nothing to judge was expected"
+              scenario.expect.inconclusive ? "PASSED, but an inconclusive run was expected"
                                            : "PASSED, but a violation was expected",
               Tint::bad};
     case RunVerdict::violation:
@@ -104,14 +104,13 @@ std::string commands_text(const Style& style, const std::vector<NextCommand>& co
 std::string part(const std::string& text) { return text.empty() ? text : '\n' + text; }
 
 std::string property_text(const RunReportInput& page, const protocols::Property& property) {
-  const std::string out =
-      hanging("  ", "False for the first time at " +
-                        sim::seconds_text(property.first_break_at.time_since_epoch()) +
-                        (property.first_break_event == 0
-                             ? ""
-                             : ", event " + grouped(property.first_break_event)) +
-                        "; put to the test " + counted(property.looks, "time") + ", false " +
-                        counted(property.broken, "time") + '.');
+  const std::string out = hanging(
+      "  ",
+      "First violated at " + sim::seconds_text(property.first_break_at.time_since_epoch()) +
+          (property.first_break_event == 0 ? ""
+                                           : ", event " + grouped(property.first_break_event)) +
+          "; checked " + counted(property.looks, "time") + ", false " +
+          counted(property.broken, "time") + '.');
   return out + part(causes_text(page.result));
 }
 

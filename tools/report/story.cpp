@@ -166,7 +166,7 @@ std::string faults_text(const Style& style, const RunResult& result, const Windo
     faults.erase(others, others + excess);
   }
   const std::size_t shown = std::min(faults.size(), lines_max);
-  std::string out = "  Faults around it:\n";
+  std::string out = "  Faults near the violation:\n";
   for (std::size_t i = 0; i < shown; ++i) {
     out += fault_line(style, *faults[i], blame_of(blames, faults[i]->id));
   }
@@ -177,7 +177,7 @@ std::string faults_text(const Style& style, const RunResult& result, const Windo
   if (later != 0) rest += (rest.empty() ? "and " : ", ") + grouped(later) + " after it";
   if (!rest.empty()) out += hanging(kTimeIndent, rest);
   if (!blames.empty() && !is_blamed) {
-    out += hanging(kTimeIndent, "without any single one of them it still ends so");
+    out += hanging(kTimeIndent, "the violation persists if any single fault is removed");
   }
   return out;
 }
@@ -198,7 +198,7 @@ std::string roles_text(const RunResult& result, const CheckResult& check, const 
     const checkers::Operation& culprit = result.history.operation(*check.report->culprit);
     const std::string server(result.history.text(culprit.served_by));
     if (!server.empty() && !culprit.is_pending()) {
-      out += time_cell(at(culprit.completed_ns)) + server + ", gave the impossible answer\n";
+      out += time_cell(at(culprit.completed_ns)) + server + ", returned the impossible result\n";
     }
   }
   return out.empty() ? out : "  What the nodes were doing:\n" + out;
@@ -222,7 +222,7 @@ std::string happenings_text(const Style& style, const RunResult& result, const W
   std::ranges::stable_sort(lines, {}, &std::pair<sim::Time, std::string>::first);
   const std::size_t cut = lines.size() - std::min(lines.size(), lines_max);
   std::string out = lines.empty() ? "" : "  What happened:\n";
-  if (cut != 0) out += hanging(kTimeIndent, grouped(cut) + " more before");
+  if (cut != 0) out += hanging(kTimeIndent, grouped(cut) + " earlier events omitted");
   for (std::size_t i = cut; i < lines.size(); ++i) {
     out += hanging(time_cell(lines[i].first), lines[i].second);
   }

@@ -25,10 +25,10 @@ Window window_of(const RunResult& result, const CheckResult& check);
 /// runs with more faults than this.
 inline constexpr std::size_t kBlamedFaultsMax = 8;
 
-/// Returns the section "Faults around it:", which lists the faults that began before the window
-/// closed, necessary faults first. At most `lines_max` faults are listed and the rest are counted.
-/// If `blames` is empty, necessity is not shown. Returns an empty string if there are no such
-/// faults.
+/// Returns the section "Faults near the violation:", which lists the faults that began before the
+/// window closed, necessary faults first. At most `lines_max` faults are listed and the rest are
+/// counted. If `blames` is empty, necessity is not shown. Returns an empty string if there are no
+/// such faults.
 std::string faults_text(const Style& style, const RunResult& result, const Window& window,
                         const std::vector<FaultAttribution>& blames, std::size_t lines_max);
 

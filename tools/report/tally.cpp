@@ -193,7 +193,8 @@ std::string Tally::kinds_table(const Style& style) const {
            std::string(8 - std::min<std::size_t>(8, seeds.size()), ' ') + seeds +
            std::string(14 - std::min<std::size_t>(14, first.size()), ' ') + first + "  ";
   };
-  std::string out = style.painted(Tint::dim, lead("kind", "seeds", "first seed") + "what") + '\n';
+  std::string out =
+      style.painted(Tint::dim, lead("kind", "seeds", "first seed") + "description") + '\n';
   for (const Kind& kind : kinds_) {
     out += hanging(lead(kind.label(), grouped(kind.seeds), std::to_string(kind.first_seed)),
                    kind.title);
@@ -242,7 +243,7 @@ std::string Tally::text(const Style& style, std::int64_t wall_ns, bool interrupt
   out += facts_line(facts, 2);
   if (is_search_) out += hanging("  ", search_text());
   if (interrupted && run_ < planned()) {
-    out += "  interrupted; the rest is --seeds " + std::to_string(first_ + run_) + ".." +
+    out += "  interrupted; resume with --seeds " + std::to_string(first_ + run_) + ".." +
            std::to_string(last_) + '\n';
   }
   out += warnings_summary(style);
@@ -262,7 +263,7 @@ std::uint64_t Tally::clean_seeds_needed() const {
 
 std::string Tally::worth_text(const std::vector<std::string>& failpoints) const {
   if (const std::uint64_t needed = clean_seeds_needed(); needed > 1) {
-    return "  once mended, " + counted(needed, "clean seed") + " in a row say so (95%)\n";
+    return "  to confirm a fix, run " + counted(needed, "clean seed") + " in a row (95%)\n";
   }
   if (!is_clean() || vacuous() != 0) return "";
   const std::string reached = listed("never reached", evidence_.never_reached(failpoints));

@@ -57,9 +57,8 @@ class TracePage {
     if (!requested_.is_causal) return "";
     std::string names;
     for (const std::string& name : result_.node_names) names += (names.empty() ? "" : ",") + name;
-    return hanging("  ", "L: the Lamport time; [" + names +
-                             "]: the vector clock, in events of "
-                             "each that this one could know of; both count the events shown here");
+    return hanging("  ", "L: Lamport time; [" + names +
+                             "]: vector clock; both count only the events shown here");
   }
 
   std::string events_text() const {
@@ -106,8 +105,8 @@ class TracePage {
     return causality_.is_counted(index)
                ? ""
                : hanging("  ", "event " + std::to_string(index) +
-                                   " is no event of a process, or of a kind that is not shown: "
-                                   "nothing happens before or behind it");
+                                   " belongs to no process, or its kind is hidden: it has no "
+                                   "happens-before relation");
   }
 
   std::string between_text(std::uint64_t first, std::uint64_t second) const {
@@ -130,7 +129,7 @@ class TracePage {
                                       knows + '.');
     }
     text += hanging("  ", number(first) + " happened before " + number(second) + ": " + knows +
-                              ". One way from the first to the second:");
+                              ". One causal path between them:");
     return text + way_text(first, second);
   }
 

@@ -43,11 +43,11 @@ std::string WhoWaits::fate(sim::NodeId asker, sim::NodeId asked) const {
   };
   if (back.arrived > 0) {
     const bool is_client = asker.value >= nodes_;
-    return is_client ? "the last answer was " + back.heard.text({&result_.node_names}) : "";
+    return is_client ? "the last response was " + back.heard.text({&result_.node_names}) : "";
   }
   if (there.arrived == 0) return there.type + " does not arrive" + why(there);
-  if (back.sent == 0) return there.type + " arrives, and nothing comes back";
-  return there.type + " arrives, and what comes back is lost" + why(back);
+  if (back.sent == 0) return there.type + " arrives, but no reply is sent";
+  return there.type + " arrives, but the reply is lost" + why(back);
 }
 
 // Returns text such as ", leader of term 2,", or an empty string if the node has no role.
@@ -62,7 +62,7 @@ std::string WhoWaits::role_of(sim::NodeId node) const {
 }
 
 protocols::Finding WhoWaits::finding() const {
-  protocols::Finding finding{"Who waits for whom, from " +
+  protocols::Finding finding{"Wait-for graph, from " +
                                  sim::seconds_text(outage_.began.time_since_epoch()) + " to " +
                                  sim::seconds_text(outage_.ended.time_since_epoch()),
                              {}};

@@ -22,7 +22,7 @@ class WhoWaits {
   /// Processes the next trace event. Events outside the outage are ignored.
   void add(const sim::TraceEvent& event);
   /// Returns a diagnostic with lines such as "n1, leader of term 2, waits for n2 and n3:
-  /// AppendEntries arrives, and what comes back is lost (cut)". Clients are listed first. The
+  /// AppendEntries arrives, but the reply is lost (cut)". Clients are listed first. The
   /// diagnostic has no lines if no machine is waiting.
   protocols::Finding finding() const;
 

@@ -115,11 +115,11 @@ std::string table_text(const Style& style, const checkers::History& history,
 std::string witness_text(const Style& style, const checkers::History& history,
                          const checkers::Report& report) {
   if (report.witness.empty()) return {};
-  std::string out = "  Enough to show it (" + grouped(report.witness.size()) + " of " +
+  std::string out = "  Witness (" + grouped(report.witness.size()) + " of " +
                     counted(history.operations().size(), "operation") + "):\n";
   out += table_text(style, history, report);
   if (!report.witness_is_minimal) {
-    out += "      (fewer may do: the budget ran out while looking for the fewest)\n";
+    out += "      (may not be minimal: the budget ran out during minimization)\n";
   }
   if (report.reasons.empty()) return out;
   out += "\n  Why it is impossible:\n";

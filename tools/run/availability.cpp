@@ -5,7 +5,7 @@
 namespace ordeal::tools {
 namespace {
 
-constexpr sim::Duration kSettleTimeout = std::chrono::milliseconds(500);
+constexpr sim::Duration kShortestOutage = std::chrono::milliseconds(500);
 constexpr sim::Duration kLongestWait = sim::Duration::max();
 constexpr sim::Duration kStart = std::chrono::seconds(1);
 
@@ -18,21 +18,21 @@ struct UnavailablePeriod {
 };
 
 // Returns the longest wait that still counts as normal latency.
-sim::Duration client_timeout_of(const std::vector<Waiting>& waits) {
+sim::Duration latency_threshold(const std::vector<Waiting>& waits) {
   std::vector<sim::Duration> spans;
   for (const Waiting& wait : waits) {
     if (wait.is_served) spans.push_back(wait.ended - wait.began);
   }
-  if (spans.empty()) return kSettleTimeout;
+  if (spans.empty()) return kShortestOutage;
   const auto median = spans.begin() + static_cast<std::ptrdiff_t>(spans.size() / 2);
   std::nth_element(spans.begin(), median, spans.end());
-  return std::max(kSettleTimeout, 3 * *median);
+  return std::max(kShortestOutage, 3 * *median);
 }
 
-// Returns the gaps between responses that exceed `client_timeout`, in chronological order. The
+// Returns the gaps between responses that exceed `threshold`, in chronological order. The
 // first gap begins at the end of cluster startup and is included whatever its length.
 std::vector<UnavailablePeriod> silences_of(const std::vector<Waiting>& waits, sim::Time end,
-                                           sim::Duration client_timeout) {
+                                           sim::Duration threshold) {
   std::vector<sim::Time> answers;
   for (const Waiting& wait : waits) {
     if (wait.is_served && wait.ended < end) answers.push_back(wait.ended);
@@ -42,7 +42,7 @@ std::vector<UnavailablePeriod> silences_of(const std::vector<Waiting>& waits, si
   std::vector<UnavailablePeriod> silences;
   sim::Time before = std::min(answers.front(), sim::Time{} + kStart);
   for (const sim::Time answer : answers) {
-    if (answer - before > client_timeout || silences.empty()) silences.push_back({before, answer});
+    if (answer - before > threshold || silences.empty()) silences.push_back({before, answer});
     before = answer;
   }
   return silences;
@@ -57,11 +57,11 @@ std::optional<Outage> Availability::longest() const {
 
 Availability availability_of(const std::vector<Waiting>& waits, sim::Time end,
                              std::optional<sim::Duration> allowed) {
-  const sim::Duration client_timeout =
-      std::min(client_timeout_of(waits), allowed.value_or(kLongestWait));
-  std::vector<UnavailablePeriod> silences = silences_of(waits, end, client_timeout);
+  const sim::Duration threshold =
+      std::min(latency_threshold(waits), allowed.value_or(kLongestWait));
+  std::vector<UnavailablePeriod> silences = silences_of(waits, end, threshold);
   for (const Waiting& wait : waits) {
-    if (wait.is_served && wait.ended - wait.began <= client_timeout) continue;
+    if (wait.is_served && wait.ended - wait.began <= threshold) continue;
     const auto is_over = [&](const UnavailablePeriod& silence) {
       return silence.ended <= wait.began;
     };
@@ -86,7 +86,7 @@ Availability availability_of(const std::vector<Waiting>& waits, sim::Time end,
   Availability found;
   found.measured = end - silences.front().began;
   for (const UnavailablePeriod& silence : silences) {
-    if (!silence.waited || silence.waited->length() <= client_timeout) continue;
+    if (!silence.waited || silence.waited->length() <= threshold) continue;
     found.down += silence.waited->length();
     found.outages.push_back(*silence.waited);
   }

@@ -1,15 +1,15 @@
 #pragma once
-// For how much of the time a cluster served its clients. Time counts, not operations: clients that
-// wait ask for little, so an outage of half a run is a small share of what was asked.
+// Measures the fraction of time during which a cluster served its clients. It counts time, not
+// operations: blocked clients send few requests, so even a long outage affects few operations.
 //
-// A client is served when the object answers: with ok, or with a no of its own, as to a cas of
-// another value. A timeout, too few replicas or no leader is no answer. An outage lasts from when
-// somebody begins to wait until somebody is served, or nobody waits any more: while nobody asks
-// there is no outage, but a pause between two waits that were both in vain belongs to it. What an
-// answer takes is no outage: nothing counts that is shorter than half a second, or than three times
-// the median of the run's answers, unless less is allowed. Nor does a cluster's start: up to a
-// second before the first answer. The answer that a blocking operation must keep waiting (for a
-// held lock, say) counts as service: see ClientOptions::on_blocked.
+// A client is served when it gets ok or an application-level rejection, such as a cas mismatch. A
+// timeout, too few replicas or a missing leader does not count. An outage starts when a client
+// begins to wait, and ends when any client is served or no client is waiting. Idle time is not an
+// outage, unless it lies between two unsuccessful waits. Normal latency is not an outage either:
+// gaps shorter than half a second or three times the run's median latency are ignored, unless the
+// check sets a lower limit. Startup is also ignored, for up to a second before the first response.
+// A response that tells a blocking operation to keep waiting (e.g. for a held lock) counts as
+// service: see ClientOptions::on_blocked.
 
 #include <optional>
 #include <vector>

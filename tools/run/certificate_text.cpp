@@ -8,8 +8,6 @@
 namespace ordeal::tools {
 namespace {
 
-using Outcome = checkers::Verification::Outcome;
-
 std::string proof_text(const checkers::Certificate& certificate) {
   if (!certificate.part.empty()) {
     return counted(certificate.part.size(), "operation") +
@@ -28,7 +26,7 @@ std::string proof_text(const checkers::Certificate& certificate) {
     return counted(certificate.shown_by.size(), "transaction") +
            (certificate.shown_by.size() == 1 ? " shows " : " show ") + certificate.anomaly;
   }
-  if (certificate.orders.empty()) return "it keeps the definition";
+  if (certificate.orders.empty()) return "it satisfies the definition";
   std::uint64_t operations = 0;
   for (const auto& order : certificate.orders) operations += order.size();
   if (certificate.is_commit_order) {
@@ -36,10 +34,10 @@ std::string proof_text(const checkers::Certificate& certificate) {
            (operations == 1 ? " commits" : " commit");
   }
   if (certificate.has_snapshots) {
-    return "an order of the reading and writing of " + counted(operations / 2, "transaction");
+    return "an order of the reads and writes of " + counted(operations / 2, "transaction");
   }
   if (certificate.is_causal_order) {
-    return "an order that has " + counted(operations, "operation") + " after what they depend on";
+    return "an order that has " + counted(operations, "operation") + " after their dependencies";
   }
   const std::size_t keys = certificate.orders.size();
   if (certificate.is_by_process) return "an order for each of " + grouped(keys) + " processes";
@@ -81,23 +79,23 @@ Json cases_json(const std::vector<checkers::CertifiedCase>& cases) {
 std::string certificate_text(const checkers::Certification& certification) {
   const checkers::Verification& verification = certification.verification;
   switch (verification.outcome) {
-    case Outcome::kVerified:
+    case checkers::Verification::Outcome::kVerified:
       return "certificate verified: " + proof_text(certification.certificate);
-    case Outcome::kNotVerified:
+    case checkers::Verification::Outcome::kNotVerified:
       return "no certificate: " + verification.why;
-    case Outcome::kRefused:
+    case checkers::Verification::Outcome::kRefused:
       break;
   }
   return "certificate refused: " + verification.why +
-         ". The verdict may be wrong; this is a bug of sim";
+         ". The verdict may be wrong; this is a bug in sim";
 }
 
 Json certificate_json(const checkers::Certification& certification) {
   const checkers::Certificate& certificate = certification.certificate;
-  const Outcome outcome = certification.verification.outcome;
-  Json json = {{"outcome", outcome == Outcome::kVerified  ? "verified"
-                           : outcome == Outcome::kRefused ? "refused"
-                                                          : "none"},
+  const checkers::Verification::Outcome outcome = certification.verification.outcome;
+  Json json = {{"outcome", outcome == checkers::Verification::Outcome::kVerified  ? "verified"
+                           : outcome == checkers::Verification::Outcome::kRefused ? "refused"
+                                                                                  : "none"},
                {"text", certificate_text(certification)}};
   if (!certificate.orders.empty()) json["orders"] = certificate.orders;
   if (certificate.is_by_process) json["orders_are_of"] = "processes";

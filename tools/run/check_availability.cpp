@@ -39,8 +39,8 @@ std::string describe_slow_recovery(const Check& check, const Availability& found
                " <= " + sim::duration_text(*check.outage_at_most);
     return "";
   }
-  std::string text = "not available: somebody was served " + share + " of the time";
-  if (is_too_seldom) text += ", " + wanted + " are demanded";
+  std::string text = "not available: clients were served " + share + " of the time";
+  if (is_too_seldom) text += ", " + wanted + " is required";
   text += "; the longest outage lasted " + lasted + ", from " + instant_text(outage->began) + " on";
   if (is_too_long) {
     text += ", and " + sim::duration_text(*check.outage_at_most) + " are allowed";
@@ -80,22 +80,42 @@ std::optional<BrokenPromise> broken_promise(const std::vector<Outage>& outages,
   return std::nullopt;
 }
 
+// Returns the run's waits. If the clients were idle before the final reads, an entry is added that
+// ends any outage there: without requests, nothing shows that the cluster was still unavailable.
+std::vector<Waiting> waits_split_at_final_reads(const Scenario& scenario, const RunResult& result) {
+  sim::Time final_reads = sim::kEndOfTime;
+  sim::Time workload_ended{};
+  for (const Waiting& wait : result.waits) {
+    if (wait.began >= sim::Time{} + scenario.run_time) {
+      final_reads = std::min(final_reads, wait.began);
+    } else {
+      workload_ended = std::max(workload_ended, wait.ended);
+    }
+  }
+  std::vector<Waiting> waits = result.waits;
+  if (final_reads != sim::kEndOfTime && workload_ended < final_reads) {
+    waits.push_back({final_reads, final_reads, true});
+  }
+  return waits;
+}
+
 void check_promise(const Scenario& scenario, sim::Duration within, const RunResult& result,
                    CheckResult& outcome) {
   const Machines machines{scenario.nodes.size(), result.node_names.size()};
   const sim::Time end = sim::Time{} + result.simulated;
-  const Availability found = availability_of(result.waits, end, within);
+  const Availability found =
+      availability_of(waits_split_at_final_reads(scenario, result), end, within);
   const std::string needed =
       std::to_string(result.nodes_needed) + " of " + counted(machines.nodes, "node");
   const auto broken = broken_promise(found.outages, within, machines, result);
   if (!broken) {
     outcome.summary += (outcome.summary.empty() ? "" : ", ") +
                        ("served within " + sim::duration_text(within)) + " while " + needed +
-                       " were whole";
+                       " were healthy";
     const std::optional<Outage> longest = found.longest();
     if (!longest || longest->length() <= within) return;
-    outcome.summary += "; an outage of " + sim::seconds_text(longest->length()) +
-                       " nobody had promised to prevent";
+    outcome.summary +=
+        "; an outage of " + sim::seconds_text(longest->length()) + " was outside the guarantee";
     if (const auto* fault = gray_failure_of_leader(result, longest->began, longest->ended)) {
       outcome.summary += " (gray failure of a leader or candidate: " + fault->text + ")";
     }
@@ -106,9 +126,9 @@ void check_promise(const Scenario& scenario, sim::Duration within, const RunResu
   outcome.verdict = RunVerdict::violation;
   outcome.code = kPromiseCode;
   outcome.outage = broken->outage;
-  outcome.title = "nobody was served for " + sim::seconds_text(broken->outage.length()) +
+  outcome.title = "no client was served for " + sim::seconds_text(broken->outage.length()) +
                   ", from " + instant_text(broken->outage.began) + " on, though " +
-                  enumerated(healthy) + " were whole: " + scenario.protocol +
+                  enumerated(healthy) + " were healthy: " + scenario.protocol +
                   " promises to serve with " + needed + ", and " + sim::duration_text(within) +
                   " are allowed";
 }
@@ -123,7 +143,7 @@ CheckResult check_availability(const Scenario& scenario, const Check& check,
   if (result.waits.empty()) {
     outcome.verdict = RunVerdict::inconclusive;
     outcome.code = kNothingCode;
-    outcome.title = "nobody asked for anything: whether the cluster would have answered is unknown";
+    outcome.title = "no client sent a request, so availability is unknown";
     return outcome;
   }
   const sim::Time end = sim::Time{} + std::min(scenario.run_time, result.simulated);

@@ -114,7 +114,7 @@ CheckResult ask_checker(const Check& check, const Scenario& scenario, RunResult&
   outcome.check = check;
   outcome.name = check.name;
   const checkers::CheckerSpec* row = checkers::find_checker(check.name);
-  sim::require(row != nullptr, "a scenario's checkers exist");
+  sim::require(row != nullptr, "a scenario's checkers must be registered");
   checkers::HistoryChecker history_checker(result.history,
                                            check_options_of(check, scenario.workload));
   checkers::Report report = history_checker.ask(*row);
@@ -192,7 +192,7 @@ CheckResult nothing_succeeded(const RunResult& result) {
       : result.operations == 1
           ? "the only operation did not succeed"
           : "none of " + std::to_string(result.operations) + " operations succeeded";
-  outcome.title = what + ": the run says nothing";
+  outcome.title = what + ": the run is inconclusive";
   return outcome;
 }
 

@@ -25,7 +25,7 @@ constexpr std::array kOutcomes = {
     OutcomeSpec{"too_few_nodes", "there are too few nodes: a cut needs two, and a ring three"},
     OutcomeSpec{"no_minority",
                 "with one or two nodes, `max_down: minority` (the default) allows none to be down "
-                "or cut off; set `max_down: all`, or add nodes"},
+                "or cut off (with `among`, only those count); set `max_down: all`, or add nodes"},
     OutcomeSpec{"too_many_down",
                 "other faults had already taken down as many nodes as `max_down` allows"},
     OutcomeSpec{"trigger_not_fired",

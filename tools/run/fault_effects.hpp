@@ -72,7 +72,7 @@ std::vector<std::string> describe_ineffective(const Scenario& scenario,
 
 /// Returns the kNoEffectCode warnings of a single run. They omit kinds that a working generator
 /// missed by chance. If the run did not pass, they cover only holds and drops, which may explain
-/// why a script went wrong.
+/// why a script failed.
 std::vector<std::string> no_effect_warnings(const Scenario& scenario,
                                             std::vector<FaultEffect> effects, bool passed);
 

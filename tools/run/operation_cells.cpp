@@ -7,7 +7,7 @@ namespace {
 
 std::string ending_cell(const checkers::Operation& operation) {
   if (operation.is_ok()) return "ok";
-  return operation.is_info() || operation.is_pending() ? "in doubt" : "failed";
+  return operation.is_info() || operation.is_pending() ? "indeterminate" : "failed";
 }
 
 std::string result_cell(const Style& style, const checkers::History& history,

@@ -192,7 +192,7 @@ class OngoingRun::Run {
     for (const sim::World::Unheard& one : world_.unheard()) {
       result.warnings.push_back("EVD007: " + node_names_[one.node.value] + " got " +
                                 std::string(one.message) +
-                                ", and its program handles none: name it in its sim::Handles");
+                                ", but its program has no handler for it: add it to sim::Handles");
     }
   }
 

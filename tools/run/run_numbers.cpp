@@ -40,7 +40,7 @@ void add_operations(std::vector<Number>& numbers, const Scenario& scenario,
   }
   add_count(numbers, "operations ok", ok);
   add_count(numbers, "operations failed", failed);
-  add_count(numbers, "operations in doubt", in_doubt);
+  add_count(numbers, "operations indeterminate", in_doubt);
   if (asked_ns == 0) return;
   const auto milliseconds = std::max<std::int64_t>(asked_ns / 1'000'000, 1);
   numbers.push_back({"operations ok per second", Unit::hundredths,

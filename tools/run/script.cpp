@@ -205,7 +205,7 @@ std::size_t Script::client_index(const std::string& name) const {
   for (std::size_t i = 0; i < workload_->client_count(); ++i) {
     if (workload_->machine(i).name() == name) return i;
   }
-  sim::require(false, "a script's clients are the scenario's");
+  sim::require(false, "a script may use only the scenario's clients");
   return 0;
 }
 
@@ -239,8 +239,9 @@ bool Script::has_ended(const Step& step) {
     if (!step.result.is_any) ++stated_;
     return true;
   }
-  break_run(step, asked_text(asked.operation) + " was to end in " + result_text(step.result) +
-                      ", and ended in " + ended_text(asked.operation, *asked.outcome));
+  break_run(step, asked_text(asked.operation) + " was expected to end in " +
+                      result_text(step.result) + ", but ended in " +
+                      ended_text(asked.operation, *asked.outcome));
   return false;
 }
 
@@ -345,8 +346,8 @@ bool Script::has_obeyed(const Step& step) {
   if (is_as_stated(step.result, {}, outcome)) return true;
   const bool is_plain = step.result.ending == protocols::Ending::ok;
   break_run(step, is_plain ? error_message_
-                           : "was to end in " + result_text(step.result) + ", and ended in " +
-                                 outcome_text(outcome));
+                           : "was expected to end in " + result_text(step.result) +
+                                 ", but ended in " + outcome_text(outcome));
   return false;
 }
 
@@ -355,13 +356,13 @@ void Script::finish() {
   // Regressions may leave steps incomplete: once the protocol is fixed, an operation may never
   // finish, and its client then never reaches the next step.
   if (step == nullptr || world_.failure() || scenario_.guards) return;
-  std::string what = "not done when the faults ended";
+  std::string what = "not completed when the faults ended";
   std::string waiting;
   for (const std::string& held : world_.network().held_texts()) {
     waiting += (waiting.empty() ? "" : ", ") + held;
   }
   if (step->kind == StepKind::deliver || is_until(step, UntilKind::held)) {
-    what += "; what waits is " + (waiting.empty() ? "nothing" : waiting);
+    what += "; held messages: " + (waiting.empty() ? "nothing" : waiting);
   }
   break_run(*step, what);
 }

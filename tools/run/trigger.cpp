@@ -22,16 +22,16 @@ std::map<std::string, std::string> roles_at(const RunResult& result,
 
 std::string missing_fault(const FailureCondition& one, const RunResult& result) {
   const sim::FaultRecord* record = find_record(result, one.name);
-  if (record == nullptr) return "fault " + one.name + " befell nobody";
+  if (record == nullptr) return "fault " + one.name + " affected no node";
   const bool is_gate = record->kind == "hold" || record->kind == "drop";
-  if (is_gate && !record->has_acted) return "fault " + one.name + " met no message";
+  if (is_gate && !record->has_acted) return "fault " + one.name + " matched no message";
   if (one.role.empty()) return "";
   const std::map<std::string, std::string> roles = roles_at(result, *record);
   const auto has_role = [&](const auto& holder) {
     return holder.second == one.role && (one.node.empty() || holder.first == one.node);
   };
   if (std::ranges::any_of(roles, has_role)) return "";
-  return (one.node.empty() ? "nobody was " : one.node + " was not ") + one.role + " when fault " +
+  return (one.node.empty() ? "no node was " : one.node + " was not ") + one.role + " when fault " +
          one.name + " began";
 }
 
@@ -49,11 +49,12 @@ std::string missing(const FailureCondition& one, const RunResult& result) {
     case FailureCondition::Kind::fault:
       return missing_fault(one, result);
     case FailureCondition::Kind::failpoint:
-      return result.failpoints.contains(one.name) ? "" : "nobody reached the mark " + one.name;
+      return result.failpoints.contains(one.name) ? ""
+                                                  : "no node reached the failpoint " + one.name;
     case FailureCondition::Kind::property: {
       const auto found = std::ranges::find(result.properties, one.name, &protocols::Property::name);
       const bool has_looks = found != result.properties.end() && found->looks > 0;
-      return has_looks ? "" : one.name + " never came true, nor was it put to the test";
+      return has_looks ? "" : one.name + " was never satisfied or exercised";
     }
   }
   return "";

@@ -37,7 +37,7 @@ WorkloadDriver::WorkloadDriver(const protocols::Cluster& cluster,
                                const protocols::ProtocolSpec& spec, const Scenario& scenario)
     : cluster_(cluster), spec_(spec), scenario_(scenario), world_(cluster.world) {
   const WorkloadSpec* row = find_workload(scenario.workload.kind);
-  sim::require(row != nullptr, "a scenario's workload is a row of the table");
+  sim::require(row != nullptr, "a scenario's workload must be registered");
   processes_.resize(static_cast<std::size_t>(scenario.clients.count));
   generator_ = row->make(scenario.workload, processes_.size());
   // Intern custom function names in the order of the mix, so that their ids do not depend on the
@@ -162,7 +162,7 @@ void WorkloadDriver::pace(Process& process) {
 
 Outcome WorkloadDriver::perform(std::size_t client, const Operation& asked) {
   Process& process = processes_[client];
-  sim::require(!process.busy, "a process asks for one operation at a time");
+  sim::require(!process.busy, "a process runs one operation at a time");
   const Operation operation =
       generator_->as_asked({*process.machine, client, process.asked}, asked);
   ++operations_;

@@ -83,8 +83,7 @@ void read_checker(ParseContext& reading, const std::string& name, const Value* o
   if (budget == nullptr) return;
   sim::Duration ignored{};
   if (budget->is_scalar() && sim::parse_duration(budget->text, ignored)) {
-    document.error(codes::kBadNumber, budget->place,
-                   "a budget counts steps of the search, not time",
+    document.error(codes::kBadNumber, budget->place, "a budget counts search steps, not time",
                    "a verdict must not depend on the machine: for example budget: 10000000");
     return;
   }
@@ -139,8 +138,8 @@ void check_fit(ParseContext& reading, const Check& check, const Place& place) {
   const std::string change = unseen_change(reading);
   if (!change.empty()) {
     reading.document.error(codes::kCannotCheck, place,
-                           check.name + " cannot judge what clients see after the operator's " +
-                               change + ": their history does not tell of it",
+                           check.name + " cannot check client operations after the operator's " +
+                               change + ": the history does not record that command",
                            "check invariants");
     return;
   }
@@ -149,11 +148,11 @@ void check_fit(ParseContext& reading, const Check& check, const Place& place) {
   if (why_not.empty()) return;
   const bool are_steps = reading.scenario.workload.is_only_steps();
   reading.document.error(codes::kCannotCheck, place,
-                         check.name + " cannot judge " +
-                             (are_steps ? "what the steps ask for"
+                         check.name + " cannot check " +
+                             (are_steps ? "the operations in the steps"
                                         : "the workload " + reading.scenario.workload.kind) +
                              ": " + why_not,
-                         "these can: " + listed(checkers_for(sample, reading.scenario)));
+                         "compatible checkers: " + listed(checkers_for(sample, reading.scenario)));
 }
 
 // Parses one item of `check:`, which is a name or a map with one key. Returns false after reporting
@@ -166,7 +165,7 @@ bool read_check(ParseContext& reading, const Value& item, Check& check) {
   if (item.is_reported) return false;
   const bool is_map = item.is_map() && item.keys.size() == 1;
   if (!is_map && !item.is_scalar()) {
-    document.error(codes::kWrongShape, item.place, "a check is one word, or a map of one key",
+    document.error(codes::kWrongShape, item.place, "a check is a name, or a map with one key",
                    "a check is one of: " + listed(known));
     return false;
   }
@@ -183,8 +182,8 @@ bool read_check(ParseContext& reading, const Value& item, Check& check) {
     check.name = name;
     if (options != nullptr) {
       document.error(codes::kWrongShape, options->place,
-                     "\"invariants\" stands alone: it means all",
-                     "for one of them write invariant: its name");
+                     "\"invariants\" takes no value: it checks all properties",
+                     "to check one property, write invariant: NAME");
     }
   } else if ((name == "invariant" || name == "available") && options == nullptr) {
     document.error(codes::kNoValue, place, "\"" + name + "\" needs a value",
@@ -228,7 +227,7 @@ void read_checks(ParseContext& reading, const Value& value) {
                                        [&](const Check& other) { return are_same(check, other); });
     if (is_second && !check.name.empty()) {
       reading.document.error(codes::kTwice, item.is_map() ? item.keys[0].place : item.place,
-                             "this check stands here already");
+                             "duplicate check");
       continue;
     }
     checks.push_back(std::move(check));
@@ -273,7 +272,8 @@ void read_expect(ParseContext& reading, const Value& value) {
   if (!value.is_map()) {
     if (value.is_scalar() && value.text.starts_with("violation ")) {
       const std::string what = value.text.substr(value.text.find_last_of(' ') + 1);
-      document.error(codes::kWrongShape, value.place, "which violation is expected stands in a map",
+      document.error(codes::kWrongShape, value.place,
+                     "the expected violation must be given as a map",
                      "write {violation: " + what + "}");
       return;
     }
@@ -301,7 +301,7 @@ std::optional<std::string> read_violation(ParseContext& reading, const Value& va
   known.insert(known.end(), properties.begin(), properties.end());
   known.insert(known.end(), words.begin(), words.end());
   if (contains(known, *what)) return what;
-  report_unknown(reading.document, codes::kNoSuchVerdict, value.place, "no run ends in", *what,
+  report_unknown(reading.document, codes::kNoSuchVerdict, value.place, "unknown violation", *what,
                  known, "write a code such as LIN001, or a checker's or a property's name");
   return std::nullopt;
 }
@@ -312,10 +312,11 @@ std::optional<std::string> read_property(ParseContext& reading, const Value& val
   const Words known = property_names(reading);
   if (contains(known, *name)) return name;
   const std::string when =
-      reading.scenario.drawn_settings.empty() ? "" : "whichever settings are drawn, ";
-  report_unknown(reading.document, codes::kNoSuchProperty, value.place,
-                 reading.spec->name + " claims no property", *name, known,
-                 known.empty() ? "it claims nothing" : when + "it claims: " + listed(known));
+      reading.scenario.drawn_settings.empty() ? "" : "across all combinations of settings, ";
+  report_unknown(
+      reading.document, codes::kNoSuchProperty, value.place,
+      reading.spec->name + " has no property", *name, known,
+      known.empty() ? "it has no properties" : when + "its properties: " + listed(known));
   return std::nullopt;
 }
 

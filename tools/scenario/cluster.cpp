@@ -43,7 +43,7 @@ void read_ids(ParseContext& reading, const Value& value) {
       reading.document.error(codes::kBadName, item.place,
                              "\"" + *name + "\" cannot be the name of a node",
                              is_client_name(*name) ? "c1, c2, ... are the clients"
-                                                   : "faults use this word for something else");
+                                                   : "this name is reserved for fault targets");
       is_good = false;
     } else if (std::find(names.begin(), names.end(), *name) != names.end()) {
       reading.document.error(codes::kTwice, item.place, "there is a node " + *name + " already");
@@ -75,7 +75,7 @@ void read_protocol(ParseContext& reading, const Value& value) {
   reading.scenario.protocol = name;
   if (reading.spec != nullptr) return;
   report_unknown(reading.document, codes::kNoSuchProtocol, value.place, "there is no protocol",
-                 name, known, "built in are: " + listed(known));
+                 name, known, "built-in protocols: " + listed(known));
 }
 
 // Returns the variant's name, or an empty string for the unmodified protocol or on error.
@@ -112,7 +112,7 @@ void read_command_line(ParseContext& reading, const Value& value, protocols::Set
   }
   std::vector<std::string> command;
   for (const Value& item : value.items) {
-    const auto word = read_text(reading.document, item, "a word of the command");
+    const auto word = read_text(reading.document, item, "an argument of the command");
     if (!word) return;
     command.push_back(word_of_command(reading, *word));
   }
@@ -207,7 +207,7 @@ std::optional<std::string> read_version_name(ParseContext& reading, const Value&
   if (!name || reading.spec == nullptr || contains(known, *name)) return name;
   report_unknown(
       reading.document, codes::kNoSuchVersion, value.place, "there is no version", *name, known,
-      known.empty() ? "\"nodes\" says what it is: versions: {" + *name + ": {settings: ...}}"
+      known.empty() ? "define it under \"nodes\": versions: {" + *name + ": {settings: ...}}"
                     : "versions: " + listed(known));
   return std::nullopt;
 }

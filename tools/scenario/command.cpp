@@ -97,8 +97,8 @@ bool read_command_result(ParseContext& reading, const Value* value, Step& step) 
   if (!result) return false;
   step.result = *result;
   if (!result->seen && result->ending != protocols::Ending::info) return true;
-  reading.document.error(codes::kBadResult, value->place, "no command ends so",
-                         "ok, fail or any; why it was refused: {fail: its words}");
+  reading.document.error(codes::kBadResult, value->place, "this is not a valid command result",
+                         "ok, fail or any; a specific error: {fail: REASON}");
   return false;
 }
 

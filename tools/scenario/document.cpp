@@ -123,7 +123,7 @@ bool Document::refuse_bad_text() {
   if (source_.text().size() > kBytesMax) {
     const auto [line, column] = source_.place_of(kBytesMax);
     error(codes::kTooLarge, Place{line, column, 1, -1},
-          "a scenario has at most 1 MiB, and this file goes on beyond it");
+          "this file exceeds the 1 MiB limit for a scenario");
     return true;
   }
   if (const std::optional<std::size_t> bad = first_bad_byte(source_.text())) {
@@ -141,7 +141,7 @@ bool Document::refuse_bad_text() {
   for (int line = 1; line <= source_.line_count(); ++line) {
     for (const std::size_t tab : tabs_in(source_.line(line))) {
       error(codes::kTab, Place{line, source_.column(line, tab), 1, -1}, "a tab",
-            "write blanks: YAML does not say how wide a tab is");
+            "use spaces: YAML does not define the width of a tab");
     }
   }
   return error_count_ > 0;
@@ -152,7 +152,7 @@ void Document::apply(int set) {
   const Place place{0, 0, 1, set};
   Value value;
   if (option.value.size() > kBytesMax || too_deep_at(option.value)) {
-    error(codes::kTooLarge, place, "this value is larger or nested deeper than any there is");
+    error(codes::kTooLarge, place, "this value is too large or too deeply nested");
     return;
   }
   if (!build_tree(*this, SourceText("", option.value), set, value)) return;
@@ -161,7 +161,7 @@ void Document::apply(int set) {
     if (at->is_list()) {
       const std::size_t number = item_number(part);
       if (number == 0 || number > at->items.size()) {
-        error(codes::kBadSet, place, "\"" + part + "\" is no item of that list",
+        error(codes::kBadSet, place, "\"" + part + "\" is not an index of that list",
               "items are counted from 1, and there are " + std::to_string(at->items.size()));
         return;
       }

@@ -128,7 +128,8 @@ void read_override(ParseContext& reading, const Value& value) {
     const auto text = read_text(document, value.items[i], "the value of a decision");
     if (!text) continue;
     if (!is_decision_name(name)) {
-      document.error(codes::kBadName, value.keys[i].place, "\"" + name + "\" is no decision",
+      document.error(codes::kBadName, value.keys[i].place,
+                     "\"" + name + "\" is not a decision name",
                      "`sim run --decisions` lists them: faults/2/happens, n1/random/...");
       continue;
     }

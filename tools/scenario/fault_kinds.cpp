@@ -51,8 +51,9 @@ bool groups_are_good(ParseContext& reading, const Value& value, const std::vecto
     if (std::find(seen.begin(), seen.end(), node) == seen.end()) missing.push_back(node);
   }
   if (is_good && !missing.empty() && reading.nodes_are_known) {
-    reading.document.warning(codes::kNodeInNoGroup, value.place,
-                             "in no group and so still linked to everybody: " + listed(missing));
+    reading.document.warning(
+        codes::kNodeInNoGroup, value.place,
+        "not in any group, so still connected to all nodes: " + listed(missing));
   }
   return is_good;
 }
@@ -79,7 +80,7 @@ FaultPointer read_partition(ParseContext& reading, const Value& value) {
   }
   if (!is_good || !groups_are_good(reading, value, groups)) return nullptr;
   if (groups.size() < 2) {
-    document.error(codes::kCutsNothing, value.place, "one group alone cuts nothing", help);
+    document.error(codes::kCutsNothing, value.place, "a partition needs at least two groups", help);
     return nullptr;
   }
   if (groups.size() > sim::Partition::kGroupsMax) {
@@ -116,7 +117,7 @@ FaultPointer read_ring(ParseContext& reading, const Value& value) {
   auto order = read_machines(reading, value, "a ring", false);
   if (!order) return nullptr;
   if (order->size() < 3) {
-    reading.document.error(codes::kCutsNothing, value.place, "a ring has three nodes or more");
+    reading.document.error(codes::kCutsNothing, value.place, "a ring needs at least three nodes");
     return nullptr;
   }
   return std::make_shared<sim::Ring>(std::move(*order));
@@ -204,13 +205,13 @@ FaultPointer read_clock(ParseContext& reading, const Value& value, const Fields&
   }
   if (drift == 0 && step == sim::Duration::zero()) {
     document.error(codes::kNoChange, fields.place_of("clock"),
-                   "a fault of a clock needs a drift or a step",
+                   "a clock fault needs a drift or a step",
                    "for example {at: 5s, clock: n1, drift: 200ppm, for: 5s}");
     return nullptr;
   }
   if (drift == 0 && fields.find("for") != nullptr) {
     document.warning(codes::kNothingLasts, fields.place_of("for"),
-                     "a step stays: \"for\" says how long a drift lasts");
+                     "a clock step is permanent: \"for\" applies only to a drift");
   }
   return target ? std::make_shared<sim::ClockFault>(*target, drift, step) : nullptr;
 }

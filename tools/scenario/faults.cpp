@@ -26,10 +26,9 @@ std::string kind_of(ParseContext& reading, const Value& item) {
   const std::vector<const Key*> found = item.keys_among(kinds);
   if (found.size() == 1) return found[0]->text;
   if (found.size() > 1) {
-    reading.document.error(
-        codes::kExclusiveKeys, found[1]->place,
-        "one fault is of one kind, not " + found[0]->text + " and " + found[1]->text,
-        "write two faults");
+    reading.document.error(codes::kExclusiveKeys, found[1]->place,
+                           "a fault cannot be both " + found[0]->text + " and " + found[1]->text,
+                           "write two faults");
     return "";
   }
   const std::string help = "a fault has one of: " + listed(kinds);
@@ -49,8 +48,7 @@ std::string kind_of(ParseContext& reading, const Value& item) {
     is_specified = true;
   }
   if (!is_specified) {
-    reading.document.error(codes::kMissingKey, item.place, "this fault does not say what happens",
-                           help);
+    reading.document.error(codes::kMissingKey, item.place, "this fault has no kind", help);
   }
   return "";
 }
@@ -64,7 +62,7 @@ bool read_beginning(ParseContext& reading, const Fields& fields, sim::PlannedFau
     planned.moment = sim::Moment{sim::Moment::Kind::failpoint, name.value_or(""), "", 1};
     return name.has_value();
   }
-  const Value* at = fields.need("at", "at: 13s, or at_mark: the name of a mark");
+  const Value* at = fields.need("at", "at: 13s, or at_mark: the name of a failpoint");
   if (at == nullptr) return false;
   if (at->is_map()) return read_at_moment(reading, *at, planned);
   const auto time = read_duration(document, *at);
@@ -163,7 +161,7 @@ void plan_one_by_one(ParseContext& reading, const Value& item, const std::string
   if (item.find(kind)->text != "all" || all.moment || contains(keys_of_fault(kind), "nth")) {
     reading.document.error(
         codes::kExclusiveKeys, given.place,
-        "\"one_by_one\" is for a fault that befalls all nodes, from some time on",
+        "\"one_by_one\" requires a fault that targets all nodes and has a start time",
         "for example {at: 5s, crash: all, one_by_one: 2s, restart_after: 500ms}");
     return;
   }
@@ -237,7 +235,7 @@ bool is_new_fault(ParseContext& reading, const Fields& fields, const std::string
   const Value* given = fields.find("id");
   reading.document.error(codes::kTwice, given != nullptr ? given->place : fields.place(),
                          "there is a fault \"" + id + "\" already",
-                         "a fault without an id is called by its position in the list");
+                         "a fault without an id is identified by its position in the list");
   return false;
 }
 

@@ -62,7 +62,7 @@ bool Fields::exclude(std::string_view one, std::string_view other) const {
       std::make_pair(first.line, first.column) < std::make_pair(second.line, second.column);
   document_.error(
       codes::kExclusiveKeys, in_order ? second : first,
-      "\"" + std::string(one) + "\" and \"" + std::string(other) + "\" exclude each other");
+      "\"" + std::string(one) + "\" and \"" + std::string(other) + "\" are mutually exclusive");
   return true;
 }
 

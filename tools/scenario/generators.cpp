@@ -53,7 +53,7 @@ std::optional<Words> read_kinds(ParseContext& reading, const Value& value, const
     if (!kind) {
       is_good = false;
     } else if (std::find(kinds.begin(), kinds.end(), *kind) != kinds.end()) {
-      document.error(codes::kTwice, item.place, *kind + " stands twice in this list");
+      document.error(codes::kTwice, item.place, *kind + " appears twice in this list");
       is_good = false;
     } else {
       kinds.push_back(*kind);
@@ -76,7 +76,7 @@ Words read_among(ParseContext& reading, const Value& value) {
   if (value.is_reported) return {};
   if (!value.is_list() || value.items.empty()) {
     reading.document.error(codes::kWrongShape, value.place,
-                           "\"among\" says whom random faults befall",
+                           "\"among\" selects the targets of random faults",
                            "among: clients, or a list: among: [n1, c2]");
     return {};
   }
@@ -179,10 +179,10 @@ void read_each(ParseContext& reading, const Value& item, std::size_t position) {
   const Words failpoints = names_enabled_by(
       *reading.spec, fullest_settings(reading.scenario, *reading.spec), reading.spec->failpoints);
   if (failpoints.empty()) {
-    document.error(codes::kNoSuchFailpoint, item.place, reading.spec->name + " has no marks",
+    document.error(codes::kNoSuchFailpoint, item.place, reading.spec->name + " has no failpoints",
                    "write {every: 1s..2s, random: [crash]}");
   } else if (reading.scenario.each_fault) {
-    document.error(codes::kTwice, item.place, "\"each\" stands twice", "write one list of kinds");
+    document.error(codes::kTwice, item.place, "\"each\" appears twice", "write one list of kinds");
   } else {
     reading.scenario.each_fault = {id,     *kinds, reading.scenario.nodes, failpoints, *times,
                                    *pairs, *lasts};

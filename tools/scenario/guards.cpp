@@ -25,7 +25,7 @@ std::optional<std::string> read_fault_id(ParseContext& reading, const Value& val
 }
 
 std::optional<FailureCondition> read_fault_met(ParseContext& reading, const Value& item) {
-  const Fields fields(reading.document, item, "a circumstance",
+  const Fields fields(reading.document, item, "a condition",
                       {"fault", "node", "role", "mark", "property"});
   const Value* fault = fields.need("fault", kExample);
   if (fault == nullptr) return std::nullopt;
@@ -44,7 +44,7 @@ std::optional<FailureCondition> read_failure_condition(ParseContext& reading, co
   const Value* property = item.is_map() ? item.find("property") : nullptr;
   if (failpoint == nullptr && property == nullptr) return read_fault_met(reading, item);
   const std::string word = failpoint != nullptr ? "mark" : "property";
-  const Fields fields(reading.document, item, "a circumstance with a " + word, {word});
+  const Fields fields(reading.document, item, "a condition with a " + word, {word});
   const auto name = failpoint != nullptr ? read_failpoint(reading, *failpoint)
                                          : read_property(reading, *property);
   if (!name) return std::nullopt;
@@ -55,7 +55,7 @@ void read_reached(ParseContext& reading, const Value& value, Guards& guards) {
   if (value.is_reported) return;
   if (!value.is_list() || value.items.empty()) {
     reading.document.error(value.is_list() ? codes::kNoValue : codes::kWrongShape, value.place,
-                           "\"reached\" is a list of circumstances",
+                           "\"reached\" is a list of conditions",
                            std::string("for example ") + kExample);
     return;
   }
@@ -82,7 +82,7 @@ void read_guards(ParseContext& reading, const Value& value) {
   const Expectation& expect = reading.scenario.expect;
   if (expect.violation || expect.inconclusive) {
     document.error(codes::kExclusiveKeys, fields.place(),
-                   "what guards against a failure expects a pass", "write expect: pass");
+                   "a scenario with \"guards\" must expect a pass", "write expect: pass");
   }
   Guards guards;
   if (const Value* breaks = fields.need("breaks", "guards: {breaks: linearizable}")) {

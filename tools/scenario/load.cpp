@@ -162,7 +162,7 @@ LoadedScenario load_scenario(const std::string& name,
     told.message = std::string("cannot open the file: ") + std::strerror(errno);
     told.suggestion = scenario_meant(name, folders);
     if (is_folder_of_scenarios(name, folders)) {
-      told.help = "a folder is called so: " + as_typed("list scenarios " + name);
+      told.help = "that is a folder; to list it: " + as_typed("list scenarios " + name);
     }
     return unreadable;
   }

@@ -52,7 +52,7 @@ bool read_at_moment(ParseContext& reading, const Value& at, sim::PlannedFault& p
   planned.moment = read_moment(reading, fields);
   bool is_good = planned.moment.has_value();
   if (const Value* count = fields.find("count")) {
-    const auto number = read_count(document, *count, "the count of a mark", 1, 1'000'000'000);
+    const auto number = read_count(document, *count, "the count of a failpoint", 1, 1'000'000'000);
     if (number && planned.moment) planned.moment->count = *number;
     is_good = is_good && number.has_value();
   }

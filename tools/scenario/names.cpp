@@ -68,7 +68,7 @@ std::optional<std::string> read_message_type(ParseContext& reading, const Value&
 
 std::optional<std::string> read_failpoint(ParseContext& reading, const Value& value) {
   return read_listed(
-      reading, value, codes::kNoSuchFailpoint, "mark",
+      reading, value, codes::kNoSuchFailpoint, "failpoint",
       reading.spec == nullptr ? std::vector<std::string>{} : reading.spec->failpoints);
 }
 
@@ -124,7 +124,7 @@ std::optional<std::vector<std::string>> read_machines(ParseContext& reading, con
     if (!name) {
       is_good = false;
     } else if (contains(names, *name)) {
-      reading.document.error(codes::kTwice, item.place, *name + " stands twice in " + what);
+      reading.document.error(codes::kTwice, item.place, *name + " appears twice in " + what);
       is_good = false;
     } else {
       names.push_back(*name);
@@ -146,7 +146,7 @@ std::optional<std::string> read_role(ParseContext& reading, const Value& value) 
   report_unknown(
       reading.document, codes::kNoSuchRole, value.place, reading.spec->name + " has no role", *name,
       roles,
-      roles.empty() ? "its nodes are all alike" : reading.spec->name + " has: " + listed(roles));
+      roles.empty() ? "its nodes have no roles" : reading.spec->name + " has: " + listed(roles));
   return std::nullopt;
 }
 
@@ -173,7 +173,7 @@ std::optional<sim::Target> read_target(ParseContext& reading, const Value& value
     if (kind == Kind::minority && reading.nodes_are_known && reading.scenario.nodes.size() < 3) {
       document.warning(codes::kNoMatchingNode, value.place,
                        "of " + std::to_string(reading.scenario.nodes.size()) +
-                           " nodes a minority is none: this will befall nobody");
+                           " nodes, a minority is empty: this fault will affect no node");
     }
     return sim::Target{kind, ""};
   }

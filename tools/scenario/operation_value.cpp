@@ -25,7 +25,7 @@ constexpr const char* kOperations =
     "release x, generate x, send x 1, poll x, or a transaction: "
     "[read x, write y = 1, append z 2, add x -1]";
 constexpr const char* kResults =
-    "ok, fail, info or any; what was seen: 2, nil, [1, 2]; why not: {fail: its words}";
+    "ok, fail, info or any; a returned value: 2, nil, [1, 2]; a specific error: {fail: REASON}";
 
 bool is_key(const std::string& text) {
   for (const char c : text) {

@@ -84,9 +84,7 @@ void check_name(ParseContext& reading, const std::string& what, const std::strin
   }
 }
 
-}  // namespace
-
-void check_prerequisites(ParseContext& reading, const Value& program) {
+void check_program(ParseContext& reading, const Value& program) {
   if (const Value* variant = program.find("variant")) {
     check_name(reading, "variant", variant->text, variant->place);
   }
@@ -94,8 +92,62 @@ void check_prerequisites(ParseContext& reading, const Value& program) {
     for (const Key& key : settings->keys) check_name(reading, "setting", key.text, key.place);
   }
   if (const Value* versions = program.find("versions")) {
-    for (const Value& version : versions->items) check_prerequisites(reading, version);
+    for (const Value& version : versions->items) check_program(reading, version);
   }
+}
+
+// A workload without its prerequisite would give false alarms, so that is an error.
+void check_workload(ParseContext& reading, const Value& nodes) {
+  if (!reading.scenario.steps.empty()) return;  // a script chooses its own operations
+  const std::string name = "workload " + reading.scenario.workload.kind;
+  for (const protocols::Prerequisite& prerequisite : reading.spec->prerequisites) {
+    if (!contains(prerequisite.names, name) || is_met(reading, prerequisite)) continue;
+    reading.document.error(codes::kNotServed, nodes.place,
+                           reading.spec->name + " does not serve the " + name + " unless " +
+                               condition_text(prerequisite),
+                           "change nodes.settings or workload.kind");
+  }
+}
+
+// Returns true if a fault or step below `value` restarts a node with the named version.
+bool restarts_as(const Value& value, const std::string& version) {
+  const Value* named = value.is_map() ? value.find("restart_as") : nullptr;
+  if (named != nullptr && named->text == version) return true;
+  return std::ranges::any_of(value.items,
+                             [&](const Value& item) { return restarts_as(item, version); });
+}
+
+void check_versions_are_used(ParseContext& reading, const Value& nodes) {
+  for (const NodeVersion& version : reading.scenario.versions) {
+    if (!version.nodes.empty() || restarts_as(reading.document.root(), version.name)) continue;
+    reading.document.warning(
+        codes::kUnmetPrerequisite, nodes.find("versions")->place,
+        "the version " + version.name + " has no effect: no node runs it",
+        "list its `nodes`, or add a crash with `restart_as: " + version.name + '`');
+  }
+}
+
+void check_outage_bounds(ParseContext& reading) {
+  const Scenario& scenario = reading.scenario;
+  for (const Check& check : scenario.checks) {
+    const bool is_vacuous = (check.served_within &&
+                             *check.served_within >= scenario.run_time + scenario.recovery_time) ||
+                            (check.outage_at_most && *check.outage_at_most >= scenario.run_time);
+    if (!is_vacuous) continue;
+    reading.document.warning(codes::kUnmetPrerequisite,
+                             reading.document.root().find("check")->place,
+                             "the limit on outages has no effect: it is not shorter than the run",
+                             "lower the limit, or raise time.run");
+  }
+}
+
+}  // namespace
+
+void check_prerequisites(ParseContext& reading, const Value& nodes) {
+  check_program(reading, nodes);
+  check_workload(reading, nodes);
+  check_versions_are_used(reading, nodes);
+  check_outage_bounds(reading);
 }
 
 }  // namespace ordeal::tools

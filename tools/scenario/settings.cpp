@@ -108,7 +108,7 @@ bool accept_settings(ParseContext& reading, const protocols::Settings& own, cons
             : "the lists have more than " + std::to_string(kCombinationsMax) + " combinations";
   }
   reading.document.error(codes::kNoSuchSettings, place,
-                         reading.spec->name + " cannot run so: " + objection);
+                         reading.spec->name + " rejects these settings: " + objection);
   return false;
 }
 

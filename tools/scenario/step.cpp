@@ -17,30 +17,32 @@ using protocols::Operation;
 using protocols::Outcome;
 
 constexpr std::array kSteps = {
-    StepSpec{"perform",
-             "a client asks for an operation and waits for its end, which must be ok or as "
-             "stated",
-             "perform: write x = 1, client: c1, through: n1, result: ok"},
-    StepSpec{"begin",
-             "a client asks for an operation, as soon as its last one has ended; the script goes "
-             "on at once",
-             "at: 300ms, begin: [read x, append y 2], client: c2"},
-    StepSpec{"await", "waits for the end of what a client, or the operator, has begun",
+    StepSpec{
+        "perform",
+        "a client performs an operation and waits for the result, which must be ok or as specified",
+        "perform: write x = 1, client: c1, through: n1, result: ok"},
+    StepSpec{
+        "begin",
+        "a client starts an operation once its previous one completes; the script does not wait",
+        "at: 300ms, begin: [read x, append y 2], client: c2"},
+    StepSpec{"await", "waits for a client's operation or the operator's command to complete",
              "await: c2, result: [[1], nil]"},
     StepSpec{"deliver",
-             "waits until such a message waits (hold), and lets the nth of them through, "
-             "or all; done when the receiver has begun with it",
+             "waits for a matching held message (see hold) and delivers the nth, or all; completes "
+             "when the receiver starts handling it",
              "deliver: Prepare, from: n1, to: n2, nth: 1"},
     StepSpec{"until",
-             "waits until a message was sent, is held or was delivered, a mark is reached, a "
-             "role taken: the nth from now on",
+             "waits until a message is sent, held or delivered, a failpoint is reached, or a role "
+             "is taken, for the nth time from now",
              "until: {delivered: Prepare, from: n1, to: n2, nth: 2}"},
-    StepSpec{"wait", "lets time go by", "wait: 100ms"},
-    StepSpec{"end", "ends a fault that lasts: heals, restarts, resumes, releases what is held",
-             "end: s2"},
+    StepSpec{"wait", "waits for the given duration", "wait: 100ms"},
+    StepSpec{
+        "end",
+        "ends an active fault: heals links, restarts or resumes nodes, or releases held messages",
+        "end: s2"},
     StepSpec{"operator",
-             "gives the room's operator a command, with the room's own words, and waits "
-             "until it is carried out, or refused as stated",
+             "runs a protocol-specific operator command and waits until it succeeds, or fails as "
+             "specified",
              "operator: delete, key: x, through: n1, await: true, result: ok"},
 };
 

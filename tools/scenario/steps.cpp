@@ -43,13 +43,13 @@ class StepReader {
     if (found.size() == 1) return found[0]->text;
     if (found.size() > 1) {
       document_.error(codes::kExclusiveKeys, found[1]->place,
-                      "one step is one thing, not " + found[0]->text + " and " + found[1]->text,
+                      "a step cannot be both " + found[0]->text + " and " + found[1]->text,
                       "write two steps");
       return "";
     }
     const std::string help = "a step has one of: " + listed(words);
     if (item.keys.empty()) {
-      document_.error(codes::kMissingKey, item.place, "this step does not say what happens", help);
+      document_.error(codes::kMissingKey, item.place, "this step has no action", help);
       return "";
     }
     const auto misspelt = std::find_if(item.keys.begin(), item.keys.end(), [&](const Key& key) {
@@ -131,11 +131,12 @@ class StepReader {
                  (is_transaction ? !row->parts.empty() : asks_for(*row, operation));
         });
     if (is_asked && !contains(reading_.spec->unserved, word)) return true;
-    document_.error(codes::kNotServed, value.place,
-                    reading_.spec->name + " serves no " + word + ": no workload of it asks for one",
-                    reading_.spec->workloads.empty()
-                        ? "it has no clients"
-                        : "it serves the workloads " + listed(reading_.spec->workloads));
+    document_.error(
+        codes::kNotServed, value.place,
+        reading_.spec->name + " serves no " + word + ": none of its workloads uses that operation",
+        reading_.spec->workloads.empty()
+            ? "it has no clients"
+            : "it serves the workloads " + listed(reading_.spec->workloads));
     return false;
   }
 
@@ -176,7 +177,7 @@ class StepReader {
     const auto begun = begun_.find(step.client);
     if (begun == begun_.end()) {
       document_.error(
-          codes::kNotInTurn, who.place, step.client + " has begun nothing that could be awaited",
+          codes::kNotInTurn, who.place, step.client + " has no pending operation to await",
           step.client == kOperator ? "for example {operator: snapshot, await: false}"
                                    : "for example {begin: read x, client: " + step.client + "}");
       return false;

@@ -16,7 +16,7 @@
 namespace ordeal::tools {
 namespace {
 
-constexpr const char* kNoAliases = "anchors and aliases are not part of scenarios";
+constexpr const char* kNoAliases = "anchors and aliases are not supported in scenarios";
 
 class TreeBuilder final : public YAML::EventHandler {
  public:
@@ -88,7 +88,7 @@ class TreeBuilder final : public YAML::EventHandler {
     value.place = place(mark);
     const bool is_tagged = !tag.empty() && tag != "?" && tag != "!";
     if (is_tagged) {
-      reject(value, "a tag has no meaning in a scenario");
+      reject(value, "tags are not supported in scenarios");
     } else if (anchor != 0) {
       reject(value, kNoAliases);
     }
@@ -174,7 +174,7 @@ class TreeBuilder final : public YAML::EventHandler {
     } else if (parent.awaits_key) {
       parent.awaits_key = false;
       if (value.text == "<<" && !value.is_quoted && !value.is_reported) {
-        reject(value, "merge keys are not part of scenarios");
+        reject(value, "merge keys are not supported in scenarios");
       }
       parent.is_key_bad = !value.is_scalar() || value.is_reported;
       if (parent.is_key_bad && !value.is_reported) {
@@ -210,8 +210,8 @@ class TreeBuilder final : public YAML::EventHandler {
       }
       document_.error(
           codes::kDuplicateKey, map.keys[i].place,
-          "the key \"" + map.keys[i].text + "\" stands here for the second time",
-          set_ >= 0 ? "" : "it stands first in line " + std::to_string(first->place.line));
+          "the key \"" + map.keys[i].text + "\" appears twice",
+          set_ >= 0 ? "" : "it first appears on line " + std::to_string(first->place.line));
       map.keys.erase(map.keys.begin() + static_cast<std::ptrdiff_t>(i));
       map.items.erase(map.items.begin() + static_cast<std::ptrdiff_t>(i));
     }
@@ -231,9 +231,9 @@ std::string syntax_help(const std::string& message) {
   if (says("end of map flow") || says("flow map")) return "a { is not closed by a }";
   if (says("end of sequence flow") || says("flow sequence")) return "a [ is not closed by a ]";
   if (says("end of map not found") || says("end of sequence not found")) {
-    return "this line is indented by another amount than those it belongs to";
+    return "this line is indented differently from the rest of its block";
   }
-  if (says("illegal map value")) return "quote a text that has a colon in it";
+  if (says("illegal map value")) return "quote a string that contains a colon";
   return "";
 }
 
@@ -254,7 +254,7 @@ bool build_tree(Document& document, const SourceText& source, int set, Value& ro
   } catch (const YAML::Exception& exception) {
     if (exception.msg.starts_with("the referenced anchor is not defined")) {
       document.error(codes::kNotPlain, builder.place(exception.mark), kNoAliases,
-                     "write the value out, or quote a text that begins with *");
+                     "write the value out, or quote a string that begins with *");
       return false;
     }
     document.error(codes::kNotYaml, builder.place(exception.mark), "not YAML: " + exception.msg,

@@ -7,8 +7,8 @@
 
 namespace ordeal::tools {
 
-/// Parses `source` into `root`. What is wrong is told to `document`; `set` is the --set option that
-/// the text is the value of, or -1. Returns false if the text is not YAML or uses anchors,
+/// Parses `source` into `root`. Reports errors to `document`. `set` is the index of the --set
+/// option that supplied the text, or -1. Returns false if the text is not YAML or uses anchors,
 /// aliases, merge keys or tags; `root` is then incomplete and must not be interpreted.
 bool build_tree(Document& document, const SourceText& source, int set, Value& root);
 

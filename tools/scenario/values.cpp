@@ -47,7 +47,7 @@ void report_duration(Document& document, const Place& place, const std::string& 
     return;
   }
   document.error(codes::kBadDuration, place, "\"" + text + "\" is not a duration",
-                 "a number and a unit without a blank between: 500us, 5ms, 1.5s, 2m");
+                 "a number and a unit with no space between them: 500us, 5ms, 1.5s, 2m");
 }
 
 std::optional<Duration> parse_bounded(Document& document, const Value& value,
@@ -108,7 +108,7 @@ std::optional<std::string> read_name(Document& document, const Value& value,
                                      const std::string& what) {
   if (value.kind == Value::Kind::null && !value.text.empty() && !value.is_reported) {
     document.error(codes::kImplicitBoolean, value.place,
-                   "\"" + value.text + "\" is nothing to YAML and cannot be " + what,
+                   "\"" + value.text + "\" is null in YAML and cannot be " + what,
                    "choose another name");
     return std::nullopt;
   }
@@ -116,7 +116,7 @@ std::optional<std::string> read_name(Document& document, const Value& value,
   const std::string& name = value.text;
   if (is_implicit_boolean(name)) {
     document.error(codes::kImplicitBoolean, value.place,
-                   "\"" + name + "\" is a boolean to YAML and cannot be " + what,
+                   "\"" + name + "\" is a boolean in YAML and cannot be " + what,
                    "choose another name");
     return std::nullopt;
   }
@@ -146,7 +146,7 @@ std::optional<std::string> read_choice(Document& document, const Value& value,
 std::optional<bool> read_flag(Document& document, const Value& value, const std::string& what) {
   if (!is_word(document, value, what)) return std::nullopt;
   if (value.text == "true" || value.text == "false") return value.text == "true";
-  document.error(codes::kBadFlag, value.place, what + " is true or false, not " + value.text);
+  document.error(codes::kBadFlag, value.place, what + " must be true or false, not " + value.text);
   return std::nullopt;
 }
 
@@ -158,7 +158,7 @@ std::optional<std::uint64_t> read_count(Document& document, const Value& value,
   const bool is_negative = value.text.starts_with("-") && looks_like_number(value.text);
   if (!is_negative && !parse_unsigned(value.text, number)) {
     document.error(codes::kBadNumber, value.place,
-                   what + " is a whole number, not \"" + value.text + "\"");
+                   what + " must be a whole number, not \"" + value.text + "\"");
     return std::nullopt;
   }
   if (!is_negative && number >= least && number <= greatest) return number;
@@ -224,7 +224,7 @@ std::optional<std::uint32_t> read_share(Document& document, const Value& value) 
   const bool is_read = parse_decimal(number, is_percent ? 4 : 6, parts);
   if (is_read && parts <= 1'000'000) return static_cast<std::uint32_t>(parts);
   const bool forgot_percent = is_read && !is_percent && parts <= 100'000'000;
-  document.error(codes::kBadShare, value.place, "\"" + text + "\" is not a share",
+  document.error(codes::kBadShare, value.place, "\"" + text + "\" is not a percentage",
                  forgot_percent ? "write " + text + "%, or a number from 0 to 1"
                                 : "from 0% to 100% with at most four decimals, or from 0 to 1");
   return std::nullopt;
@@ -253,7 +253,7 @@ std::optional<std::int64_t> read_rate(Document& document, const Value& value) {
       return static_cast<std::int64_t>(per_minute / 1'000);
     }
     document.error(codes::kBadRate, value.place,
-                   text + " is no whole number of operations a minute",
+                   text + " is not a whole number of operations per minute",
                    "the slowest rate is 1/min");
     return std::nullopt;
   }
@@ -293,7 +293,7 @@ std::optional<std::uint64_t> read_bandwidth(Document& document, const Value& val
   if (!is_word(document, value, "a bandwidth")) return std::nullopt;
   if (!value.text.ends_with("B/s")) {
     document.error(codes::kBadRate, value.place, "\"" + value.text + "\" is not a bandwidth",
-                   "bytes a second: 20kB/s, 1MiB/s");
+                   "bytes per second: 20kB/s, 1MiB/s");
     return std::nullopt;
   }
   Value size = value;

@@ -55,8 +55,9 @@ void read_mix(ParseContext& reading, const WorkloadSpec& row, const Value& value
                    "write " + name + ": 0%");
   }
   if (is_good && sum != 100) {
-    document.error(codes::kMixSumMismatch, value.place,
-                   "the shares of a mix add up to 100%, not " + std::to_string(sum) + "%");
+    document.error(
+        codes::kMixSumMismatch, value.place,
+        "the percentages of a mix must add up to 100%, not " + std::to_string(sum) + "%");
   }
 }
 
@@ -99,7 +100,7 @@ void check_kind(ParseContext& reading, const Fields& fields, const WorkloadSpec&
 void default_workload(ParseContext& reading) {
   if (reading.spec == nullptr || reading.spec->workloads.empty()) return;
   const WorkloadSpec* row = find_workload(reading.spec->workloads.front());
-  sim::require(row != nullptr, "the workloads of a room are rows of the table");
+  sim::require(row != nullptr, "a protocol's workloads must be registered");
   reading.scenario.workload = make_default_workload(reading, *row);
 }
 

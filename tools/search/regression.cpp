@@ -95,14 +95,14 @@ Replay replay_regression(const Scenario& kept, const RunFirst& run) {
   if (replay.reached < kept.guards->runs) {
     if (replay.missing.empty()) {
       replay.missing =
-          "too few runs get that far, and " + std::to_string(kept.guards->runs) + " have to";
+          "too few runs reach the trigger; the minimum is " + std::to_string(kept.guards->runs);
     }
     return replay;
   }
   if (is_answered || has_answered(run(without_faults(kept)))) {
     replay.standing = Standing::fixed;
   } else {
-    replay.missing = "nobody is answered, not even without the faults";
+    replay.missing = "no client gets a response, even without the faults";
   }
   return replay;
 }

@@ -38,7 +38,7 @@ void report(const sim::Kernel& kernel, sim::FailureKind kind, const std::string&
 
 void on_alarm(int) {
   if (end_reported != 0) {
-    constexpr char kHung[] = "sim: the report of a run that was ended hung\n";
+    constexpr char kHung[] = "sim: timed out while reporting an aborted run\n";
     [[maybe_unused]] const auto written = ::write(STDERR_FILENO, kHung, sizeof kHung - 1);
     ::_exit(RunWatch::kExitBroken);
   }
@@ -46,7 +46,7 @@ void on_alarm(int) {
   if (world == nullptr) return;
   if (exit_called != 0) {
     report(world->kernel(), sim::FailureKind::exit,
-           "the code under test ended the process, which is also that of the simulator");
+           "the code under test exited the process that it shares with the simulator");
   }
   if (second_hook != nullptr) second_hook(*world);
   const std::uint64_t count = world->trace().count();

@@ -129,7 +129,7 @@ void SavedMemory::for_each_page(Visit visit) const {
       const auto bytes = static_cast<ssize_t>(some * sizeof entries[0]);
       const auto from = static_cast<off_t>((first + done) * sizeof entries[0]);
       sim::require(::pread(page_map_, entries.data(), some * sizeof entries[0], from) == bytes,
-                   "the kernel tells of every page");
+                   "the kernel reports the state of every page");
       for (std::size_t i = 0; i < some; ++i) {
         const std::size_t at = (done + i) * page_size();
         visit(entries[i], Page{range.begin + at, range.saved + at});

@@ -200,7 +200,7 @@ std::string Worker::cause_of_death() {
   while (last_words_.ends_with('\n')) last_words_.pop_back();
   const std::size_t line = last_words_.rfind('\n');
   const std::string last = last_words_.substr(line == std::string::npos ? 0 : line + 1);
-  return last.empty() ? cause : cause + "; its last words: " + last;
+  return last.empty() ? cause : cause + "; its last output: " + last;
 }
 
 void Worker::add_descriptors(std::vector<int>& list) const {

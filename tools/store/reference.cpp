@@ -123,7 +123,7 @@ std::optional<RunReference> find_reference(const std::string& text, const fs::pa
     return RunReference{folder, "", {}, namesakes_of(folder)};
   }
   if (!is_seed) {
-    problem = "what follows the @ of " + text + " is not a seed";
+    problem = "the text after the @ in " + text + " is not a seed";
     return std::nullopt;
   }
   if (!find_scenario(name, shared).empty()) return RunReference{{}, name, seed};

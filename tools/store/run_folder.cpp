@@ -184,7 +184,7 @@ std::optional<StoredRun> read_run(const fs::path& folder, std::string& problem) 
   } catch (const Json::exception& error) {
     problem = error.what();
   }
-  problem = (folder / "run.json").string() + " is not the manifest of a run: " + problem;
+  problem = (folder / "run.json").string() + " is not a run manifest: " + problem;
   return std::nullopt;
 }
 

@@ -74,8 +74,8 @@ class RunFolder {
     draft_.write(name, contents);
   }
 
-  /// Writes all the rest, puts the folder in its place and points runs/latest at it, if it is the
-  /// newest. What was there stays until then, and when anything fails. If the same run was kept
+  /// Writes the remaining files, moves the folder into place and, if `is_newest`, points
+  /// runs/latest at it. An existing folder is replaced only on success. If the same run was saved
   /// before, its small.yaml and any files that the user added are preserved.
   void keep(const KeptRun& run, bool is_newest);
 

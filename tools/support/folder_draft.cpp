@@ -30,7 +30,7 @@ FolderDraft::FolderDraft(fs::path place) : place_(std::move(place)) {
   draft_ = place_.parent_path() / ("." + place_.filename().string() + draft_suffix());
   std::error_code error;
   fs::create_directories(draft_, error);
-  if (error) fail("cannot make the folder " + place_.string() + ": " + error.message());
+  if (error) fail("cannot create the folder " + place_.string() + ": " + error.message());
 }
 
 FolderDraft::~FolderDraft() {
@@ -83,7 +83,7 @@ bool FolderDraft::replace() {
   std::error_code error;
   fs::rename(place_, aside, error);
   if (error && error != std::errc::no_such_file_or_directory) {
-    fail("cannot take away what was in " + place_.string() + ": " + error.message());
+    fail("cannot remove the old contents of " + place_.string() + ": " + error.message());
   }
   const bool is_there = publish();
   fs::remove_all(aside, ignored);

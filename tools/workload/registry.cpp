@@ -42,16 +42,16 @@ constexpr NumberSpec kFewKeys = {"keys", 1, 1, 10'000, "the number of keys"};
 constexpr std::array kKeyNumbers = {kKeys};
 constexpr std::array kFewKeyNumbers = {kFewKeys};
 constexpr std::array kCounterNumbers = {
-    kFewKeys, NumberSpec{"add_max", 5, 1, 1'000'000, "the greatest number that is added"},
-    NumberSpec{"subtract_max", 0, 0, 1'000'000, "the greatest number that is taken away"}};
+    kFewKeys, NumberSpec{"add_max", 5, 1, 1'000'000, "the maximum increment"},
+    NumberSpec{"subtract_max", 0, 0, 1'000'000, "the maximum decrement"}};
 constexpr std::array kBankNumbers = {
     NumberSpec{"accounts", 5, 2, 10'000, "the number of accounts"},
-    NumberSpec{"balance", 100, 0, 1'000'000'000, "what each account holds in the beginning"},
-    NumberSpec{"transfer_max", 5, 1, 1'000'000, "the greatest amount of a transfer"}};
+    NumberSpec{"balance", 100, 0, 1'000'000'000, "the initial balance of each account"},
+    NumberSpec{"transfer_max", 5, 1, 1'000'000, "the maximum amount of a transfer"}};
 constexpr std::array kTransactionNumbers = {
-    kKeys, NumberSpec{"parts_max", 4, 1, 64, "the greatest number of parts of a transaction"},
+    kKeys, NumberSpec{"parts_max", 4, 1, 64, "the maximum number of operations in a transaction"},
     NumberSpec{"transactions_per_key", 40, 1, 1'000'000'000,
-               "after so many transactions a client turns to fresh keys"}};
+               "the number of transactions before a client switches to new keys"}};
 
 constexpr std::array kRegisterMix = {MixSpec{"read", 50}, MixSpec{"write", 25}, MixSpec{"cas", 25},
                                      MixSpec{"delete", 0}};
@@ -79,7 +79,7 @@ constexpr std::array kWorkloads = {
                  kRegisterMix,
                  &make_register},
     WorkloadSpec{"set",
-                 "adds elements, each once, and reads whole sets",
+                 "adds unique elements and reads whole sets",
                  "add, read",
                  kAddFunctions,
                  {},
@@ -88,7 +88,7 @@ constexpr std::array kWorkloads = {
                  kAddMix,
                  &make_set},
     WorkloadSpec{"broadcast",
-                 "tells one node, and reads what each has heard",
+                 "broadcasts values through one node and reads them from each",
                  "add, read",
                  kAddFunctions,
                  {},
@@ -97,7 +97,7 @@ constexpr std::array kWorkloads = {
                  kAddMix,
                  &make_set},
     WorkloadSpec{"counter",
-                 "adds to numbers, and reads them",
+                 "adds to counters and reads them",
                  "add, read",
                  kAddFunctions,
                  {},
@@ -106,7 +106,7 @@ constexpr std::array kWorkloads = {
                  kAddMix,
                  &make_counter},
     WorkloadSpec{"queue",
-                 "puts values in, each once, and takes them out",
+                 "enqueues unique values and dequeues them",
                  "enqueue, dequeue",
                  kQueueFunctions,
                  {},
@@ -115,7 +115,7 @@ constexpr std::array kWorkloads = {
                  kQueueMix,
                  &make_queue},
     WorkloadSpec{"log",
-                 "sends messages to logs, each once, and polls them",
+                 "sends unique messages to logs and polls them",
                  "send, poll",
                  kLogFunctions,
                  {},
@@ -124,7 +124,7 @@ constexpr std::array kWorkloads = {
                  kLogMix,
                  &make_log},
     WorkloadSpec{"unique-ids",
-                 "asks for ids",
+                 "requests unique ids",
                  "generate",
                  kIdFunctions,
                  {},
@@ -133,7 +133,7 @@ constexpr std::array kWorkloads = {
                  kIdMix,
                  &make_unique_ids},
     WorkloadSpec{"echo",
-                 "says something, and wants to hear it again",
+                 "sends a value and expects the same value back",
                  "echo",
                  kEchoFunctions,
                  {},
@@ -142,7 +142,7 @@ constexpr std::array kWorkloads = {
                  kEchoMix,
                  &make_echo},
     WorkloadSpec{"lock",
-                 "takes a lock, writes what it guards, and gives it back",
+                 "acquires a lock, writes the guarded value, and releases the lock",
                  "acquire, write, release",
                  kLockFunctions,
                  {},
@@ -151,7 +151,7 @@ constexpr std::array kWorkloads = {
                  kHolderMix,
                  &make_lock},
     WorkloadSpec{"recipes",
-                 "shares and takes a lock, joins a group, enters barriers, watches a value",
+                 "uses shared and exclusive locks, groups, barriers and watches",
                  "acquire, share, join, members, enter, release, write, watch",
                  kRecipeFunctions,
                  {},
@@ -203,7 +203,7 @@ bool asks_for(const WorkloadSpec& row, const protocols::Operation& operation) {
 
 Workload Workload::default_value(std::string_view kind) {
   const WorkloadSpec* row = find_workload(kind);
-  sim::require(row != nullptr, "a workload is a row of the table");
+  sim::require(row != nullptr, "a workload must be registered");
   Workload workload;
   workload.kind = kind;
   for (const NumberSpec& number : row->numbers) {

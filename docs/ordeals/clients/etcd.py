@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
-"""etcd.py PORT [local]: reads and writes at that member of an etcd cluster.
+"""etcd.py PORT [local]: a register client for the etcd member on PORT.
 
-With `local` the member answers reads by itself ("serializable", as etcd calls them).
+With `local`, the member serves reads from its local state (etcd's "serializable" reads).
 """
 import base64
 import http.client

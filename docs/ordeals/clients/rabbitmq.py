@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
-"""rabbitmq.py PORT: puts into quorum queues of that node and takes out of them, by pika.
+"""rabbitmq.py PORT: a quorum queue client for the RabbitMQ node on PORT, using pika.
 
-A publish is ok when the broker has confirmed it. What was taken out is acknowledged at once.
+An enqueue succeeds when the broker confirms it. Dequeued messages are acknowledged immediately.
 """
 import sys
 
@@ -13,7 +13,7 @@ link = pika.BlockingConnection(pika.ConnectionParameters(
 channel = link.channel()
 channel.confirm_delivery()
 known = set()
-for line in sys.stdin:  # whatever goes wrong ends the program: then nobody knows
+for line in sys.stdin:  # any error ends the program, which leaves the outcome unknown
     operation, queue, *value = line.split()
     if queue not in known:
         channel.queue_declare(queue, durable=True, arguments={"x-queue-type": "quorum"})

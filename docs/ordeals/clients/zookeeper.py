@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
-"""zookeeper.py PORT [sync]: reads and writes at that server of a ZooKeeper ensemble, by kazoo.
+"""zookeeper.py PORT [sync]: a register client for the ZooKeeper server on PORT, using kazoo.
 
-With `sync` it asks the server to catch up before each read.
+With `sync`, the client calls sync before each read so that the server catches up with the leader.
 """
 import logging
 import sys
@@ -34,6 +34,6 @@ def write(path, value):
             link.set(path, value.encode())
 
 
-for line in sys.stdin:  # whatever else goes wrong ends the program: then nobody knows
+for line in sys.stdin:  # any other error ends the program, which leaves the outcome unknown
     operation, key, *value = line.split()
     print("ok", write("/" + key, *value) or "" if value else read("/" + key), "@" + port, flush=True)

@@ -13,7 +13,7 @@ using protocols::Ending;
 
 const protocols::ProtocolSpec kSpec = protocols::abd::spec();
 
-TEST_CASE("what was written is read, by anybody") {
+TEST_CASE("any client reads the written value") {
   Cluster cluster(kSpec, {.nodes = 3});
   cluster.start();
   CHECK(cluster.perform(0, read("x")).value == std::nullopt);
@@ -25,7 +25,7 @@ TEST_CASE("what was written is read, by anybody") {
   CHECK(cluster.error_message() == "");
 }
 
-TEST_CASE("a client asks all replicas, and does nothing through one of them") {
+TEST_CASE("a client contacts all replicas directly, without a coordinator") {
   Cluster cluster(kSpec, {.nodes = 3});
   cluster.start();
   const auto refused = cluster.perform(0, write("x", 1, "n1"));
@@ -34,7 +34,7 @@ TEST_CASE("a client asks all replicas, and does nothing through one of them") {
   CHECK(cluster.perform(1, read("x")).value == std::nullopt);
 }
 
-TEST_CASE("a minority that is away is not missed, a majority is") {
+TEST_CASE("the register tolerates an unavailable minority but not a majority") {
   Cluster cluster(kSpec, {.nodes = 5});
   cluster.start();
   cluster.isolate(1);
@@ -49,7 +49,7 @@ TEST_CASE("a minority that is away is not missed, a majority is") {
   CHECK(cluster.error_message() == "");
 }
 
-TEST_CASE("a replica remembers what it acknowledged over a crash") {
+TEST_CASE("acknowledged writes survive a replica crash") {
   Cluster cluster(kSpec, {.nodes = 3});
   cluster.start();
   REQUIRE(cluster.perform(0, write("x", 1)).ending == Ending::ok);
@@ -75,7 +75,7 @@ Setup setup_for(std::uint64_t seed) {
   return setup;
 }
 
-TEST_CASE("ABD comes through") {
+TEST_CASE("ABD keeps its properties under random faults") {
   std::size_t ok = 0;
   std::uint64_t ties = 0;
   for (std::uint64_t seed = 1; seed <= seeds(300, 20'000); ++seed) {
@@ -91,7 +91,7 @@ TEST_CASE("ABD comes through") {
   CHECK(ties > 0);
 }
 
-TEST_CASE("each rule is needed") {
+TEST_CASE("each broken ABD variant is caught") {
   for (const Mistake& mistake : {Mistake{"read_without_write_back", "finished-is-on-majority", 5},
                                  {"read_without_write_back", "later-is-not-older", 200},
                                  {"write_without_read", "later-is-not-older", 5},

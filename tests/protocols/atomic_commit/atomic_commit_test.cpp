@@ -31,7 +31,7 @@ TEST_CASE("a transaction sees its own writes, and others see all of them") {
   }
 }
 
-TEST_CASE("what is committed is there after a crash of everybody") {
+TEST_CASE("committed data survives a crash of all nodes") {
   Cluster cluster(kSpec, {.nodes = 3});
   cluster.start();
   REQUIRE(cluster.perform(0, transaction({writes("x", 1), writes("y", 2)})).ending == Ending::ok);
@@ -50,7 +50,7 @@ TEST_CASE("more acceptors than nodes are refused") {
   CHECK(kSpec.object({{"acceptors", "4"}}, 3) == "acceptors is 4, and there are 3 nodes");
 }
 
-TEST_CASE("a commit quorum and an abort quorum meet, and together no one is left over") {
+TEST_CASE("commit and abort quorums intersect and are no larger than necessary") {
   for (const std::string quorum : {"one", "majority", "all"}) {
     Options options;
     options.protocol = Protocol::quorum;

@@ -29,7 +29,7 @@ TEST_CASE("a transaction sees its own writes and those before it, on every node"
   }
 }
 
-TEST_CASE("what one node cannot do is done nowhere, and nobody votes") {
+TEST_CASE("a transaction that fails on one node aborts everywhere, without voting") {
   Cluster cluster(kSpec, {.nodes = 4});
   cluster.start();
   REQUIRE(cluster.perform(0, transaction({writes("x", 5), writes("y", 5)})).ending == Ending::ok);
@@ -40,7 +40,7 @@ TEST_CASE("what one node cannot do is done nowhere, and nobody votes") {
   CHECK(cluster.error_message() == "");
 }
 
-TEST_CASE("a node that has lost everything begins the log again") {
+TEST_CASE("a node that lost its state replays the log from the start") {
   Cluster cluster(kSpec, {.nodes = 3});
   cluster.start();
   REQUIRE(cluster.perform(0, transaction({writes("x", 1), writes("y", 2)})).ending == Ending::ok);
@@ -55,10 +55,10 @@ TEST_CASE("a node that has lost everything begins the log again") {
 
 TEST_CASE("one node is not enough") {
   CHECK(kSpec.object({}, 2) == "");
-  CHECK(kSpec.object({}, 1) == "there has to be a node that orders, and one that executes");
+  CHECK(kSpec.object({}, 1) == "at least two nodes are needed: a sequencer and a scheduler");
 }
 
-TEST_CASE("Calvin comes through") {
+TEST_CASE("Calvin keeps its properties under random faults") {
   std::size_t ok = 0;
   std::uint64_t overtaken = 0;
   sim::RandomFaults faults = many_faults();

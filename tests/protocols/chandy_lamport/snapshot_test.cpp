@@ -38,7 +38,7 @@ TEST_CASE("figure 48: the token is found in the channel back") {
   CHECK(processes.property("channels-held-messages").looks == 1);
 }
 
-TEST_CASE("the footnote to it: q records before it sends the token on") {
+TEST_CASE("footnote to figure 48: q records its state before forwarding the token") {
   Processes processes(two_processes());
   processes.tell(1, 10ms, kLatency, spec::Move{});
   processes.tell(1, 15ms, kLatency, spec::TakeSnapshot{});
@@ -113,7 +113,7 @@ TEST_CASE("a process that crashes in a snapshot records twice, if it comes back 
   CHECK(processes.breaks("recorded-once"));
 }
 
-TEST_CASE("... and else the snapshot is never whole") {
+TEST_CASE("a process that restarts too late leaves the snapshot incomplete") {
   Processes processes(two_processes());
   processes.tell(1, 10ms, kLatency, spec::TakeSnapshot{});
   processes.world.run_for(15ms);
@@ -125,18 +125,18 @@ TEST_CASE("... and else the snapshot is never whole") {
   CHECK(processes.breaks("snapshots-complete"));
 }
 
-TEST_CASE("everybody comes to what it waits for, if everybody is heard") {
+TEST_CASE("every process completes its wait if all messages are delivered") {
   Setup setup;
   setup.settings = {{"program", "mutex"}, {"snapshot_every", "0s"}};
   setup.network = links(1ms, 5ms);
   Processes processes(setup);
-  SUBCASE("heard") {
+  SUBCASE("messages delivered") {
     processes.world.run_for(2s);
     CHECK(processes.error_message() == "");
     CHECK(processes.property("everybody-is-served").looks == 3);
   }
   // The first requester waits for a message from n3, and all others wait for that requester.
-  SUBCASE("not heard") {
+  SUBCASE("messages not delivered") {
     sim::LinkRule rule;
     rule.name = "test";
     rule.links = sim::LinkSet::one_way({processes.id(3)}, {processes.id(1), processes.id(2)});
@@ -144,7 +144,7 @@ TEST_CASE("everybody comes to what it waits for, if everybody is heard") {
     processes.world.network().add_rule(rule);
     processes.world.run_for(2s);
     CHECK(processes.property("everybody-is-served").broken == 3);
-    CHECK(processes.error_message() == "everybody-is-served: n1 never came to what it waits for");
+    CHECK(processes.error_message() == "everybody-is-served: n1 never got what it was waiting for");
   }
 }
 
@@ -174,7 +174,7 @@ sim::RandomFaults tolerated_faults() {
   return faults;
 }
 
-TEST_CASE("snapshots come through") {
+TEST_CASE("Chandy-Lamport keeps its properties over many seeds") {
   std::map<std::string, std::uint64_t> looks;
   const char* const programs[] = {"transfers", "token", "work", "locks", "mutex"};
   for (std::uint64_t seed = 1; seed <= seeds(60, 20'000); ++seed) {
@@ -228,7 +228,7 @@ void expect_caught(const std::string& variant, const std::string& property, std:
   FAIL("no seed up to ", within, " breaks ", property);
 }
 
-TEST_CASE("each rule is needed") {
+TEST_CASE("each broken Chandy-Lamport variant is caught") {
   expect_caught("marker_after_message", "cut-is-consistent", 3);
   expect_caught("channels_not_recorded", "channels-are-exact", 3);
   expect_caught("channels_not_recorded", "amount-is-conserved", 3);
@@ -237,7 +237,7 @@ TEST_CASE("each rule is needed") {
   expect_caught("snapshots_mixed_up", "channels-are-exact", 10);
 }
 
-TEST_CASE("two runs with one seed are one run") {
+TEST_CASE("two runs with the same seed are identical") {
   for (std::uint64_t seed = 1; seed <= 4; ++seed) {
     CAPTURE(seed);
     std::uint64_t digests[2];

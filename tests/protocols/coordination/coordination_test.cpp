@@ -15,7 +15,7 @@ using protocols::Operation;
 
 const protocols::ProtocolSpec kSpec = protocols::coordination::spec();
 
-TEST_CASE("what one client writes another reads, and compares with") {
+TEST_CASE("one client's write is visible to another client's read and cas") {
   Cluster cluster(kSpec, {.nodes = 3});
   cluster.start();
   CHECK(cluster.perform(0, read("x")).value == std::nullopt);
@@ -29,7 +29,7 @@ TEST_CASE("what one client writes another reads, and compares with") {
   CHECK(cluster.error_message() == "");
 }
 
-TEST_CASE("everybody remembers over a crash of everybody") {
+TEST_CASE("state survives a crash of all nodes") {
   Cluster cluster(kSpec, {.nodes = 3});
   cluster.start();
   REQUIRE(cluster.perform(0, write("x", 1)).ending == Ending::ok);
@@ -40,7 +40,7 @@ TEST_CASE("everybody remembers over a crash of everybody") {
   CHECK(cluster.error_message() == "");
 }
 
-TEST_CASE("a lock goes to who has waited longest, and its number is the token") {
+TEST_CASE("a lock goes to the longest waiter, and its number is the fencing token") {
   Cluster cluster(kSpec, {.nodes = 3, .client = {5s, true}});
   cluster.start();
   const Operation acquire{Function::acquire, "x"};
@@ -62,9 +62,9 @@ TEST_CASE("a lock goes to who has waited longest, and its number is the token") 
 TEST_CASE("timeouts that cannot work are refused") {
   CHECK(kSpec.object({}, 5) == "");
   CHECK(kSpec.object({{"heartbeat", "100ms"}}, 5) ==
-        "answer_timeout is not longer than heartbeat: followers would not wait for their leader");
+        "answer_timeout must be longer than heartbeat, or followers time out on an idle leader");
   CHECK(kSpec.object({{"silence", "100ms"}}, 5) ==
-        "silence is not longer than answer_timeout: nobody asks twice");
+        "silence must be longer than answer_timeout, or no request is ever retried");
 }
 
 Setup setup_for(std::uint64_t seed) {
@@ -77,7 +77,7 @@ Setup setup_for(std::uint64_t seed) {
   return setup;
 }
 
-TEST_CASE("Zab comes through") {
+TEST_CASE("Zab keeps its properties under random faults") {
   std::size_t ok = 0;
   std::uint64_t cut = 0;
   for (std::uint64_t seed = 1; seed <= seeds(200, 20'000); ++seed) {
@@ -93,7 +93,7 @@ TEST_CASE("Zab comes through") {
 }
 
 // The remaining variants need a history checker or an event order that their scenarios force.
-TEST_CASE("each rule is needed") {
+TEST_CASE("each broken Zab variant is caught") {
   for (const Mistake& mistake : {Mistake{"acknowledge_without_sync", "acknowledged-is-kept", 50},
                                  {"keep_the_tail", "same-order-everywhere", 50}}) {
     expect_caught(kSpec, mistake, setup_for, read_write_or_cas);

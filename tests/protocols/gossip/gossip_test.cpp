@@ -37,7 +37,7 @@ Value some_value(std::uint64_t seed) {
   return value;
 }
 
-TEST_CASE("values merge in any order, in any groups, and any number of times") {
+TEST_CASE("CRDT merge is commutative, associative and idempotent") {
   for (std::uint64_t seed = 1; seed <= 200; ++seed) {
     CAPTURE(seed);
     const Value a = some_value(3 * seed);
@@ -52,7 +52,7 @@ TEST_CASE("values merge in any order, in any groups, and any number of times") {
   }
 }
 
-TEST_CASE("a counter has what all nodes counted, also after all were down") {
+TEST_CASE("a counter includes every node's increments, even after all nodes crash") {
   Cluster cluster(kSpec, {.nodes = 3});
   cluster.start();
   REQUIRE(cluster.perform(0, add("x", 5, "n1")).ending == Ending::ok);
@@ -68,7 +68,7 @@ TEST_CASE("a counter has what all nodes counted, also after all were down") {
   CHECK(cluster.error_message() == "");
 }
 
-TEST_CASE("a write of a set replaces what its node has seen, and nothing else") {
+TEST_CASE("a set write replaces only the elements that its node has observed") {
   Cluster cluster(kSpec, {.nodes = 3, .settings = {{"type", "set"}}});
   cluster.start();
   cluster.perform(0, write("x", 1, "n1"));
@@ -76,7 +76,7 @@ TEST_CASE("a write of a set replaces what its node has seen, and nothing else") 
   const std::uint32_t cut = cluster.isolate(3);
   cluster.perform(0, write("x", 2, "n1"));
   const std::string refusal = cluster.operate({"remove", {{"key", "x"}, {"element", "one"}}});
-  CHECK(refusal == "element is a number");
+  CHECK(refusal == "element must be a number");
   cluster.heal(cut);
   cluster.perform(1, add("x", 3, "n3"));
   cluster.world.run_for(2s);
@@ -96,13 +96,13 @@ TEST_CASE("phi grows with the silence, and more slowly where heartbeats are rare
   CHECK(arrivals.reaches(1, 60s + 461ms));
 }
 
-TEST_CASE("an operation that the data has not is refused") {
+TEST_CASE("an operation that the data type does not support is rejected") {
   Cluster cluster(kSpec, {.nodes = 1});
   cluster.start();
   CHECK(cluster.perform(0, write("x", 1)).is_refusal);
 }
 
-TEST_CASE("a node that is cut off is held dead, and lives again when it is heard") {
+TEST_CASE("an isolated node is declared dead, and alive again when it reconnects") {
   Cluster cluster(kSpec, {.nodes = 4});
   cluster.start();
   const auto holds_dead = [&](std::size_t who, std::size_t whom) {
@@ -116,7 +116,7 @@ TEST_CASE("a node that is cut off is held dead, and lives again when it is heard
   CHECK_FALSE(holds_dead(1, 2));
 }
 
-TEST_CASE("who is heard by others is not suspected") {
+TEST_CASE("a node that other nodes can reach is not suspected") {
   for (const std::string helpers : {"0", "2"}) {
     Cluster cluster(kSpec, {.nodes = 4, .settings = {{"helpers", helpers}}});
     cluster.start();

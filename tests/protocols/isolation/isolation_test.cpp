@@ -33,7 +33,7 @@ TEST_CASE("a transaction sees its own writes, in their order, however it is isol
   }
 }
 
-TEST_CASE("what is committed is there after a crash, and nothing else is") {
+TEST_CASE("only committed data survives a crash") {
   Cluster cluster(kSpec, {.nodes = 1});
   cluster.start();
   REQUIRE(cluster.perform(0, transaction({appends("x", 1), appends("y", 1)})).ending == Ending::ok);
@@ -53,7 +53,7 @@ TEST_CASE("what is committed is there after a crash, and nothing else is") {
 
 TEST_CASE("the store is one node") {
   CHECK(kSpec.object({}, 1) == "");
-  CHECK(kSpec.object({}, 3) == "the store is one node, and there are 3");
+  CHECK(kSpec.object({}, 3) == "the store needs exactly one node, but there are 3");
 }
 
 Setup setup_for(std::uint64_t seed) {
@@ -66,7 +66,7 @@ Setup setup_for(std::uint64_t seed) {
   return setup;
 }
 
-TEST_CASE("every way to isolate comes through") {
+TEST_CASE("every concurrency control method keeps its properties under random faults") {
   std::size_t ok = 0;
   std::uint64_t waited = 0;
   std::uint64_t found = 0;

@@ -24,7 +24,7 @@ Setup patient(sim::Duration timeout) {
   return setup;
 }
 
-TEST_CASE("a lock has one holder, until it is given back") {
+TEST_CASE("a lock has one holder until it is released") {
   Cluster cluster(kSpec, patient(200ms));
   cluster.start();
   CHECK(cluster.perform(0, acquire("x")).value == 1);

@@ -38,7 +38,7 @@ Setup setup_for(std::uint64_t seed) {
   return setup;
 }
 
-TEST_CASE("the store comes through") {
+TEST_CASE("the store keeps its properties under random faults") {
   std::size_t ok = 0;
   std::uint64_t met = 0;
   for (std::uint64_t seed = 1; seed <= seeds(200, 20'000); ++seed) {
@@ -56,7 +56,7 @@ TEST_CASE("the store comes through") {
 
 // Keys are deleted continually, and tombstones are garbage-collected as early as possible: the
 // grace period only slightly exceeds the longest message delay or pause.
-TEST_CASE("what is deleted under any faults stays deleted") {
+TEST_CASE("deleted keys stay deleted under any faults") {
   std::uint64_t forgotten = 0;
   for (std::uint64_t seed = 1; seed <= seeds(100, 20'000); ++seed) {
     CAPTURE(seed);
@@ -79,7 +79,7 @@ TEST_CASE("what is deleted under any faults stays deleted") {
   CHECK(forgotten > 20);
 }
 
-TEST_CASE("two runs with one seed are one run") {
+TEST_CASE("two runs with the same seed are identical") {
   for (std::uint64_t seed = 1; seed <= 6; ++seed) {
     CAPTURE(seed);
     std::uint64_t digests[2];
@@ -120,7 +120,7 @@ sim::RandomFaults only(const std::vector<std::string>& kinds) {
   return faults;
 }
 
-TEST_CASE("each rule is needed") {
+TEST_CASE("each broken variant of the store is caught") {
   const protocols::Settings siblings{{"order", "siblings"}};
   protocols::Settings alone = siblings;
   alone.insert({{"handoff", "0s"}, {"read_repair", "none"}});

@@ -31,7 +31,7 @@ TEST_CASE("a key belongs to N different nodes, and to all where there are fewer"
   CHECK(Ring(nodes(2), 8, 3).replicas_of("x").size() == 2);
 }
 
-TEST_CASE("keys are spread, and a node more takes a share from all and moves nothing else") {
+TEST_CASE("keys are balanced, and adding a node moves keys only to that node") {
   const Ring before(nodes(5), 64, 1);
   const Ring after(nodes(6), 64, 1);
   std::map<std::uint32_t, int> share;
@@ -66,7 +66,7 @@ MerkleTree tree_of(const std::map<std::string, std::uint64_t>& contents, bool ba
   return tree;
 }
 
-TEST_CASE("equal contents have equal roots, and what differs is found going down") {
+TEST_CASE("Merkle trees: equal contents have equal roots, and descent finds differences") {
   std::map<std::string, std::uint64_t> contents;
   for (std::uint64_t i = 0; i < 300; ++i) contents["k" + std::to_string(i)] = i;
   const MerkleTree tree = tree_of(contents);

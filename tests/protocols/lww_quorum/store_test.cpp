@@ -29,7 +29,7 @@ protocols::Settings quiet(protocols::Settings settings = {}) {
   return settings;
 }
 
-TEST_CASE("what was written is read, through any node") {
+TEST_CASE("a written value can be read through any node") {
   Cluster cluster(kSpec, {.nodes = 5});
   cluster.start();
   CHECK(cluster.perform(0, read("x")).value == std::nullopt);
@@ -46,7 +46,7 @@ TEST_CASE("what was written is read, through any node") {
   CHECK(cluster.error_message() == "");
 }
 
-TEST_CASE("what W replicas have acknowledged is there after a crash of all") {
+TEST_CASE("a write acknowledged by W replicas survives a crash of all nodes") {
   Cluster cluster(kSpec, {.nodes = 3, .settings = quiet()});
   cluster.start();
   REQUIRE(cluster.perform(0, write("x", 7)).ending == Ending::ok);
@@ -57,7 +57,7 @@ TEST_CASE("what W replicas have acknowledged is there after a crash of all") {
   CHECK(cluster.error_message() == "");
 }
 
-TEST_CASE("a clock that is ahead makes later writes of others vanish for as long as it is ahead") {
+TEST_CASE("a fast clock hides later writes from other nodes for the length of its skew") {
   Cluster cluster(kSpec, {.nodes = 3, .settings = quiet()});
   cluster.start();
   cluster.world.step_wall(cluster.id(2), 2s);
@@ -69,7 +69,7 @@ TEST_CASE("a clock that is ahead makes later writes of others vanish for as long
   CHECK(cluster.perform(2, read("x", "n3")).value == 3);
 }
 
-TEST_CASE("who was away is told of what it missed: by hints, by readers, by comparing") {
+TEST_CASE("a replica catches up by hinted handoff, read repair and anti-entropy") {
   struct Case {
     protocols::Settings settings;
     const char* sign;
@@ -97,7 +97,7 @@ TEST_CASE("who was away is told of what it missed: by hints, by readers, by comp
   }
 }
 
-TEST_CASE("comparing sends only what differs (row P129)") {
+TEST_CASE("anti-entropy sends only the differences") {
   Cluster cluster(
       kSpec, {.nodes = 2, .settings = {{"handoff", "0s"}, {"read_repair", "none"}, {"w", "1"}}});
   cluster.start();
@@ -124,7 +124,7 @@ TEST_CASE("comparing sends only what differs (row P129)") {
   CHECK(sent <= 8);  // out of 100 keys in 64 ranges
 }
 
-TEST_CASE("a doubled message does not write twice, not even after a crash") {
+TEST_CASE("a duplicated message does not write twice, even after a crash") {
   Setup setup{.nodes = 3};
   setup.network.duplicate = sim::Probability::per_million(1'000'000);
   Cluster cluster(kSpec, setup);
@@ -138,7 +138,7 @@ TEST_CASE("a doubled message does not write twice, not even after a crash") {
   CHECK(cluster.error_message() == "");
 }
 
-TEST_CASE("keys stay with theirs: who is no replica of one is given none of it") {
+TEST_CASE("a node receives no data for keys that it does not replicate") {
   using namespace protocols::lww_quorum;
   Cluster cluster(kSpec, {.nodes = 4, .settings = quiet()});
   cluster.start();
@@ -154,11 +154,11 @@ TEST_CASE("keys stay with theirs: who is no replica of one is given none of it")
   cluster.client_machine(0).send(cluster.id(stranger), Keep{"x", written, Cause::handoff});
   cluster.world.run_for(100ms);
   CHECK(cluster.error_message() == "keys-stay-with-theirs: n" + std::to_string(stranger) +
-                                       " was given x, of which it is no replica");
+                                       " was given x, of which it is not a replica");
 }
 
 // A hint may outlive the tombstone for which it was stored.
-TEST_CASE("to be told of nothing leaves nothing") {
+TEST_CASE("merging an empty update stores nothing") {
   Cluster cluster(kSpec, {.nodes = 3, .settings = quiet()});
   cluster.start();
   sim::Node& machine = cluster.client_machine(0);

@@ -29,7 +29,7 @@ std::size_t count_after(const Precedence& precedence, const Siblings& versions) 
   return siblings.size();
 }
 
-TEST_CASE("figure 45: of two writes that did not see each other both stay, until one sees both") {
+TEST_CASE("figure 45: concurrent writes remain siblings until a write supersedes both") {
   const Precedence dotted{Order::siblings, true};
   const Version v = version(1, {kB, 1}, {});
   const Version w = version(2, {kB, 2}, {});
@@ -44,8 +44,7 @@ TEST_CASE("figure 45: of two writes that did not see each other both stay, until
   CHECK(count_after(dotted, {z, v, w}) == 1);
 }
 
-TEST_CASE(
-    "figure 44: with an entry for the server and no dot, the second write takes the first away") {
+TEST_CASE("figure 44: with per-server entries and no dot, the second write drops the first") {
   const Precedence per_server{Order::siblings, false};
   CHECK(count_after(per_server, {version(1, {kB, 1}, {}), version(2, {kB, 2}, {})}) == 1);
 }
@@ -62,7 +61,7 @@ TEST_CASE("figure 43: with an entry for each client, too, nothing is lost") {
   CHECK(count_after(per_client, {v, w, z}) == 1);
 }
 
-TEST_CASE("the later stamp wins, and between equal ones the writer's name decides") {
+TEST_CASE("the later timestamp wins, and the writer's name breaks ties") {
   const Precedence by_stamp{Order::lamport, true};
   Version a = version(1, {}, {});
   Version b = version(2, {}, {});
@@ -80,7 +79,7 @@ TEST_CASE("the later stamp wins, and between equal ones the writer's name decide
 // version vectors must match set inclusion on writes. Source: "Distributed Systems for
 // Practitioners", on version vectors and dotted version vectors; its fourth rule has n = n where n
 // = n' is meant. Covers every two-server vector with entries up to 3, and every dot on top of it.
-TEST_CASE("vectors replace as the sets of writes do that they stand for") {
+TEST_CASE("version vector dominance matches inclusion of the sets of writes") {
   struct Case {
     Version made;
     std::set<Dot> seen;
@@ -111,7 +110,7 @@ TEST_CASE("vectors replace as the sets of writes do that they stand for") {
 // Merging siblings is a semilattice join: the result does not depend on the order, repetition or
 // grouping of the versions. Each seed generates a history in which every writer first reads some
 // replica.
-TEST_CASE("merging is idempotent and does not mind the order") {
+TEST_CASE("merging is idempotent and commutative") {
   const auto random_below = [](std::uint64_t& state, std::uint64_t count) {
     state = state * 6364136223846793005ULL + 1442695040888963407ULL;
     return (state >> 33) % count;

@@ -62,7 +62,7 @@ std::string standing(const Cluster& cluster, const PartitionState& state) {
   return names(cluster, state.in_sync) + " " + leader + " " + names(cluster, state.eligible);
 }
 
-TEST_CASE("who leaves when too few are in sync may lead, unless it restarts") {
+TEST_CASE("a replica that leaves an undersized ISR may lead unless it restarts") {
   Cluster cluster(kSpec, {.nodes = 3, .settings = {{"partitions", "1"}, {"min_insync", "2"}}});
   PartitionState state;
   cluster.world.watch<Recorded>([&](const Recorded& fact, sim::Node&) { state = fact.state; });
@@ -91,7 +91,7 @@ TEST_CASE("who leaves when too few are in sync may lead, unless it restarts") {
   CHECK(cluster.perform(1, poll("x")).parts == Messages{{0, 1}});
 }
 
-TEST_CASE("replicas that there cannot be are refused") {
+TEST_CASE("impossible replica counts are rejected") {
   CHECK(kSpec.object({}, 5) == "");
   CHECK(kSpec.object({}, 1) == "");
   CHECK(kSpec.object({{"replicas", "4"}}, 3) == "replicas is 4, and there are 3 brokers");
@@ -104,7 +104,7 @@ protocols::Operation send_or_poll(sim::Node& machine, std::int64_t fresh) {
   return machine.draw_below("function", 2) == 0 ? send(log, fresh) : poll(log);
 }
 
-TEST_CASE("a partitioned log comes through") {
+TEST_CASE("the partitioned log keeps its properties under random faults") {
   std::size_t ok = 0;
   std::uint64_t truncated = 0;
   std::uint64_t eligible = 0;

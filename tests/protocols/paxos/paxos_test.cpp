@@ -13,7 +13,7 @@ using protocols::Function;
 
 const protocols::ProtocolSpec kSpec = protocols::paxos::spec();
 
-TEST_CASE("what one client writes another reads, and compares with") {
+TEST_CASE("one client's write is visible to another client's read and cas") {
   Cluster cluster(kSpec, {.nodes = 3});
   cluster.start();
   CHECK(cluster.perform(0, read("x")).value == std::nullopt);
@@ -27,7 +27,7 @@ TEST_CASE("what one client writes another reads, and compares with") {
   CHECK(cluster.error_message() == "");
 }
 
-TEST_CASE("everybody remembers over a crash of everybody") {
+TEST_CASE("state survives a crash of all nodes") {
   Cluster cluster(kSpec, {.nodes = 3});
   cluster.start();
   REQUIRE(cluster.perform(0, write("x", 1)).ending == Ending::ok);
@@ -44,7 +44,7 @@ TEST_CASE("quorums and leases that cannot work are refused") {
   CHECK(kSpec.object({{"accept_quorum", "4"}}, 3) == "accept_quorum is 4, and there are 3 nodes");
   CHECK(kSpec.object({{"lease", "1s"}}, 5) == "");
   CHECK(kSpec.object({{"lease", "200ms"}}, 5) ==
-        "lease is not longer than two heartbeats: it would be over before it is renewed");
+        "lease must be longer than two heartbeats, or it expires before it is renewed");
 }
 
 Setup setup_for(std::uint64_t seed) {
@@ -58,7 +58,7 @@ Setup setup_for(std::uint64_t seed) {
   return setup;
 }
 
-TEST_CASE("Paxos comes through") {
+TEST_CASE("Paxos keeps its properties under random faults") {
   std::size_t ok = 0;
   std::uint64_t taken_over = 0;
   for (std::uint64_t seed = 1; seed <= seeds(200, 20'000); ++seed) {
@@ -74,7 +74,7 @@ TEST_CASE("Paxos comes through") {
 }
 
 // The remaining variants need a history checker or an event order that their scenarios force.
-TEST_CASE("each rule is needed") {
+TEST_CASE("each broken Paxos variant is caught") {
   for (const Mistake& mistake : {Mistake{"break_promises", "promises-are-kept", 20},
                                  {"vote_without_sync", "votes-are-remembered", 100},
                                  {"shared_ballots", "ballots-are-unique", 50},

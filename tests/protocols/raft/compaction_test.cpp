@@ -8,7 +8,7 @@ namespace {
 
 using protocols::Ending;
 
-TEST_CASE("a log is no longer than two snapshots are apart, in memory and on disk") {
+TEST_CASE("the snapshot interval bounds the log length, in memory and on disk") {
   Cluster cluster({.servers = 3, .settings = {{"snapshot_every", "100"}}});
   cluster.start();
   for (std::int64_t i = 1; i <= 3000; ++i) {
@@ -26,7 +26,7 @@ TEST_CASE("a log is no longer than two snapshots are apart, in memory and on dis
   CHECK(cluster.error_message() == "");
 }
 
-TEST_CASE("who was away for long is sent the snapshot, in pieces, and the entries behind it") {
+TEST_CASE("a lagging follower receives the snapshot in chunks, then the later entries") {
   for (const std::string piece_max : {"7", "1000"}) {
     CAPTURE(piece_max);
     Cluster cluster(

@@ -54,7 +54,7 @@ TEST_CASE("when the leader crashes another takes over, and the old one follows i
   }
 }
 
-TEST_CASE("a minority elects nobody") {
+TEST_CASE("a minority elects no leader") {
   Cluster cluster({.servers = 5, .client = {1s, true}});
   for (const std::size_t number : {4U, 5U}) cluster.world.start(cluster.id(number));
   cluster.world.run_for(10s);
@@ -134,7 +134,7 @@ TEST_CASE("a server without all committed entries is not elected (5.4.1)") {
   }
 }
 
-TEST_CASE("a vote that was told survives a crash at any moment") {
+TEST_CASE("a granted vote survives a crash at any point") {
   // Every server that votes crashes, before or after its sync, and restarts within the same term.
   for (const std::string failpoint : {"vote_cast_unsynced", "vote_granted"}) {
     for (std::uint64_t seed = 1; seed <= 40; ++seed) {
@@ -158,7 +158,7 @@ TEST_CASE("a vote that was told survives a crash at any moment") {
   }
 }
 
-TEST_CASE("a server that has answered in a term never goes back before it") {
+TEST_CASE("a server never returns to a term before one in which it has responded") {
   // Otherwise it would accept entries from the leader of an earlier term, breaking its promise.
   Cluster cluster({.servers = 3});
   cluster.world.start(cluster.id(1));
@@ -193,7 +193,7 @@ TEST_CASE("a candidate that loses follows the winner of its own term") {
   CHECK(cluster.raft(2)->current_term() == 1);
 }
 
-TEST_CASE("who has just voted does not stand itself") {
+TEST_CASE("a server that has just voted does not start an election") {
   Setup setup;
   setup.network.latency = sim::Distribution::constant(2ms);
   setup.disk.sync_latency = sim::Distribution::constant(2ms);
@@ -215,7 +215,7 @@ TEST_CASE("the election timeout is a decision with a name") {
   CHECK(cluster.world.now() < sim::Time{40ms});
 }
 
-TEST_CASE("clocks that drift far apart decide only who leads") {
+TEST_CASE("large clock drift affects only which server leads") {
   Cluster cluster({.servers = 3});
   cluster.world.set_drift(cluster.id(1), 400'000);
   cluster.world.set_drift(cluster.id(2), -400'000);

@@ -19,7 +19,7 @@ Setup led_by_n1(protocols::Settings settings) {
   return setup;
 }
 
-TEST_CASE("with pre-vote, a server that was cut off deposes nobody") {
+TEST_CASE("with pre-vote, a rejoining server does not depose the leader") {
   for (const std::string pre_vote : {"off", "on"}) {
     CAPTURE(pre_vote);
     Cluster cluster(led_by_n1({{"pre_vote", pre_vote}}));
@@ -58,7 +58,7 @@ TEST_CASE("a follower reads what was written before, and not while it is cut off
   CHECK(cluster.perform(1, through("n3", read("x"))).ending == Ending::fail);
 }
 
-TEST_CASE("with a lease a leader reads without an answer, until the lease has run out") {
+TEST_CASE("a leader serves reads locally until its lease expires") {
   for (const std::string leases : {"off", "on"}) {
     CAPTURE(leases);
     Cluster cluster(led_by_n1({{"leases", leases}}));
@@ -73,7 +73,7 @@ TEST_CASE("with a lease a leader reads without an answer, until the lease has ru
   }
 }
 
-TEST_CASE("leadership goes to who the operator names, at once") {
+TEST_CASE("leadership transfers immediately to the specified server") {
   Cluster cluster(led_by_n1({{"pre_vote", "on"}, {"leases", "on"}}));
   cluster.start();
   REQUIRE(cluster.run_until([&] { return cluster.leader() == 1; }));
@@ -85,7 +85,7 @@ TEST_CASE("leadership goes to who the operator names, at once") {
   CHECK(cluster.error_message() == "");
 }
 
-TEST_CASE("who only learns has the log and no vote, until it is added") {
+TEST_CASE("a learner replicates the log but does not vote until promoted") {
   Cluster cluster(led_by_n1({{"members", "2"}}));
   cluster.start();
   REQUIRE(cluster.run_until([&] { return cluster.leader() == 1; }));
@@ -144,7 +144,7 @@ TEST_CASE("a member is replaced in one change, or in two, and the leader may be 
   }
 }
 
-TEST_CASE("who comes to lead in the midst of a joint change ends it") {
+TEST_CASE("a leader elected during joint consensus completes the change") {
   Cluster cluster(led_by_n1({{"members", "2"}}));
   cluster.start();
   REQUIRE(cluster.run_until([&] { return cluster.leader() == 1; }));

@@ -96,7 +96,7 @@ TEST_CASE("equal logs have equal checksums, others do not") {
   CHECK(a.checksum(2) == c.checksum(2));
 }
 
-TEST_CASE("what was synced survives a crash, and the next life goes on behind it") {
+TEST_CASE("synced entries survive a crash, and the next incarnation appends after them") {
   Machine machine;
   machine.run([&] {
     Log log(machine.node);
@@ -142,7 +142,7 @@ TEST_CASE("recovery stops at a record that is torn or damaged, and cuts off the 
   }
 }
 
-TEST_CASE("records that were cut off do not come back behind new ones") {
+TEST_CASE("truncated records do not reappear after new records") {
   // The disk may persist the last append but lose the preceding truncation. All records have the
   // same size, so the old third record directly follows the new second one.
   for (std::uint64_t seed = 1; seed <= 64; ++seed) {
@@ -162,7 +162,7 @@ TEST_CASE("records that were cut off do not come back behind new ones") {
   }
 }
 
-TEST_CASE("what a crash leaves of any log is a beginning of it that holds all that was synced") {
+TEST_CASE("a crash leaves a prefix of the log that includes all synced entries") {
   for (std::uint64_t seed = 1; seed <= 200; ++seed) {
     CAPTURE(seed);
     Machine machine(seed);
@@ -190,7 +190,7 @@ TEST_CASE("what a crash leaves of any log is a beginning of it that holds all th
   }
 }
 
-TEST_CASE("a log that forgets its beginning stays the same behind it, whatever a crash leaves") {
+TEST_CASE("compaction preserves the remaining entries across any crash") {
   for (std::uint64_t seed = 1; seed <= 300; ++seed) {
     CAPTURE(seed);
     Machine machine(seed);
@@ -231,7 +231,7 @@ TEST_CASE("a log that forgets its beginning stays the same behind it, whatever a
   }
 }
 
-TEST_CASE("a log that does not hold what the snapshot covers begins behind it") {
+TEST_CASE("a log that does not match the snapshot restarts after it") {
   Machine machine;
   const Prefix snapshot{{3, 7}, 12345};
   {

@@ -45,7 +45,7 @@ Troubles troubles_for(std::uint64_t seed) {
   return troubles;
 }
 
-TEST_CASE("Raft comes through") {
+TEST_CASE("Raft keeps its properties under random faults") {
   std::size_t ok = 0;
   for (std::uint64_t seed = 1; seed <= seeds(300, 20'000); ++seed) {
     CAPTURE(seed);
@@ -58,7 +58,7 @@ TEST_CASE("Raft comes through") {
 }
 
 // Runs combinations of all optional features, with leadership transfers and membership changes.
-TEST_CASE("Raft with its later chapters comes through") {
+TEST_CASE("Raft with its extensions keeps its properties under random faults") {
   std::size_t ok = 0;
   for (std::uint64_t seed = 1; seed <= seeds(200, 20'000); ++seed) {
     CAPTURE(seed);
@@ -81,7 +81,7 @@ TEST_CASE("Raft with its later chapters comes through") {
   CHECK(ok > 10'000);
 }
 
-TEST_CASE("two runs with one seed are one run") {
+TEST_CASE("two runs with the same seed are identical") {
   for (std::uint64_t seed = 1; seed <= 12; ++seed) {
     CAPTURE(seed);
     const Ordeal first = undergo(setup_for(seed), troubles_for(seed), 3s);
@@ -146,7 +146,7 @@ TEST_CASE("an old entry that is committed by counting is lost") {
   expect_caught({"commit_counts_old_terms", "leader-completeness", 200, one_by_one, troubles});
 }
 
-TEST_CASE("a leader elected without a look at its log lacks what was committed") {
+TEST_CASE("a leader elected without the log check lacks committed entries") {
   expect_caught({"vote_without_log_check", "leader-completeness", 10, {}, {}});
   expect_caught({"vote_without_log_check", "state-machine-safety", 10, {}, {}});
   expect_caught({"vote_without_log_check", "history", 20, {}, {}});

@@ -81,7 +81,7 @@ TEST_CASE("log matching") {
         "there or before");
 }
 
-TEST_CASE("leader completeness, of what was committed in earlier terms") {
+TEST_CASE("leader completeness for entries committed in earlier terms") {
   Suspects suspects;
   Cluster& cluster = suspects.cluster;
   const Term term = suspects.term;
@@ -144,7 +144,7 @@ TEST_CASE("state machine safety") {
     cluster.node(1).note(Committed{3, 2});
     CHECK(cluster.error_message() ==
           "state-machine-safety: n1 applied the entries up to index 3 and is not in the state "
-          "that they make");
+          "that they produce");
   }
   SUBCASE("entries that are not the committed ones") {
     Suspects suspects;
@@ -162,7 +162,7 @@ TEST_CASE("state machine safety") {
   }
 }
 
-TEST_CASE("committed is on majority") {
+TEST_CASE("committed entries are on a majority") {
   Cluster cluster({.servers = 3});
   preload(cluster, 1, {1, 1, 2}, 2);
   preload(cluster, 2, {1, 1}, 2);
@@ -176,45 +176,45 @@ TEST_CASE("committed is on majority") {
   cluster.node(1).note(BecameLeader{2, 3});
   cluster.node(1).note(Committed{2, 2});
   CHECK_FALSE(is_broken());
-  SUBCASE("not by one") {
+  SUBCASE("one replica is not enough") {
     cluster.node(1).note(Committed{3, 2});
     CHECK(is_broken());
   }
-  SUBCASE("of a server that is down nobody can tell") {
+  SUBCASE("the log of a crashed server is unknown") {
     cluster.world.crash(cluster.id(2));
     cluster.node(1).note(Committed{3, 2});
     CHECK_FALSE(is_broken());
   }
 }
 
-TEST_CASE("everybody catches up") {
+TEST_CASE("every server catches up") {
   Suspects suspects;
   Cluster& cluster = suspects.cluster;
   const std::uint32_t cut = cluster.isolate(suspects.follower);
   REQUIRE(cluster.perform(0, write("x", 2)).ending == protocols::Ending::ok);
   cluster.properties().before_healing();
-  SUBCASE("where it is mended") {
+  SUBCASE("the fault is healed") {
     cluster.heal(cut);
     cluster.world.run_for(2s);
     cluster.properties().finish();
     CHECK(cluster.error_message() == "");
     CHECK(cluster.looks("everybody-catches-up") == 3);
   }
-  SUBCASE("where it is not") {
+  SUBCASE("the fault is not healed") {
     cluster.world.run_for(2s);
     cluster.properties().finish();
     CHECK(cluster.error_message() ==
           "everybody-catches-up: n" + std::to_string(suspects.follower) +
               " has applied entries up to index 2, and those up to index 3 were committed before "
-              "the faults were mended");
+              "the faults were healed");
   }
-  SUBCASE("claimed only where there was time") {
+  SUBCASE("checked only when there was time to recover") {
     cluster.world.run_for(1s);
     cluster.properties().finish();
     CHECK(cluster.looks("everybody-catches-up") == 0);
   }
 }
-TEST_CASE("a run that shows something says so") {
+TEST_CASE("coverage properties count only the events that occurred") {
   Suspects suspects;
   CHECK(suspects.cluster.looks("leader-elected") == 1);
   CHECK(suspects.cluster.looks("entry-committed") > 0);

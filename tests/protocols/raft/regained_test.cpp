@@ -101,7 +101,7 @@ class Stage {
   sim::Node& n1;
 };
 
-TEST_CASE("an answer to a question of the former term says nothing about the present log") {
+TEST_CASE("a response from an earlier term is ignored for the current log") {
   const Answer late = [](sim::Node& n2, const AppendEntries& request) {
     if (request.term == 3) return std::optional<AppendEntriesReply>();
     if (request.entries.size() < 6) {
@@ -125,7 +125,7 @@ const Answer kEager = [](sim::Node&, const AppendEntries& request) {
 // in term 3 and its no-op.
 const sim::Overrides kSlowDisk = {{"n1/disk/sync/2/delay", "50ms"}, {"n1/disk/sync/7/delay", "2s"}};
 
-TEST_CASE("what was durable of the former term's entries is not durable of the new ones") {
+TEST_CASE("the durable index of an earlier term does not cover new entries") {
   Stage stage(kEager, kSlowDisk);
   stage.world.run_for(1s);
   CHECK(stage.raft().commit_index() == 0);
@@ -133,7 +133,7 @@ TEST_CASE("what was durable of the former term's entries is not durable of the n
   CHECK(stage.raft().commit_index() == 7);
 }
 
-TEST_CASE("a sync that began in the former term says nothing about the new entries") {
+TEST_CASE("a sync that began in an earlier term does not cover new entries") {
   sim::Overrides syncs = kSlowDisk;
   syncs["n1/disk/sync/3/delay"] = "500ms";
   Stage stage(kEager, syncs);

@@ -11,7 +11,7 @@ using protocols::Ending;
 using protocols::raft::LogIndex;
 using protocols::raft::Term;
 
-TEST_CASE("whatever logs followers have, they come to hold the leader's (figure 7)") {
+TEST_CASE("follower logs converge to the leader's log (figure 7)") {
   using Words = std::pair<std::string, std::string>;
   for (const Words& sizes : {Words{"1", "1"}, {"2", "1"}, {"64", "1"}, {"1", "4"}}) {
     CAPTURE(sizes.first);
@@ -97,11 +97,11 @@ TEST_CASE("an entry of an earlier term is not committed by counting (figure 8)")
   CHECK(figure_8("") == "");
 }
 
-TEST_CASE("... and where it is, a leader overwrites a committed entry") {
+TEST_CASE("committing by counting lets a leader overwrite a committed entry") {
   CHECK(figure_8("commit_counts_old_terms").find("leader-completeness") == 0);
 }
 
-TEST_CASE("a leader that crashes with unsynced entries loses only what nobody was promised") {
+TEST_CASE("a leader that crashes with unsynced entries loses only unacknowledged writes") {
   for (std::uint64_t seed = 1; seed <= 60; ++seed) {
     CAPTURE(seed);
     Cluster cluster({.seed = seed, .servers = 3});
@@ -153,12 +153,12 @@ sim::Duration time_to_catch_up(const std::string& pipeline) {
   return cluster.world.now() - elected;
 }
 
-TEST_CASE("with a pipeline, entries do not wait for the answer to those before") {
+TEST_CASE("with pipelining, entries are sent before earlier ones are acknowledged") {
   CHECK(time_to_catch_up("1") > 40 * 20ms);
   CHECK(time_to_catch_up("8") < 40 * 20ms / 3);
 }
 
-TEST_CASE("a follower that was away for long catches up, in batches") {
+TEST_CASE("a follower that was down for a long time catches up in batches") {
   Cluster cluster({.servers = 3, .settings = {{"batch_max", "7"}}});
   cluster.start();
   REQUIRE(cluster.run_until_leader());
@@ -191,7 +191,7 @@ TEST_CASE("nothing is acknowledged before a majority has it on disk") {
   }
 }
 
-TEST_CASE("a network that loses, doubles and reorders costs time, nothing else") {
+TEST_CASE("message loss, duplication and reordering only delay replication") {
   for (std::uint64_t seed = 1; seed <= 10; ++seed) {
     CAPTURE(seed);
     sim::NetworkOptions network;

@@ -55,7 +55,7 @@ TEST_CASE("a deposed leader does not answer reads") {
   CHECK(outcome.value == 2);
 }
 
-TEST_CASE("who is told through which server stays with it, leader or not") {
+TEST_CASE("a client pinned to a server stays with it, leader or not") {
   Cluster cluster({.servers = 3, .client = {1s, true}});
   cluster.start();
   REQUIRE(cluster.run_until_leader());
@@ -69,11 +69,11 @@ TEST_CASE("who is told through which server stays with it, leader or not") {
   CHECK(cluster.error_message() == "");
 }
 
-TEST_CASE("... and where it does not ask a majority, it answers with what was overwritten") {
+TEST_CASE("without a quorum check, a deposed leader serves stale reads") {
   CHECK(read_from_deposed_leader("read_without_heartbeat").value == 1);
 }
 
-TEST_CASE("an answer confirms no read that came after its question") {
+TEST_CASE("a heartbeat response confirms no read that arrived after its request") {
   // The followers' replies to a heartbeat are delayed by two seconds. Before they arrive, a new
   // leader is elected and accepts a write, and a read is sent to the old leader.
   Setup setup{.servers = 3, .settings = {{"rpc_timeout", "5s"}}, .client = {3s, true}};
@@ -140,7 +140,7 @@ TEST_CASE("a new leader answers no read before an entry of its own term is commi
   CHECK(outcome.value == 1);
 }
 
-TEST_CASE("... and where it does, it does not know of its predecessor's last entries") {
+TEST_CASE("a new leader that reads before committing misses its predecessor's last entries") {
   const Outcome outcome = read_from_new_leader("read_before_own_commit");
   CHECK(outcome.ending == Ending::ok);
   CHECK(outcome.value == std::nullopt);
@@ -184,18 +184,18 @@ Retried cas_whose_answer_is_lost(const std::string& variant) {
   return retried;
 }
 
-TEST_CASE("a command that is sent again is applied once, and answered as the first time") {
+TEST_CASE("a retried command is applied once and gets its original response") {
   const Retried retried = cas_whose_answer_is_lost("");
   CHECK(retried.outcome.ending == Ending::ok);
   CHECK(retried.error_message == "");
   CHECK(retried.deduplicated > 0);
 }
 
-TEST_CASE("... and without the session table it finds its own effect and says it failed") {
+TEST_CASE("without the session table, a retried command sees its own effect and fails") {
   CHECK(cas_whose_answer_is_lost("retry_applies_twice").outcome.ending == Ending::fail);
 }
 
-TEST_CASE("without retries a lost answer ends the operation: nobody can say") {
+TEST_CASE("without retries, a lost response makes the operation indeterminate") {
   for (const bool retries : {true, false}) {
     CAPTURE(retries);
     Cluster cluster({.servers = 3, .client = {5s, retries}});

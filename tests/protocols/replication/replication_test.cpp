@@ -13,7 +13,7 @@ using protocols::Function;
 
 const protocols::ProtocolSpec kSpec = protocols::replication::spec();
 
-TEST_CASE("what one client writes another reads, and compares with") {
+TEST_CASE("one client's write is visible to another client's read and cas") {
   for (const std::string shape : {"star", "chain"}) {
     CAPTURE(shape);
     Cluster cluster(kSpec, {.nodes = 3, .settings = {{"shape", shape}}});
@@ -49,7 +49,7 @@ std::map<std::string, int> updates_sent(const std::string& shape) {
   return sent;
 }
 
-TEST_CASE("a leader tells everybody, and in a chain each tells one") {
+TEST_CASE("a primary sends to all backups; a chain node sends only to its successor") {
   CHECK(updates_sent("star") == std::map<std::string, int>{{"n1", 40}});
   CHECK(updates_sent("chain") ==
         std::map<std::string, int>{{"n1", 10}, {"n2", 10}, {"n3", 10}, {"n4", 10}});
@@ -60,9 +60,9 @@ TEST_CASE("settings that cannot work together are refused") {
   CHECK(kSpec.object({{"shape", "chain"}, {"reads", "tail"}}, 3) == "");
   CHECK(kSpec.object({{"reads", "tail"}}, 3) == "reads: tail needs shape: chain");
   CHECK(kSpec.object({{"shape", "chain"}, {"acknowledged_by", "one"}}, 3) ==
-        "acknowledged_by is for a star: a chain answers when its tail has the command");
+        "acknowledged_by needs shape: star; a chain replies when its tail has the command");
   CHECK(kSpec.object({{"patience", "200ms"}}, 3) ==
-        "patience is not longer than two round_timeouts: one lost message ends it");
+        "patience must be longer than two round_timeouts, or one lost message causes a failover");
 }
 
 Setup setup_for(std::uint64_t seed) {
@@ -75,7 +75,7 @@ Setup setup_for(std::uint64_t seed) {
   return setup;
 }
 
-TEST_CASE("a leader with backups, and a chain, come through") {
+TEST_CASE("primary-backup and chain replication keep their properties under random faults") {
   std::size_t ok = 0;
   std::uint64_t replaced = 0;
   std::uint64_t rejoined = 0;

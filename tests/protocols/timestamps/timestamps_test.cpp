@@ -39,7 +39,7 @@ TEST_CASE("a commit takes as long as the clocks are uncertain") {
   CHECK(cluster.world.now() - before < 700ms);
 }
 
-TEST_CASE("what is committed is there after a crash of everybody") {
+TEST_CASE("committed data survives a crash of all nodes") {
   Cluster cluster(kSpec, {.nodes = 3});
   cluster.start();
   REQUIRE(cluster.perform(0, transaction({writes("x", 1), writes("y", 2)})).ending == Ending::ok);
@@ -51,7 +51,7 @@ TEST_CASE("what is committed is there after a crash of everybody") {
   CHECK(cluster.error_message() == "");
 }
 
-TEST_CASE("timestamps come through") {
+TEST_CASE("Spanner-style transactions keep their properties under random faults") {
   std::size_t ok = 0;
   std::uint64_t asked = 0;
   sim::RandomFaults any = many_faults();

@@ -92,7 +92,7 @@ TEST_CASE("all vote, the coordinator decides, all commit (figure 24)") {
   CHECK(bank.error_message() == "");
 }
 
-TEST_CASE("what one participant cannot do is done nowhere") {
+TEST_CASE("a transaction that fails on one participant aborts everywhere") {
   Bank bank;
   const auto refused = bank.perform(1, transfer(101));
   CHECK(refused.ending == Ending::fail);
@@ -132,7 +132,7 @@ TEST_CASE("a participant that fails before its vote: the coordinator aborts, for
   CHECK(bank.error_message() == "");
 }
 
-TEST_CASE("a participant that fails after its yes commits when it is back") {
+TEST_CASE("a participant that crashes after voting yes commits after restarting") {
   Bank bank;
   bank.crash_at("all_voted_yes", 1, 3);
   CHECK(bank.perform(1, transfer(30)).ending == Ending::ok);
@@ -145,7 +145,7 @@ TEST_CASE("a participant that fails after its yes commits when it is back") {
   CHECK(bank.error_message() == "");
 }
 
-TEST_CASE("a restarted participant asks, where the coordinator cannot tell it") {
+TEST_CASE("a restarted participant queries the outcome if the coordinator cannot send it") {
   Bank bank;
   bank.crash_at("all_voted_yes", 1, 3);
   CHECK(bank.perform(1, transfer(30)).ending == Ending::ok);
@@ -158,7 +158,7 @@ TEST_CASE("a restarted participant asks, where the coordinator cannot tell it") 
   CHECK(bank.error_message() == "");
 }
 
-TEST_CASE("a coordinator that fails after it asked: all wait, whoever wants the keys waits too") {
+TEST_CASE("a coordinator crash after prepare blocks participants and conflicting transactions") {
   Bank bank;
   bank.crash_at("all_voted_yes", 1, 1);
   CHECK(bank.perform(1, transfer(30)).ending == Ending::info);
@@ -176,7 +176,7 @@ TEST_CASE("a coordinator that fails after it asked: all wait, whoever wants the 
   CHECK(bank.error_message() == "");
 }
 
-TEST_CASE("the window in which it blocks is told: who is in doubt, what is locked, who waits") {
+TEST_CASE("the blocking window is reported with in-doubt participants, locks and waiters") {
   Bank bank(protocols::Settings{{"roles", "all"}});  // y is on n2, z on n3
   const protocols::two_phase_commit::BlockingWindows windows(bank.world);
   bank.world.run_for(1s);
@@ -202,7 +202,7 @@ TEST_CASE("the window in which it blocks is told: who is in doubt, what is locke
   CHECK(bank.error_message() == "");
 }
 
-TEST_CASE("a coordinator that fails after it decided resumes where it was") {
+TEST_CASE("a coordinator that crashes after deciding resumes after restarting") {
   Bank bank;
   bank.crash_at("decided", 1, 1);
   CHECK(bank.perform(1, transfer(30)).ending == Ending::info);
@@ -217,7 +217,7 @@ TEST_CASE("a coordinator that fails after it decided resumes where it was") {
   CHECK(bank.error_message() == "");
 }
 
-TEST_CASE("who is in doubt asks the others, and one who has heard is enough") {
+TEST_CASE("cooperative termination needs only one participant that knows the outcome") {
   for (const bool peers : {true, false}) {
     CAPTURE(peers);
     Bank bank(protocols::Settings{{"asks", peers ? "everybody" : "coordinator"}});
@@ -266,7 +266,7 @@ std::string take_over(const std::string& variant, std::size_t& in_doubt) {
   return bank.error_message();
 }
 
-TEST_CASE("who cannot know must wait: survivors that guess abort what another has committed") {
+TEST_CASE("participants that guess the outcome abort a transaction committed elsewhere") {
   std::size_t in_doubt = 0;
   CHECK(take_over("", in_doubt) == "");
   CHECK(in_doubt == 2);
@@ -274,7 +274,7 @@ TEST_CASE("who cannot know must wait: survivors that guess abort what another ha
   CHECK(in_doubt == 0);
 }
 
-TEST_CASE("an operator decides what is in doubt, and is wrong") {
+TEST_CASE("an operator's heuristic decision on an in-doubt transaction can be wrong") {
   Bank bank;
   bank.crash_at("decided", 1, 1);
   bank.perform(1, transfer(30));
@@ -292,7 +292,7 @@ TEST_CASE("an operator decides what is in doubt, and is wrong") {
   CHECK(bank.operate({"decide", {{"at", "n2"}, {"outcome", "maybe"}}}) != "");
 }
 
-TEST_CASE("damage that no operator has done is somebody's fault") {
+TEST_CASE("damage that no operator caused is a violation") {
   for (const bool by_operator : {true, false}) {
     CAPTURE(by_operator);
     Bank bank({}, by_operator ? "" : "abort_alone_in_doubt");
@@ -307,7 +307,7 @@ TEST_CASE("damage that no operator has done is somebody's fault") {
   }
 }
 
-TEST_CASE("two who want what the other has: one is given up, or it does not come to that") {
+TEST_CASE("a deadlock is either prevented or resolved by aborting one transaction") {
   for (const char* how : {"detection", "wound_wait", "ordered"}) {
     CAPTURE(how);
     Bank bank(protocols::Settings{{"deadlocks", how}});
@@ -323,7 +323,7 @@ TEST_CASE("two who want what the other has: one is given up, or it does not come
   }
 }
 
-TEST_CASE("... and where nobody looks they wait for ever") {
+TEST_CASE("without deadlock handling, both transactions wait forever") {
   Bank bank({}, "wait_for_ever");
   const auto first = bank.begin(1, transaction({writes("x", 1), writes("y", 1)}));
   const auto second = bank.begin(2, transaction({writes("y", 2), writes("x", 2)}));
@@ -346,7 +346,7 @@ Operation random_transaction(sim::Node& machine, std::int64_t fresh) {
   return operation;
 }
 
-TEST_CASE("two-phase commit comes through") {
+TEST_CASE("two-phase commit keeps its properties under random faults") {
   std::size_t ok = 0;
   std::uint64_t learned = 0;
   for (std::uint64_t seed = 1; seed <= seeds(150, 20'000); ++seed) {

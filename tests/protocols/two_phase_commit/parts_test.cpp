@@ -29,7 +29,7 @@ TEST_CASE("a lock for reading is shared, one for writing is not (figure 20)") {
   CHECK(locks.acquire(born(1), "y", false));
 }
 
-TEST_CASE("who reads a key alone may come to write it; of two who read it neither may") {
+TEST_CASE("a sole reader can upgrade its lock; two readers cannot") {
   LockTable<TransactionId> locks;
   CHECK(locks.acquire(born(1), "x", false));
   CHECK(locks.acquire(born(1), "x", true));
@@ -42,7 +42,7 @@ TEST_CASE("who reads a key alone may come to write it; of two who read it neithe
   CHECK(locks.edges() == Edges{{born(1), born(2)}, {born(2), born(1)}});
 }
 
-TEST_CASE("locks for reading go apart from those for writing, and who releases waits no more") {
+TEST_CASE("read locks are released separately from write locks, and releasing cancels waits") {
   LockTable<TransactionId> locks;
   locks.acquire(born(1), "x", false);
   locks.acquire(born(1), "y", true);
@@ -56,7 +56,7 @@ TEST_CASE("locks for reading go apart from those for writing, and who releases w
   CHECK(locks.acquire(born(3), "x", true));
 }
 
-TEST_CASE("every circle has one who gives up: its youngest") {
+TEST_CASE("the youngest transaction of each deadlock cycle aborts") {
   const Edges circle{
       {born(1), born(3)}, {born(3), born(2)}, {born(2), born(1)}, {born(4), born(3)}};
   CHECK_FALSE(is_youngest_in_a_circle(circle, born(1)));
@@ -71,7 +71,7 @@ TEST_CASE("every circle has one who gives up: its youngest") {
   CHECK_FALSE(is_youngest_in_a_circle(two, born(1)));
 }
 
-TEST_CASE("keys with names that follow each other are on nodes that do") {
+TEST_CASE("consecutive keys are placed on consecutive nodes") {
   Options options;
   options.participants = {sim::NodeId{1}, sim::NodeId{2}, sim::NodeId{3}};
   CHECK(options.owner_of("x") == sim::NodeId{1});
@@ -79,7 +79,7 @@ TEST_CASE("keys with names that follow each other are on nodes that do") {
   CHECK(options.owner_of("z") == sim::NodeId{3});
 }
 
-TEST_CASE("the log gives back what was durable, counts lives, and keeps places") {
+TEST_CASE("the log recovers durable records, counts incarnations and keeps positions") {
   sim::World world{sim::WorldOptions{}};
   sim::Node& node = world.add_node("n1");
   const auto in_an_incarnation = [&](const std::function<void()>& task) {

@@ -1,4 +1,4 @@
-# snapshots-complete: snapshot 1 of n1, begun at 0.300 s, is not whole
+# snapshots-complete: snapshot 1 of n1, begun at 0.300 s, is incomplete
 # Kept 2026-12-23 with sim 0.1.0, of markers_not_forwarded@1.
 # Run it: sim run tests/regressions/kept/chandy_lamport_snapshots_complete.yaml
 sim: 1

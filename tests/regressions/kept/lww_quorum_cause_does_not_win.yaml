@@ -1,4 +1,4 @@
-# cause-does-not-win: n1 gave up write 1 of process 1 (2) for write 1 of process 2 (1), which its
+# cause-does-not-win: n1 discarded write 1 of process 1 (2) for write 1 of process 2 (1), which its
 # client had seen when it wrote
 # Kept 2026-12-23 with sim 0.1.0, of stamp_ignores_read@1.
 # Run it: sim run tests/regressions/kept/lww_quorum_cause_does_not_win.yaml

@@ -1,4 +1,4 @@
-# newest-stamp-wins: n3 gave up write 1 of process 2 (2) for write 1 of process 1 (1), which has an
+# newest-stamp-wins: n3 discarded write 1 of process 2 (2) for write 1 of process 1 (1), which has an
 # older stamp
 # Kept 2026-12-23 with sim 0.1.0, of repair_overwrites@1.
 # Run it: sim run tests/regressions/kept/lww_quorum_newest_stamp_wins.yaml

@@ -1,4 +1,4 @@
-# siblings-are-not-lost: n1 gave up write 1 of process 1 (1) for write 1 of process 2 (2), whose
+# siblings-are-not-lost: n1 discarded write 1 of process 1 (1) for write 1 of process 2 (2), whose
 # client had not seen it
 # Kept 2026-12-23 with sim 0.1.0, of figure_44_server_entry_loses_one@1.
 # Run it: sim run tests/regressions/kept/lww_quorum_siblings_are_not_lost.yaml

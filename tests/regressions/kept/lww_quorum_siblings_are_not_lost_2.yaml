@@ -1,4 +1,4 @@
-# siblings-are-not-lost: n2 gave up write 1 of process 1 (1) for write 1 of process 3 (2), whose
+# siblings-are-not-lost: n2 discarded write 1 of process 1 (1) for write 1 of process 3 (2), whose
 # client had not seen it
 # Kept 2026-12-23 with sim 0.1.0, of per_server_vectors_lose_a_sibling@1.
 # Run it: sim run tests/regressions/kept/lww_quorum_siblings_are_not_lost_2.yaml

@@ -1,4 +1,4 @@
-# commit-needs-every-yes: n2 commits transaction n2/1 without a yes of n1
+# commit-needs-every-yes: n2 commits transaction n2/1 without a yes vote from n1
 # Kept 2026-12-23 with sim 0.1.0, of silence_is_yes@2.
 # Run it: sim run tests/regressions/kept/two_phase_commit_commit_needs_every_yes.yaml
 sim: 1

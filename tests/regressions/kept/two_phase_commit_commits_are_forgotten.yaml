@@ -1,4 +1,4 @@
-# commits-are-forgotten: n1 still tells that transaction n1/1 is committed
+# commits-are-forgotten: n1 is still announcing that transaction n1/1 is committed
 # Kept 2026-12-23 with sim 0.1.0, of remember_for_ever@1.
 # Run it: sim run tests/regressions/kept/two_phase_commit_commits_are_forgotten.yaml
 sim: 1

@@ -1,4 +1,4 @@
-# no-circle-lasts: transaction n1/3 waits for itself: a deadlock that nobody breaks
+# no-circle-lasts: transaction n1/3 waits for itself: a deadlock that is never resolved
 # Kept 2026-12-23 with sim 0.1.0, of wait_for_ever@1.
 # Run it: sim run tests/regressions/kept/two_phase_commit_no_circle_lasts.yaml
 sim: 1

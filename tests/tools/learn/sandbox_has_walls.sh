@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# What a submission sees from inside of the sandbox, where there is one: nothing of the home folder, of
-# other submissions, of solutions, of the network, of other processes; and its processes are counted.
+# Checks that a sandboxed submission cannot see the home directory, other submissions, solutions, the
+# network or other processes, and that its process count is limited. Requires a sandbox.
 set -euo pipefail
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT

@@ -85,7 +85,7 @@ class OperationTraces {
 
   void finish(sim::Time time) {
     for (std::uint32_t client = 0; client < open_.size(); ++client) {
-      if (open_[client]) end(client, time, "no answer before the run's end");
+      if (open_[client]) end(client, time, "no response before the run ended");
     }
   }
 

@@ -24,7 +24,7 @@ struct Tick {
 
 /// A data series drawn in one color.
 struct Series {
-  std::string name;  ///< Legend text, such as "in doubt".
+  std::string name;  ///< Legend text, such as "indeterminate".
   /// CSS class: "first", "second" or "rest", preceded by "dots" for a path of dots.
   std::string css;
   std::string path;

@@ -17,7 +17,7 @@ constexpr std::int64_t kDotStep = 10;  // Closer dots are merged, which bounds t
 constexpr std::int64_t kLeastLatency = 1000;
 // More colors would be hard to distinguish.
 constexpr std::array kMarkColours = {"first", "second", "rest"};
-constexpr std::array kOutcomes = {"ok", "in doubt", "failed"};
+constexpr std::array kOutcomes = {"ok", "indeterminate", "failed"};
 
 // Event counts per time bucket of a run.
 using ByPart = std::vector<std::uint64_t>;
@@ -103,7 +103,7 @@ std::string Charts::figure(const std::string& title, const std::vector<Tick>& sc
                            const std::vector<std::vector<Series>>& of_runs) const {
   std::vector<Series> legend = of_runs.front();
   if (std::ranges::any_of(runs_, [](const auto& run) { return !run.result.faults.empty(); })) {
-    legend.push_back({"while a fault lasts", "fault", ""});
+    legend.push_back({"fault active", "fault", ""});
   }
   std::string out = "<h3>" + escaped(title) + "</h3>\n" + legend_markup(legend);
   for (std::size_t i = 0; i < runs_.size(); ++i) {
@@ -146,7 +146,7 @@ std::string Charts::latencies() const {
       all.push_back({kOutcomes[i], std::string("dots ") + kMarkColours[i], dots_path(dots[i])});
     }
   }
-  return figure("What operations took", scale, of_runs);
+  return figure("Operation latency", scale, of_runs);
 }
 
 std::string Charts::bars(const ChartedRun& run, const ByPart& from, const ByPart& to,
@@ -205,7 +205,7 @@ std::string Charts::operations() const {
     }
     pile_up(layers);
   }
-  return rates("Operations a second, when they began",
+  return rates("Operations per second, by start time",
                {kOutcomes.front(), kOutcomes[1], kOutcomes.back()}, of_runs);
 }
 
@@ -231,7 +231,7 @@ std::string Charts::messages() const {
     }
     pile_up(layers);
   }
-  return rates("Messages a second", names, of_runs);
+  return rates("Messages per second", names, of_runs);
 }
 
 // Plots one row per role, with a dot whenever a node takes that role.
@@ -252,7 +252,7 @@ std::string Charts::roles() const {
     for (const RoleChange& change : run.result.roles) {
       dots.emplace(x_of(change.time.time_since_epoch().count()), rows[change.role]);
     }
-    of_runs.push_back({{"somebody took it", "dots first", dots_path(dots)}});
+    of_runs.push_back({{"role change", "dots first", dots_path(dots)}});
   }
   return figure("Roles", scale, of_runs);
 }
@@ -285,7 +285,7 @@ std::string table_of(const std::vector<ChartedRun>& runs) {
 std::string charts_section(const std::vector<ChartedRun>& runs) {
   const Charts charts(runs);
   const auto any = [&](auto has) { return std::ranges::any_of(runs, has); };
-  std::string out = "<section><h2>In numbers</h2>\n";
+  std::string out = "<section><h2>Metrics</h2>\n";
   if (any([](const auto& run) { return !run.result.history.operations().empty(); })) {
     out += charts.latencies() + charts.operations();
   }

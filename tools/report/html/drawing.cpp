@@ -140,7 +140,7 @@ class Drawing {
              '\n';
     }
     if (scene_.others_top > 0) {
-      out += text_at(14, scene_.others_top - 9, "caption", "under way meanwhile") + '\n';
+      out += text_at(14, scene_.others_top - 9, "caption", "concurrent operations") + '\n';
     }
     return out;
   }

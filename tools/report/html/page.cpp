@@ -147,7 +147,7 @@ class Section {
               (count(Part::witness) == 1 ? "is" : "are together") + " impossible";
       if (has(Part::neighbour)) {
         text += ", and " + grouped(count(Part::neighbour)) + " that " +
-                (count(Part::neighbour) == 1 ? "was" : "were") + " under way meanwhile";
+                (count(Part::neighbour) == 1 ? "was" : "were") + " concurrent";
       }
     } else if (selection_.key) {
       text += ", all of " + key();
@@ -183,16 +183,16 @@ class Section {
                  : " No order of the operations is shown: this verdict did not need one.";
     }
     std::string text = order_.is_commit_order
-                           ? " The numbers are an order in which they can have committed"
-                           : " The numbers are an order in which they can have taken effect";
+                           ? " The numbers are an order in which they could have committed"
+                           : " The numbers are an order in which they could have taken effect";
     if (order_.orders > 1) text += ", one for each key";
-    if (!order_.keeps_time) text += "; it need not follow time";
+    if (!order_.keeps_time) text += "; it need not follow real time";
     return text + '.';
   }
 
   std::string time_text() const {
     if (!history_.has_real_time()) {
-      return " The history tells no times: only the order within a lane means something.";
+      return " The history has no timestamps: only the order within a lane is meaningful.";
     }
     return " Left to right is the order of events, not to scale.";
   }
@@ -217,11 +217,11 @@ class Section {
     const bool undecided = has(Part::undecided);
     add(report_.culprit.has_value() && pointed_.names.empty(), "culprit", "impossible");
     add(reads, undecided ? "undecided" : "look", "read");
-    add(updates, undecided ? "undecided update" : "update", "anything else");
-    add(has(Part::neighbour), "neighbour", "under way meanwhile");
+    add(updates, undecided ? "undecided update" : "update", "other operation");
+    add(has(Part::neighbour), "neighbour", "concurrent");
     add(failed, "failed", "failed");
     add(open, "open", "end unknown");
-    add(!order_.places.empty(), "place", "place in the order");
+    add(!order_.places.empty(), "place", "position in the order");
     add(!pointed_.pointers.empty() || !pointed_.precedences.empty(), "number",
         "reason, numbered below");
     return out.ends_with("</span> ") ? out + "</p>\n" : "";
@@ -252,17 +252,16 @@ class Section {
     if (selection_.operations.empty()) return {};
     std::string out;
     if (has(Part::witness)) {
-      out += element("h2", "", "Enough to show it");
+      out += element("h2", "", "Witness");
       out += table([](Part part) { return part == Part::witness; });
       if (!report_.witness_is_minimal) {
         out += element("p", "scope",
-                       "Fewer may do: the budget ran out while looking for the "
-                       "fewest.");
+                       "The witness may not be minimal: the budget ran out during minimization.");
       }
     }
     if (count(Part::witness) == drawn()) return out;
     out += "<details><summary>" +
-           escaped(has(Part::witness) ? "The others that are drawn" : "The operations drawn") +
+           escaped(has(Part::witness) ? "Other operations drawn" : "The operations drawn") +
            "</summary>\n";
     return out + table([](Part part) { return part != Part::witness; }) + "</details>\n";
   }
@@ -314,7 +313,7 @@ class Section {
   // Returns the full text report of `sim check` in a collapsible element.
   std::string printed() const {
     const Style plain;
-    return "<details><summary>All of it in words</summary>\n<pre>" +
+    return "<details><summary>Text report</summary>\n<pre>" +
            escaped(check_page(plain, picture_.file, picture_.format, history_, report_,
                               evaluated_.certification)) +
            "</pre></details>\n";

@@ -180,7 +180,7 @@ document.querySelectorAll(".figure").forEach(function (figure) {
   var reasons = Array.from(figure.parentNode.querySelectorAll("ol.why li"));
   var first = figure.querySelector(".culprit") || figure.querySelector(".witness");
   var all = bars.filter(function (bar) { return bar.classList.contains("witness"); });
-  // Opens at what is impossible together, or, where that is too wide, at the impossible one.
+  // Scrolls to the witness or, if it is too wide, to the impossible operation.
   var start = Math.min.apply(null, all.map(function (bar) { return Number(bar.dataset.b);
   })) - 20;
   if (first) figure.scrollLeft = Math.max(start,
@@ -200,7 +200,7 @@ document.querySelectorAll(".figure").forEach(function (figure) {
     line.setAttribute("y1", 18); line.setAttribute("y2", svg.getAttribute("height"));
     svg.appendChild(line);
   }
-  // What was under way together with this one stays; its reasons are marked.
+  // Keeps the operations concurrent with this one visible and highlights its reasons.
   function show(bar) {
     clear();
     figure.classList.add("aside");
@@ -228,7 +228,7 @@ document.querySelectorAll(".figure").forEach(function (figure) {
     });
     reason.addEventListener("mouseleave", clear);
   });
-  // n and p go through what is in full colour, Escape leaves it.
+  // n and p step through the highlighted operations; Escape clears the selection.
   figure.addEventListener("keydown", function (event) {
     var stops = bars.filter(function (bar) { return !bar.classList.contains("neighbour"); });
     var step = { n: 1, p: -1 }[event.key];

@@ -42,8 +42,8 @@ std::string facts_of(const RunPicture& run) {
                                     counted(run.record.faults.size(), "fault")};
   facts.push_back(drawn.kept() == drawn.all()
                       ? counted(drawn.all(), "event")
-                      : "the picture has the " + grouped(drawn.kept()) + " of " +
-                            counted(drawn.all(), "event") + " around the moment that matters");
+                      : "the diagram shows the " + grouped(drawn.kept()) + " of " +
+                            counted(drawn.all(), "event") + " around the point of interest");
   facts.push_back("trace " + short_digest(run.record.digest));
   std::string out;
   for (const std::string& fact : facts) out += "<span>" + escaped(fact) + "</span> ";
@@ -52,17 +52,17 @@ std::string facts_of(const RunPicture& run) {
 
 constexpr std::string_view kSpaceTime = R"html(<div class="live">
 <div class="tools"><button data-key="m">the moment that matters <b>m</b></button>
-<button data-key="p" aria-label="event before">&#8592; <b>p</b></button>
+<button data-key="p" aria-label="previous event">&#8592; <b>p</b></button>
 <button data-key="n" aria-label="next event">&#8594; <b>n</b></button>
-<button data-key="-" aria-label="see more time">&#8722;</button>
-<button data-key="+" aria-label="see less time">+</button>
+<button data-key="-" aria-label="zoom out">&#8722;</button>
+<button data-key="+" aria-label="zoom in">+</button>
 <input type="search" placeholder="search  /" aria-label="search events; Enter goes to the next"/>
 <label><input type="checkbox" class="only"/> only what could have influenced it</label></div>
 <div class="frame"><div class="lane-names"></div>
 <div class="view" tabindex="0" role="application" aria-label="messages between clients and nodes">
 <div><canvas></canvas></div></div></div>
-<div class="tools signs" aria-label="what the signs mean"></div>
-<div class="tools types" aria-label="types of messages"></div>
+<div class="tools signs" aria-label="legend"></div>
+<div class="tools types" aria-label="message types"></div>
 <div class="panel" aria-live="polite"></div></div>
 )html";
 
@@ -133,7 +133,7 @@ std::string run_picture(const RunPicture& run) {
                     std::to_string(run.record.seed) + "</span></h1>\n";
   out += story_of(run) + space_time_of(run) + small_run_of(run) + "</section>\n";
   out += operations_of(run) + charts_section({{"", run.scenario, run.result, run.counts}});
-  out += "<section><h2>All of it in words</h2>\n<pre class=\"reading\">" + escaped(run.report) +
+  out += "<section><h2>Text report</h2>\n<pre class=\"reading\">" + escaped(run.report) +
          "</pre></section>\n<script type=\"application/json\" id=\"run\">" +
          run.space_time.data(run.scenario, run.spec, run.result) + "</script>\n";
   return html_page(title, out, kSpaceTimeStyle, kSpaceTimeScript);

@@ -50,7 +50,7 @@ class Still {
         "<svg xmlns=\"http://www.w3.org/2000/svg\" role=\"img\"" + attribute("width", wide) +
         attribute("height", tall) +
         attribute("viewBox", "0 0 " + std::to_string(wide) + ' ' + std::to_string(tall)) +
-        ">\n<title>The last messages before the moment that matters</title>\n" +
+        ">\n<title>The last messages before the point of interest</title>\n" +
         "<defs><marker id=\"tip\" viewBox=\"0 0 8 8\" refX=\"8\" refY=\"4\" "
         "markerWidth=\"8\" markerHeight=\"8\" orient=\"auto\">"
         "<path d=\"M0 0 8 4 0 8Z\"/></marker></defs>\n";

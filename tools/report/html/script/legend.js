@@ -38,7 +38,7 @@ const signs = [
     pen.fillStyle = hatching;
     pen.fillRect(2, 4, 40, 12);
   } },
-  { text: "what a wrong clock shows", events: new Set(clocks.flat()
+  { text: "skewed clock reading", events: new Set(clocks.flat()
     .map(({ from }) => Math.min(count - 1, eventAt(from)))), draw: () => {
     line(2, 7, 42, 7, ink.ww, 1.4);
     for (const x of [8, 22, 36]) line(x, 4, x, 10, ink.ww, 1.4);
@@ -65,7 +65,7 @@ function makeLegend() {
     sign.canvas = button.appendChild(document.createElement("canvas"));
     sign.canvas.style.height = kSignTall + "px";
     button.appendChild(document.createTextNode(sign.text + " \u00b7 " + sign.events.size));
-    button.title = "go to the next";
+    button.title = "go to the next occurrence";
     button.addEventListener("click", () => step(1, (i) => sign.events.has(i)));
   });
 }

@@ -55,7 +55,7 @@ function notesAt(lane, event) {
   return Array.from(notes.values());
 }
 function statesAt(event) {
-  add(panel, "h3", "The nodes then");
+  add(panel, "h3", "Node states");
   const table = add(panel, "table");
   run.lanes.forEach((lane, index) => {
     if (lane.client) return;
