@@ -1,10 +1,11 @@
-# A document is prose whose fenced `$ command` blocks are executed: one ctest each. Files without
-# such a block are data, not documents.
+# A document is a Markdown file whose fenced `$ command` blocks are executed as one ctest. Files without
+# such a block are not tested.
 file(GLOB_RECURSE documents RELATIVE ${PROJECT_SOURCE_DIR} CONFIGURE_DEPENDS
   ${PROJECT_SOURCE_DIR}/docs/guide/*.md
   ${PROJECT_SOURCE_DIR}/docs/reference/*.md
   ${PROJECT_SOURCE_DIR}/tests/*.md
   ${PROJECT_SOURCE_DIR}/tests/*.txt)
+list(APPEND documents README.md)
 list(FILTER documents EXCLUDE REGEX "^tests/(documents|tidy)/")
 
 foreach(document IN LISTS documents)
@@ -13,7 +14,7 @@ foreach(document IN LISTS documents)
   file(STRINGS ${PROJECT_SOURCE_DIR}/${document} library REGEX "^[$] .*cmake -B" LIMIT_COUNT 1)
   if(commands)
     ordeal_test(${document} document ${CMAKE_CURRENT_SOURCE_DIR}/run_document ${document})
-    if(library)  # what compiles takes longest, and begins first
+    if(library)  # documents that compile code take longest, so they start first
       set_tests_properties(${document} PROPERTIES FIXTURES_REQUIRED installed COST 300
         ENVIRONMENT "CMAKE_PREFIX_PATH=${PROJECT_BINARY_DIR}/installed")
     endif()

@@ -1,0 +1,11 @@
+# Raft, with a bug: the leader serves reads without confirming that it still leads.
+sim: 1
+nodes: {count: 5, run: raft, variant: read_without_heartbeat}
+clients: {count: 5, timeout: 1s}
+workload: {kind: register, rate: 12/s, keys: 2}
+time: {run: 20s, recover: 2s}
+faults:
+  - {at: 5s, isolate: leader, heal_after: 4s}
+  - {at: 13s, crash: n5, restart_after: 2s}
+check: [linearizable]
+seeds: 1..10

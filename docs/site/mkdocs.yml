@@ -1,0 +1,72 @@
+# The documentation site. docs/site/build copies this file and the pages to build/docs/ and builds there.
+site_name: Ordeal
+site_description: Deterministic simulation testing and consistency checking for distributed systems
+docs_dir: source
+site_dir: site
+use_directory_urls: false
+theme:
+  name: material
+  font: false
+  features: [navigation.tabs, navigation.top, search.highlight]
+extra_css: [site.css]
+markdown_extensions:
+  - tables
+  - fenced_code
+  - codehilite: {guess_lang: false}
+  - toc: {permalink: true}
+nav:
+  - Home: index.md
+  - Tutorial:
+      - guide/01_first_run.md
+      - guide/02_scripts.md
+      - guide/08_shrinking_and_regressions.md
+      - guide/09_your_own_protocol.md
+      - gallery.md
+  - How-to guides:
+      - guide/06_checking_histories.md
+      - guide/07_workloads_and_sessions.md
+      - guide/10_external_programs.md
+      - guide/12_record_a_real_system.md
+      - ordeals/README.md
+      - guide/14_search_strategies.md
+      - guide/23_gray_failures.md
+      - reference/ci.md
+      - guide/13_teach_a_course.md
+  - Protocols:
+      - reference/protocols.md
+      - guide/16_raft_extensions.md
+      - guide/15_paxos.md
+      - guide/20_coordination.md
+      - guide/18_replication.md
+      - guide/22_consumer_groups.md
+      - guide/05_quorums.md
+      - guide/21_gossip.md
+      - guide/03_two_phase_commit.md
+      - guide/19_atomic_commit.md
+      - guide/17_isolation.md
+      - guide/04_snapshots.md
+      - guide/11_leases.md
+  - Reference:
+      - reference/scenario.md
+      - Command line: reference/sim.md
+      - reference/operations.md
+      - reference/atlas.md
+      - reference/exports.md
+      - reference/library.md
+      - design/glossary.md
+      - C++ API: api/index.html
+  - Design:
+      - design/architecture.md
+      - design/determinism.md
+      - design/scripts.md
+      - design/triggered_faults.md
+      - design/shrinking.md
+      - design/protocols.md
+      - design/checkers.md
+      - design/transactions.md
+      - design/workloads_and_sessions.md
+      - design/certificates.md
+      - design/testing.md
+      - design/performance.md
+      - contributing.md
+      - changelog.md
