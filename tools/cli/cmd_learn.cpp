@@ -6,6 +6,7 @@
 #include "tools/app/referenced_run.hpp"
 #include "tools/app/run_session.hpp"
 #include "tools/cli/commands.hpp"
+#include "tools/cli/run_flags.hpp"
 #include "tools/cli/usage.hpp"
 #include "tools/learn/grade.hpp"
 #include "tools/learn/kinds.hpp"
