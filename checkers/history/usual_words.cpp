@@ -134,18 +134,18 @@ class SettledWords {
     }
   }
 
-  // Returns true if every function in the history is in `telling` or one of `others`, and at least
-  // one is in `telling`.
-  bool is_all_of(Words telling, std::initializer_list<Words> others) const {
-    bool tells = false;
+  // Returns true if every function in the history is in `required` or one of `others`, and at least
+  // one is in `required`.
+  bool is_all_of(Words required, std::initializer_list<Words> others) const {
+    bool has_required = false;
     for (std::size_t i = 0; i < names_.size(); ++i) {
       if (!is_used_[i]) continue;
-      const bool is_announcing = is_one_of(telling, names_[i]);
-      tells = tells || is_announcing;
+      const bool is_required = is_one_of(required, names_[i]);
+      has_required = has_required || is_required;
       const auto is_there = [&](Words words) { return is_one_of(words, names_[i]); };
-      if (!is_announcing && !std::ranges::any_of(others, is_there)) return false;
+      if (!is_required && !std::ranges::any_of(others, is_there)) return false;
     }
-    return tells;
+    return has_required;
   }
 
   // An enqueue takes a single element, unlike a log's list of messages, and a dequeue takes no

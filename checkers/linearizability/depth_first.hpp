@@ -69,7 +69,7 @@ class SearchBudget {
 //   taken(), undo_to(n)         the number of moves; undoes all but the first n
 //   is_new()                    see SearchBudget::is_new()
 //   budget()                    returns its SearchBudget
-//   tell(outcome)               fills in the order and where the search got stuck
+//   fill_outcome(outcome)       fills in the order and where the search got stuck
 template <class Game>
 SearchOutcome search_depth_first(Game game) {
   struct Frame {
